@@ -1,6 +1,6 @@
 /*
- * The catalog of the lab's language: every command that the lab adds to the world's own, one row
- * each, and the metrics of a run as a whole.  The session, help and completion read it.
+ * Lists the commands that the lab adds to the simulator's own, and the metrics that describe a
+ * whole run. The session, help and completion read these tables.
  */
 #include "lab/output/export/run_chart.h"
 #include "lab/session/language/script_fields.h"

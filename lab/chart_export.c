@@ -16,7 +16,7 @@ static bool is_hidden(void *user, const char *metric)
     return *hides && session_hidden(*hides, metric);
 }
 
-/* The bar's own drawing supplies the words, so that both always agree. */
+/* Draws the status bar and copies its text, so that the chart and the screen always agree. */
 static void status_take_words(struct chart_world *to, struct stage *stage)
 {
     static const enum status_field fields[CHART_VITALS] = {STATUS_LOST, STATUS_LATENCY,

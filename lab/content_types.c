@@ -1,4 +1,4 @@
-/* The table of what authors write: lessons, incidents to be on call for, and briefs. */
+/* Lists the types of authored content: lessons, on-call incidents and design briefs. */
 #include "lab/course/brief/brief.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/incident/authoring.h"

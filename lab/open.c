@@ -148,7 +148,7 @@ static void say_unknown(struct model *model, const char *name)
     language_clean(&words, 0);
 }
 
-/* What cannot be played is said in the frame. */
+/* Opens an address in an embedded frame. If it cannot be played, the frame shows the reason. */
 static bool open_embedded(struct model *model, const struct address *address)
 {
     enum shelf shelf = SHELVES;
@@ -294,7 +294,7 @@ static const struct oncall *open_incident(const struct model *model)
     return word_listed(model->screen->name, "phone call retro") ? on_call_of(model)->oncall : NULL;
 }
 
-/* A run that is only repeated on the way to Why is no place of its own. */
+/* A run that is replayed only to reach the Why step has the address of that step. */
 static enum lesson_step shown_step(const struct flow *flow)
 {
     if (flow->then_why)
@@ -307,10 +307,12 @@ static bool is_own_lesson(const struct flow *flow)
     return flow->lesson && flow->mode == FLOW_LESSON && !flow->group;
 }
 
-/* Only a world that its name finds again has an address. */
+/* Appends the world's address. A world has one only if looking up its name leads back to its
+ * file. */
 static bool world_add(struct text *to, const struct model *model)
 {
-    static char file[LINE_BYTES], word[ADDRESS_NAME_BYTES]; /* The lookup reads folders. */
+    /* Cached, because the lookup reads folders. */
+    static char file[LINE_BYTES], word[ADDRESS_NAME_BYTES];
     if (strcmp(file, model->file) != 0) {
         enum shelf shelf;
         memcpy(file, model->file, sizeof file);
@@ -434,7 +436,8 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
         flow_resume(model, step);
 }
 
-/* A link's own settings and faults win over its stop, because a tour may have changed since. */
+/* A link's own settings and faults take precedence over its stop, because the tour may have
+ * changed since the link was made. */
 static void restore_tour_stop(struct model *model, const struct address *address)
 {
     const struct explore *explore = explore_get_state(model);
@@ -479,7 +482,7 @@ static bool names_open_question(const struct model *model, const struct address 
 /* Goes home as Esc does. Returns false if the screen stays, for example to ask first. */
 static bool leave_screen(struct model *model)
 {
-    /* Esc stores what a group has typed. It takes two when a note is open over a field. */
+    /* Esc saves what a group has typed. Two presses are needed when a note is open over a field. */
     for (int i = 0; i < 2 && model->asking && flow_of(model)->group; i++)
         actions_press(model, &(struct key){.code = KEY_CODE_ESCAPE});
     building_rescue(model);

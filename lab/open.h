@@ -1,12 +1,12 @@
-/* What the lab begins with. */
+/* Opens the path, name or address that the lab starts with. */
 #ifndef LAB_OPEN_H
 #define LAB_OPEN_H
 
 #include "lab/app/model/model.h"
 #include "lab/base/paths/address.h"
 
-/* The path that a word means: by itself, as a name or as an address.  The caller frees; NULL: an
- * address that names no place. */
+/* Resolves a path, a name or an address to a path, which the caller frees. Returns NULL for an
+ * address that does not name a file or folder. */
 char *open_path_of(const char *word);
 /* Whether the path is the folder of a user's project, and not of a lesson, incident or brief. */
 bool open_is_project(const char *path);
@@ -14,7 +14,8 @@ bool open_is_project(const char *path);
  * Returns false with the reason in the message, which is empty if an import has already printed its
  * errors. */
 bool open_word(struct model *model, const char *word);
-/* False: home stays open, or the frame empty, and the message says why. */
+/* On failure, returns false with the reason in the message. Home stays open, or the embedded
+ * frame stays empty. */
 bool open_address(struct model *model, const struct address *address);
 
 #endif

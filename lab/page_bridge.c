@@ -28,7 +28,8 @@ static bool is_well(const struct canvas *canvas, int row, int column)
            canvas->cells[row * canvas->columns + column].background == STYLE_SURFACE;
 }
 
-/* A field is the grey well around the cursor. A prompt has none, and takes the rest of its row. */
+/* The next three functions describe the open input field. On the canvas, a field is the grey
+ * area around the cursor. A prompt has no such area, and takes the rest of its row. */
 static void write_script_field_kind(struct json *json, const struct script_field *field,
                                     enum language language)
 {

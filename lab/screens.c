@@ -11,22 +11,22 @@
  */
 const struct screen *const screens[] = {
     &home_screen, &language_screen, &sandbox_screen,
-    /* a brief: it gets a line that builds before the world does */
+    /* Design briefs, which receive a build command before the world screen does. */
     &briefs_screen, &design_screen, &reading_screen,
-    /* any world */
+    /* Any world. */
     &world_screen, &event_log_screen, &menu_screen, &found_screen,
-    /* on call */
+    /* On call. */
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
-    /* a closer look */
+    /* Analyses. */
     &project_screen, &spof_screen_screen, &limit_screen,
-    /* an experiment */
+    /* Experiments. */
     &experiment_screen,
-    /* a lesson */
+    /* Lessons. */
     &lesson_screen, &lesson_hit_screen, &explore_step_screen, &try_screen, &guess_screen,
     &watch_screen, &explain_screen, &vary_screen, &replay_screen, &work_screen, &values_screen,
     &review_screen, &meeting_screen, &takeaway_screen, &what_if_screen, &conclusion_screen,
     &discussion_screen, &summary_screen, &guest_screen,
-    /* one component */
+    /* A single component. */
     &served_screen, &inspector_screen, &trace_entry, &code_entry,
-    /* in a frame of another page */
+    /* Embedded in another web page. */
     &embed_screen, NULL};

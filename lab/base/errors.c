@@ -1,7 +1,8 @@
-/* The messages of the lab's errors. */
+/* Defines the lab's error codes from errors.def. */
 #include "lab/base/errors.h"
 
-/* The lab passes strerror() as an argument, which is always English. */
+/* Translations of strerror() texts, which the lab passes as arguments and which are always in
+ * English. */
 static const struct error_term system_terms[] = {
     {"No such file or directory", {{"no such file or directory", "파일이나 폴더가 없습니다"}}},
     {"Permission denied", {{"permission denied", "권한이 없습니다"}}},

@@ -1,4 +1,7 @@
-/* The lab's errors.  They are kept out of sim/, so that a new message does not rebuild it. */
+/*
+ * Declares the lab's error codes. They are kept out of sim/, so that a new message does not rebuild
+ * the simulator.
+ */
 #ifndef LAB_BASE_ERRORS_H
 #define LAB_BASE_ERRORS_H
 
@@ -10,7 +13,7 @@
 #undef ERROR_WITH_TERMS
 #undef ERROR
 
-/* Every error of the lab, for the search.  NULL ends the list. */
+/* A NULL-terminated list of all the lab's errors, used by the search. */
 extern const struct error_code *const lab_errors[];
 
 #endif

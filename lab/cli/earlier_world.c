@@ -17,9 +17,10 @@
 #define OPTIONS_WITH_NAMES "set print with raise until vary metric"
 
 struct world_choice {
-    char *current, *earlier;         /* The two scripts. */
-    char removed_name[NAME_BYTES];   /* A name in the options that only the earlier world has. */
-    char added_names[COMMAND_BYTES]; /* What the options' own commands create, between blanks. */
+    char *current, *earlier;       /* The two scripts. */
+    char removed_name[NAME_BYTES]; /* A name in the options that only the earlier world has. */
+    /* The space-separated names that the options' own commands create. */
+    char added_names[COMMAND_BYTES];
     bool needs_current;
 };
 

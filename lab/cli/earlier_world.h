@@ -1,4 +1,7 @@
-/* Keeps a command working whose options name something that a lesson's world no longer has. */
+/*
+ * Keeps a command line working if its options name something that was removed from a lesson's
+ * world, by falling back to the earlier version of that world.
+ */
 #ifndef LAB_CLI_EARLIER_WORLD_H
 #define LAB_CLI_EARLIER_WORLD_H
 

@@ -1,5 +1,6 @@
 /*
- * The pages of the manual: the first screen, one for each subcommand, and lists for programs.
+ * Formats the command-line help: the overview, a page for each subcommand, and machine-readable
+ * lists.
  */
 #include "lab/cli/manual.h"
 
@@ -9,10 +10,11 @@
 #include "lab/tui/term/sockets.h"
 
 #define PAGE_CELLS    80
-#define EXAMPLE_CELLS 37 /* of the first page: what an example does begins here */
-#define COLUMN_CELLS  40 /* two subcommands stand side by side */
-#define NAME_CELLS    13
-#define OPTION_CELLS  28
+#define EXAMPLE_CELLS 37 /* The column at which an example's description starts in the overview.   \
+                          */
+#define COLUMN_CELLS 40  /* The width of each of the two columns of subcommands. */
+#define NAME_CELLS   13
+#define OPTION_CELLS 28
 
 const struct manual_row manual[] = {
 #define LAB(arguments, en, ko)                     {MANUAL_LAB, 0, "", arguments, en, ko},
@@ -24,7 +26,7 @@ const struct manual_row manual[] = {
 #include "lab/cli/manual.def"
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
 
-/* Each subcommand takes these; main has them before anybody else. */
+/* Options that every subcommand accepts. main handles them before the subcommand runs. */
 static const struct manual_row everywhere[] = {
     {MANUAL_OPTION, 0, "lang", "ko|en", "selects Korean or English", "표시 언어를 지정합니다"},
     {MANUAL_OPTION, 0, "help", NULL, "shows this help", "이 도움말을 출력합니다"},
@@ -74,8 +76,9 @@ const struct manual_row *manual_find(const char *words)
     return found;
 }
 
-/* Names are short, so a word of another beginning is another word: `lesson` is no `version`.  Of
- * two that are as near the one that ends alike. */
+/* Updates `best` if `name` is a closer match for the word. Names are short, so a different first
+ * letter is allowed only at an edit distance of 1: `lesson` must not suggest `version`. A tie
+ * goes to the name with the same last letter. */
 static void near_try(const char *word, const char *name, const char **best, unsigned *least)
 {
     size_t bytes = strlen(word);
@@ -111,9 +114,9 @@ const char *manual_nearest_option(const char *word, const struct manual_row *com
     return best;
 }
 
-/* --- the pages -------------------------------------------------------------------------------- */
+/* --- Help pages ------------------------------------------------------------------------------- */
 
-/* Text that goes on under its own beginning. */
+/* Wrapped text with a hanging indent. */
 struct paragraph {
     struct text *text;
     int cells;
@@ -129,7 +132,7 @@ static void line_add(void *user, const char *line)
     text_printf(paragraph->text, "%s\n", line);
 }
 
-/* `head`, and beside it, from this cell on, what it means. */
+/* Appends `head`, followed by its description starting at column `cells`. */
 static void entry_add(struct text *text, const char *head, const char *words, int cells)
 {
     int width = canvas_width(head);
@@ -144,7 +147,8 @@ static void entry_add(struct text *text, const char *head, const char *words, in
     canvas_wrap(words, PAGE_CELLS - cells, line_add, &paragraph);
 }
 
-/* Where the last column of a line begins: behind blanks in its first half, else with the line. */
+/* Returns the offset of a line's last column, which starts after the last run of several spaces
+ * in the first two thirds of the page. Without such a run, it returns the line's indentation. */
 static size_t column_of(const char *line)
 {
     size_t column = strspn(line, " ");
@@ -219,7 +223,7 @@ static const struct manual_row *command_from(const struct manual_row *row)
     return row->type == MANUAL_END ? NULL : row;
 }
 
-/* The subcommands in two columns. */
+/* Appends the subcommands in two columns. */
 static void commands_add(struct text *text, enum language language)
 {
     int column = 0;
@@ -253,7 +257,7 @@ void manual_front(struct text *text, enum language language)
                       "더 보기: outage run --help, outage help power-cut\n"));
 }
 
-/* --- for programs ----------------------------------------------------------------------------- */
+/* --- Machine-readable lists ------------------------------------------------------------------- */
 
 static void columns_add(struct text *text, const char *dashes, const struct manual_row *row,
                         enum language language)

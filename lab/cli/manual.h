@@ -1,6 +1,6 @@
 /*
- * The manual: what is typed behind `outage`, with the pages that explain it.  Its rows stand in
- * manual.def.
+ * The command-line manual: the subcommands and options of `outage`, and their help pages. The rows
+ * are defined in manual.def.
  */
 #ifndef LAB_CLI_MANUAL_H
 #define LAB_CLI_MANUAL_H
@@ -8,9 +8,9 @@
 #include "sim/sim.h"
 
 enum manual_type {
-    MANUAL_LAB,     /* outage alone */
-    MANUAL_COMMAND, /* a subcommand */
-    MANUAL_PART,    /* its second word, with a help page of its own: `progress export` */
+    MANUAL_LAB,     /* `outage` without a subcommand. */
+    MANUAL_COMMAND, /* A subcommand. */
+    MANUAL_PART,    /* A nested subcommand with its own help page, such as `progress export`. */
     MANUAL_NOTE,
     MANUAL_EXAMPLE,
     MANUAL_OPTION,
@@ -19,52 +19,54 @@ enum manual_type {
 
 struct manual_row {
     enum manual_type type;
-    int letter;           /* of an option, as getopt_long gives it */
-    const char *name;     /* an option's without its dashes; an example's line */
-    const char *argument; /* what stands behind the name; NULL: nothing */
+    int letter;           /* The letter that identifies an option. */
+    const char *name;     /* An option's name without dashes, or an example's command line. */
+    const char *argument; /* The argument syntax that follows the name, or NULL. */
     const char *en, *ko;
 };
 
-extern const struct manual_row manual[]; /* ends with MANUAL_END */
+extern const struct manual_row manual[]; /* Ends with MANUAL_END. */
 
-/* The subcommand with which these words begin, the longest: `progress export x` has the row of
- * `progress export`.  An `outage` before them is no matter.  NULL: none. */
+/* Returns the longest subcommand that `words` starts with, or NULL. For example, `progress
+ * export x` gives the row of `progress export`. A leading `outage` is ignored. */
 const struct manual_row *manual_find(const char *words);
 
-/* False for `serve` and its examples where no ports open: no page lists them there, and its own
- * says why, in the sentence of manual_no_serve. */
+/* Returns false for `serve` and its examples on platforms that cannot open ports. There, no page
+ * lists them, and the page of `serve` shows the explanation from manual_no_serve. */
 bool manual_offers(const struct manual_row *row);
 bool manual_offers_serve(void);
 const char *manual_no_serve(enum language language);
 
-/* The row behind `row` that belongs to the same subcommand; NULL at the end. */
+/* Returns the next row of the same subcommand, or NULL at its end. */
 const struct manual_row *manual_next(const struct manual_row *row);
 
-/* The subcommand whose name is nearest; NULL: none is near. */
+/* Returns the subcommand name that is most similar to the word, or NULL if none is similar. */
 const char *manual_nearest(const char *word);
-/* The same of the options of a subcommand, without their dashes. */
+/* Like manual_nearest, but for the options of a subcommand, without their dashes. */
 const char *manual_nearest_option(const char *word, const struct manual_row *command);
 
-/* `outage --help`: one screen. */
+/* Appends the one-screen overview that `outage --help` prints. */
 void manual_front(struct text *text, enum language language);
-/* The page of a subcommand. */
+/* Appends the help page of a subcommand. */
 void manual_page(struct text *text, const struct manual_row *command, enum language language);
-/* Adds lines that may be wider than the page; what goes on stands under its own column. */
+/* Appends lines, and wraps those that are wider than the page. Continuation lines are indented
+ * to the line's last column. */
 void manual_wrap(struct text *text, const char *lines);
-/* For programs, a line each, its columns between tabs: `--seed`, `NUMBER`, what it does.  Without a
- * subcommand the subcommands. */
+/* Appends a machine-readable list with one option per line and tab-separated columns: `--seed`,
+ * `NUMBER` and the description. If `command` is NULL, it also lists the subcommands. */
 void manual_list(struct text *text, const struct manual_row *command, enum language language);
 
-/* Who gets the options of a subcommand. */
+/* The callback that receives the options of a subcommand. */
 struct option_taker {
     enum language language;
-    /* `value` is NULL for an option that takes none.  False: it is wrong, and that was said. */
+    /* `value` is NULL for an option without an argument. Returns false after reporting an
+     * invalid value. */
     bool (*take)(void *user, const struct manual_row *option, const char *value);
     void *user;
 };
-/* Reads what stands behind a subcommand as its page says: argv[0] is the last word of its name.
- * Returns where in argv its other words begin, as many as the page asks for; 0: something is wrong,
- * and that was said. */
+/* Parses a subcommand's arguments according to its manual rows. argv[0] is the last word of the
+ * subcommand's name. Checks the number of positional arguments, and returns the argv index of
+ * the first one. Returns 0 after reporting an error. */
 int batch_options(const char *command, int argc, char **argv, const struct option_taker *taker);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * Options by the manual: getopt's list is made of its rows.
+ * Parses a subcommand's options with getopt_long, using an option list built from the manual's
+ * rows.
  */
 #include <getopt.h>
 #include <limits.h>
@@ -13,7 +14,9 @@
 #include "lab/cli/manual.h"
 
 #define OPTIONS_MOST 40
-#define FIRST        256 /* behind all letters: optopt is a letter only when one was typed */
+/* Option values start above all characters, so optopt is a letter only if a short option was
+ * typed. */
+#define FIRST 256
 
 static void list_make(const struct manual_row *command, struct option *list)
 {
@@ -26,7 +29,8 @@ static void list_make(const struct manual_row *command, struct option *list)
     list[count] = (struct option){NULL, 0, NULL, 0};
 }
 
-/* What getopt stopped at: a long option stands whole in argv, of `-xy` only a letter is wrong. */
+/* Reports the option that getopt rejected. A long option is a whole argv element, but in `-xy`
+ * only one letter is wrong. */
 static int option_wrong(int what, char **argv, const char *command, enum language language)
 {
     const char *word = argv[optind - 1];
@@ -38,7 +42,8 @@ static int option_wrong(int what, char **argv, const char *command, enum languag
     return 0;
 }
 
-/* "FILE [TO]" are one or two words, "[FILE]..." any number. */
+/* Checks the number of positional arguments against the syntax. "FILE [TO]" allows one or two,
+ * and "[FILE]..." allows any number. */
 static bool words_fit(const char *arguments, char **words, int count, const char **wrong)
 {
     int least = 0, most = 0;

@@ -1,13 +1,11 @@
-/*
- * The files that `outage run` writes beside its standard output.
- */
+/* Opens, feeds and finishes the files that `outage run` writes in addition to standard output. */
 #include "lab/cli/outputs.h"
 
 #include "lab/output/export/disk_files.h"
 #include "lab/base/files/folder.h"
 #include "lab/base/files/output_file.h"
 
-/* Of a run that was not carried out nothing is kept. */
+/* Commits the file, or discards it if the run did not complete. */
 static bool file_end(struct output_file *file, bool held, struct error *error)
 {
     if (held)
@@ -76,10 +74,10 @@ static bool openmetrics_end(struct outputs *outputs, struct session *session, bo
 
 static void share_begin(struct outputs *outputs)
 {
-    (void)outputs; /* a run is shared when it is over */
+    (void)outputs; /* The share file is written only after the run. */
 }
 
-/* A run that was not carried out has nothing that could be repeated. */
+/* A run that did not complete cannot be replayed, so it is not shared. */
 static bool share_end(struct outputs *outputs, struct session *session, bool held,
                       struct error *error)
 {
@@ -92,7 +90,7 @@ static bool share_end(struct outputs *outputs, struct session *session, bool hel
 
 static void files_begin(struct outputs *outputs)
 {
-    (void)outputs; /* the disks are looked at when it is over */
+    (void)outputs; /* The simulated disks are read only after the run. */
 }
 
 static bool files_end(struct outputs *outputs, struct session *session, bool held,
@@ -128,7 +126,7 @@ bool outputs_begin(struct outputs *outputs, struct error *error)
     return true;
 }
 
-/* --- while it runs ---------------------------------------------------------------------------- */
+/* --- During the run --------------------------------------------------------------------------- */
 
 void outputs_record(struct outputs *outputs, int variant, struct world *world,
                     const struct record *record)
@@ -194,7 +192,7 @@ const char *outputs_full(const struct outputs *outputs)
     return NULL;
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- After the run ---------------------------------------------------------------------------- */
 
 bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error)
 {

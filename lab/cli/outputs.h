@@ -1,8 +1,9 @@
 /*
- * The files that `outage run` writes beside its standard output: an option, and a row, each.
+ * The files that `outage run` can write in addition to standard output. Each has an option and a
+ * row in RUN_OUTPUTS.
  *
- * A new one gets a row in RUN_OUTPUTS, its two functions in outputs.c or in a file of
- * lab/output/export, and a member of struct outputs for what it keeps meanwhile.
+ * To add one, add a row to RUN_OUTPUTS, write its two functions in outputs.c or in a file in
+ * lab/output/export, and add a member to struct outputs for its state during the run.
  */
 #ifndef LAB_CLI_OUTPUTS_H
 #define LAB_CLI_OUTPUTS_H
@@ -13,14 +14,14 @@
 #include "lab/output/export/trace_file.h"
 #include "lab/session/session.h"
 
-/* Its option is --NAME FILE; NAME_begin and NAME_end are its functions. */
+/* Each row has the option --NAME FILE, and the functions NAME_begin and NAME_end. */
 #define RUN_OUTPUTS(ROW)                                                                           \
     ROW(trace)                                                                                     \
     ROW(pcap)                                                                                      \
     ROW(svg)                                                                                       \
     ROW(openmetrics)                                                                               \
     ROW(share)                                                                                     \
-    ROW(files) /* a folder */
+    ROW(files) /* A folder. */
 
 enum run_output {
 #define ROW(name) OUTPUT_##name,
@@ -30,22 +31,22 @@ enum run_output {
 };
 
 struct outputs {
-    const char *paths[OUTPUTS]; /* NULL: not asked for */
+    const char *paths[OUTPUTS]; /* NULL if the output was not requested. */
     struct output_file *files[OUTPUTS];
-    const char *input; /* the world's file: never written over */
-    bool goes_back;    /* the script may rewind */
-    bool no_values;    /* of --share */
+    const char *input; /* The world file, which must never be overwritten. */
+    bool goes_back;    /* The script may rewind. */
+    bool no_values;    /* For --share. */
     struct trace_file trace;
     struct pcap_file pcap;
-    struct run_chart *chart;     /* of --svg */
-    struct openmetrics *metrics; /* of --openmetrics */
-    enum language language;      /* of its words */
+    struct run_chart *chart;     /* For --svg. */
+    struct openmetrics *metrics; /* For --openmetrics. */
+    enum language language;      /* The language of the text in the outputs. */
 };
 
-/* Opens the files before the run.  False with the error when one cannot be opened. */
+/* Opens the files before the run. Returns false and sets `error` if one cannot be opened. */
 bool outputs_begin(struct outputs *outputs, struct error *error);
 
-/* The session's words to the outputs: each row takes what it wants. */
+/* Session callbacks. Each forwards its event to the outputs that use it. */
 void outputs_record(struct outputs *outputs, int variant, struct world *world,
                     const struct record *record);
 void outputs_segment(struct outputs *outputs, int variant, struct world *world,
@@ -54,16 +55,17 @@ void outputs_rewound(struct outputs *outputs, int variant, const struct world *w
 void outputs_closed(struct outputs *outputs, int variant);
 void outputs_acted(struct outputs *outputs, uint64_t time_ns, const struct command *command);
 void outputs_sample(struct outputs *outputs, struct session *session);
-void outputs_every(struct outputs *outputs, struct session *session); /* each --every of time */
+/* Called at each --every interval. */
+void outputs_every(struct outputs *outputs, struct session *session);
 
-/* One of them takes no more (errno says why): its path; NULL: none. */
+/* Returns the path of an output that has had a write error (errno gives the reason), or NULL. */
 const char *outputs_full(const struct outputs *outputs);
 
-/* After the run: each file is complete, or as it was.  `held`: the run was carried out as it is
- * written.  False with the first error. */
+/* Finishes the files after the run, leaving each either complete or unchanged. `completed` is
+ * true if the script ran as written. Returns false and sets `error` to the first error. */
 bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error);
 
-/* There was no run: all files stay as they were. */
+/* Discards all outputs when there was no run, leaving the files unchanged. */
 void outputs_drop(struct outputs *outputs);
 
 #endif

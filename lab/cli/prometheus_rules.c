@@ -1,6 +1,4 @@
-/*
- * outage rules FILE: a world's alerts as a rules file for Prometheus.
- */
+/* Implements `outage rules FILE`, which prints a world's alerts as a Prometheus rules file. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +8,7 @@
 #include "lab/session/session.h"
 #include "sim/monitor/promql.h"
 
-/* Metrics of an expression that no exporter has. */
+/* The metrics in an expression that no exporter provides. */
 struct unknown {
     char names[400];
     struct text text;
@@ -35,7 +33,7 @@ static uint64_t word_value(void *user, const struct kind *kind, unsigned metric,
     return exporter_word(kind, metric, place);
 }
 
-/* 0 is what Prometheus takes by itself. */
+/* A duration of 0 is omitted, because it is the Prometheus default. */
 static void duration_print(const struct world *world, uint32_t id, const char *parameter)
 {
     int row = parameter_find(component_kind(world, id), parameter);

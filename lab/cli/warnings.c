@@ -15,7 +15,7 @@ void batch_warning(const char *file, const struct warning *warning, enum languag
             warning->line ? "" : "outage: --set: ", tr(language, "warning", "경고"), warning->text);
 }
 
-/* A line such as `share FILE` must not act twice. */
+/* A command such as `share FILE` must not run twice. */
 static bool has_side_effects(void *user, const struct command *command)
 {
     const struct lab_command *row = lab_command_find(command_word(command, 0));
@@ -50,7 +50,8 @@ void batch_warn(const char *file, const char *script, const char *const *sets,
     session_close(session);
 }
 
-/* An expect that nobody looked at is no expect that held: it goes where it disturbs no document. */
+/* Reports expect lines that were never checked, so that they are not assumed to have passed. It
+ * uses standard error, which keeps the output document intact. */
 void batch_say_skipped(const char *file, const struct session *session, enum language language)
 {
     uint32_t left = session_expects_left(session);
@@ -61,7 +62,8 @@ void batch_say_skipped(const char *file, const struct session *session, enum lan
                 PRINTABLE(file), left);
 }
 
-/* One that holds before anything was done says nothing. */
+/* Warns about an expect line that passed before the first run, because such a check proves
+ * nothing. */
 void batch_say_early(const char *file, const struct session *session, enum language language)
 {
     const struct expectation *first = NULL;

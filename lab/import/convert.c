@@ -30,7 +30,7 @@ static void import_kinds_add(struct text *text)
         text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
 }
 
-/* The lab's machines have a larger receive window than Linux gives them. */
+/* Sets Linux's receive window on each host, because the lab's default is larger. */
 static void windows_write(const char *world, FILE *to)
 {
     bool first = true;
@@ -122,7 +122,8 @@ char *import_text_to_world(struct import *import, const char *as)
         abort();
     import->world = NULL;
     import->world_text = NULL;
-    /* The notes may explain the errors, and there is no world to hold them. */
+    /* Print the notes, because they may explain the errors and there is no world to include them
+     * in. */
     for (uint32_t i = 0; import->wrong > 0 && i < import->facts.notes.count; i++)
         fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
     char *script = import->wrong == 0 ? world_compose(import, world) : NULL;

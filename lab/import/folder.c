@@ -64,7 +64,8 @@ static void corrections_record(struct import *import, const char *text)
         }
 }
 
-/* An error in the corrections is reported at its own line, and not at that of the whole script. */
+/* Checks that the script builds. An error in the corrections is reported with its line number in
+ * that file, rather than in the combined script. */
 static bool builds(const struct import *import, const char *script, const char *path,
                    uint32_t imported_lines)
 {
@@ -85,7 +86,7 @@ static bool builds(const struct import *import, const char *script, const char *
     return is_built;
 }
 
-/* Takes over `world`. */
+/* Takes ownership of `world`. */
 static char *corrections_append(struct import *import, char *world)
 {
     char *path = path_join(import->project->prefix, CORRECTIONS_FILE), *text = NULL;

@@ -1,4 +1,4 @@
-/* Imports a whole project. */
+/* Imports a whole project folder. */
 #ifndef LAB_IMPORT_FOLDER_H
 #define LAB_IMPORT_FOLDER_H
 

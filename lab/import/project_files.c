@@ -123,8 +123,9 @@ static unsigned includes_count(const char *text)
                                               : 0;
 }
 
-/* A file that runs the apps wins over one with only their backends, production wins over
- * development, and the whole system wins over the file that one service keeps for itself. */
+/* Scores a Compose file. A file that runs the apps ranks above one with only their backends,
+ * production ranks above development, and a file for the whole system ranks above a single
+ * service's own file. */
 static int score_of(const struct import *import, const char *path, const char *text)
 {
     const char *name = import_short_path(import, path);
@@ -184,7 +185,8 @@ static void backend_files_add(struct import *import, const struct variables *can
     }
 }
 
-/* The first definition of a workload counts, so variants in deeper folders come later. */
+/* Adds the manifests in order of depth. The first definition of a workload is used, so variants
+ * in deeper folders come later. */
 static void manifests_add(const struct import *import, const struct variables *manifests,
                           struct variables *files)
 {
@@ -199,7 +201,7 @@ static void manifests_add(const struct import *import, const struct variables *m
         }
 }
 
-/* A developer's databases say nothing about an app that has a production profile. */
+/* A developer's local databases are not representative of an app that has a production profile. */
 static bool is_for_development(const struct import *import, const struct variable *candidate)
 {
     if (import->profile || apps_count(candidate->value) > 0 ||
@@ -301,7 +303,8 @@ static void compose_choose(struct import *import, const struct variables *candid
         if (is_for_development(import, &candidates->rows[i]) ||
             (score < MIN_SCORE && compose_is_overlay(candidates->rows[i].value)))
             continue;
-        /* Of two equal files, the one with the longer name is usually a variant of the other. */
+        /* If two files have the same score, the one with the longer name is usually a variant of
+         * the other. */
         if (score > best_score || (best && score == best_score &&
                                    strlen(candidates->rows[i].name) < strlen(best->name))) {
             best = &candidates->rows[i];
@@ -315,7 +318,7 @@ static void compose_choose(struct import *import, const struct variables *candid
     if (base)
         variables_add(files, base, "");
     variables_add(files, best->name, "");
-    /* `docker compose up` adds the override file by itself. */
+    /* `docker compose up` adds the override file automatically. */
     for (uint32_t i = 0; i < candidates->count && is_default_name(best->name); i++) {
         const char *other = candidates->rows[i].name;
         size_t stem = (size_t)(strrchr(best->name, '.') - best->name);
@@ -405,7 +408,8 @@ void project_choose_files(struct import *import, struct variables *files)
         }
         free(text);
     }
-    /* A few manifests beside a much larger Compose file are an experiment or out of date. */
+    /* A few manifests beside a much larger Compose file are probably experimental or out of
+     * date. */
     if (!is_given && deployments > 0 && compose_apps <= 2 * deployments)
         manifests_add(import, &manifests, files);
     else if (!is_given)

@@ -1,4 +1,4 @@
-/* The call that is running, and the values that cross between RESP and Lua. */
+/* Holds the state of the running script call, and converts values between RESP and Lua. */
 #ifndef LAB_LUA_CALL_H
 #define LAB_LUA_CALL_H
 
@@ -8,22 +8,24 @@
 struct script_call {
     struct script_job *job;
     const struct script_host *host;
-    int protocol; /* of the commands that it calls: redis.setresp */
-    char *answer; /* in the block; the host gets it when it is whole */
+    /* The RESP version of the commands that the script calls, set by redis.setresp. */
+    int protocol;
+    /* The reply so far. It is allocated in the Lua heap and passed to the host once complete. */
+    char *answer;
     size_t length, room;
 };
 
 struct script_call *script_call(void);
-/* Adds to the answer.  It does not return when the block is full. */
+/* Appends bytes to the reply. Does not return if the Lua heap is full. */
 void script_answer(const char *bytes, size_t length);
 
-/* Adds the value on top to the answer, and pops it. */
+/* Appends the value on top of the stack to the reply, and pops it. */
 void script_answer_value(lua_State *lua);
-/* Adds an error: `text` has no '-' before it. */
+/* Appends an error reply. `text` has no leading '-'. */
 void script_answer_error(const char *text);
-/* Pushes a command's answer as Redis hands it to a script. */
+/* Pushes a command's reply, converted to Lua values as Redis does. */
 void script_push_reply(lua_State *lua, struct script_bytes reply);
-/* Pushes {err = "CODE text"}; a text of one word gets the code ERR. */
+/* Pushes {err = "CODE text"}. A text of one word gets the code ERR. */
 void script_push_error(lua_State *lua, const char *text);
 
 #endif

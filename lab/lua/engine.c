@@ -1,9 +1,9 @@
 /*
- * Runs a script in a new Lua state, within its limits.
+ * Runs a script in a fresh Lua state and enforces its instruction, time and memory limits.
  *
- * All of a state is in one block.  So a state that has just compiled a script is kept as a copy of
- * the block, and the next call of that script begins with one memcpy.  And a limit is a longjmp out
- * of Lua, which no pcall sees and which leaves nothing to free.
+ * A whole Lua state lives in one memory block. After a script is compiled, a copy of the block is
+ * cached, so the next call of that script starts with a single memcpy. A limit is enforced by a
+ * longjmp out of Lua, which pcall cannot catch and which leaves nothing to free.
  */
 #include "lab/lua/engine.h"
 
@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#ifdef __wasm__ /* one thread */
+#ifdef __wasm__ /* The WebAssembly build has only one thread. */
 #define take_turn() (void)0
 #define end_turn()  (void)0
 #else
@@ -37,7 +37,7 @@ enum {
 };
 enum escape { AT_LIMIT = 1, OUT_OF_MEMORY };
 
-/* The block after compiling a script, and behind it the script. */
+/* A copy of the block taken after compiling a script, followed by the script's text. */
 struct image {
     char *bytes;
     size_t used, text_bytes;
@@ -52,8 +52,8 @@ static struct {
     struct script_call call;
     jmp_buf escape;
     uint64_t steps, limit;
-    /* These count against the limit, but take no simulated time: Lua's structures are smaller in
-     * WebAssembly, and a run has to be the same in every build. */
+    /* These steps count against the limit but take no simulated time, because Lua's structures
+     * are smaller in WebAssembly and a run must be identical in every build. */
     uint64_t memory_steps;
     time_t second, first_cpu_second;
 } machine;
@@ -76,8 +76,8 @@ void script_need_room(uint64_t bytes)
         longjmp(machine.escape, OUT_OF_MEMORY);
 }
 
-/* Counts steps but does not stop the script at their limit: a jump out of cjson would leak its
- * buffers. */
+/* Lua's allocator. It counts steps but does not enforce their limit, because a longjmp out of
+ * cjson would leak its buffers. */
 static void *resize(void *user, void *old, size_t old_size, size_t size)
 {
     void *piece = lua_block_resize(user, old, old_size, size);
@@ -100,8 +100,8 @@ void script_answer(const char *bytes, size_t length)
     call->length += length;
 }
 
-/* One instruction can take milliseconds (comparing two huge strings).  The processor's time ends a
- * loop of those. */
+/* A single instruction can take milliseconds, for example when it compares two huge strings. A
+ * limit on CPU time stops a loop of such instructions. */
 static bool took_too_long(void)
 {
     time_t second = time(NULL);
@@ -128,8 +128,8 @@ static void count_instructions(lua_State *lua, lua_Debug *where)
     script_spend(HOOK_STEP);
 }
 
-/* The handler of errors: gives the text of the answer, with the line that raised the error or
- * called the function that did. */
+/* Lua's error handler. It builds the error reply, including the line that raised the error or
+ * that called the C function which did. */
 static int describe_error(lua_State *lua)
 {
     if (lua_istable(lua, 1)) {
@@ -152,8 +152,8 @@ static int describe_error(lua_State *lua)
     return 1;
 }
 
-/* Leaves the handler and the script on the stack of a new state, or answers with the compiler's
- * error. */
+/* Returns a new state with the error handler and the compiled script on its stack. On a compile
+ * error, it appends an error reply and returns NULL. */
 static lua_State *compile(struct script_bytes text)
 {
     lua_block_clear(machine.block);

@@ -1,11 +1,13 @@
-/* Lua 5.1 for the scripts of EVAL.  This folder uses only sim/redis/script_engine.h, Lua and the C
- * library. */
+/*
+ * Provides Lua 5.1 for EVAL scripts. This folder depends only on sim/redis/script_engine.h, Lua and
+ * the C library.
+ */
 #ifndef LAB_LUA_ENGINE_H
 #define LAB_LUA_ENGINE_H
 
 #include "sim/redis/script_engine.h"
 
-/* Any thread may call it; calls take turns. */
+/* Any thread may call the engine, because calls are serialized by a mutex. */
 extern const struct script_engine lua_script_engine;
 
 #endif

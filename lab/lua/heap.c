@@ -1,5 +1,7 @@
-/* Small pieces come from a list for each size, large ones from a list of holes that join their
- * neighbours. */
+/*
+ * Implements the allocator for a Lua state. Small allocations come from one free list per size
+ * class, and large ones from a free list that coalesces adjacent chunks.
+ */
 #include "lab/lua/heap.h"
 
 #include <stdint.h>
@@ -26,7 +28,7 @@ struct hole {
 struct lua_block {
     size_t used;
     struct hole *small[SIZES];
-    struct hole *large; /* by address */
+    struct hole *large; /* Sorted by address. */
 };
 
 static size_t rounded(size_t size)
@@ -40,8 +42,8 @@ static struct hole **list_of(struct lua_block *block, size_t size)
     return &block->small[size <= FINE ? size / GRAIN : FINE / GRAIN + size / COARSE_GRAIN];
 }
 
-/* Lua hashes a table that is a key by the low 32 bits of its address.  With those at 0, `pairs` has
- * one order in every run. */
+/* Reserves the block at an address whose low 32 bits are 0. Lua hashes a table that is used as a
+ * key by those bits, so this gives `pairs` the same order in every run. */
 static void *reserve(void)
 {
 #if UINTPTR_MAX > UINT32_MAX
@@ -58,8 +60,8 @@ static void *reserve(void)
     }
     return malloc(BLOCK_BYTES);
 #else
-    /* A refusal by the browser must not pass for the script's own error, which would change the
-     * run. */
+    /* An allocation failure in the browser must not be reported as the script's own error,
+     * because that would change the run. */
     void *block = malloc(BLOCK_BYTES);
     if (!block)
         abort();

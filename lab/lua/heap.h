@@ -1,5 +1,7 @@
-/* The memory of a Lua state: one block that holds its own bookkeeping, so a copy of its first bytes
- * is a copy of the state. */
+/*
+ * Allocates the memory of a Lua state from one block. The block contains its own bookkeeping, so
+ * copying its used bytes copies the whole state.
+ */
 #ifndef LAB_LUA_HEAP_H
 #define LAB_LUA_HEAP_H
 
@@ -9,14 +11,15 @@
 
 struct lua_block;
 
-/* An empty block that lasts as long as the program, or NULL. */
+/* Returns an empty block that is never freed, or NULL on failure. */
 struct lua_block *lua_block_new(void);
 void lua_block_clear(struct lua_block *block);
-/* As realloc, but the caller knows the old size.  NULL when the block is full or `size` is 0. */
+/* Works like realloc, but the caller passes the old size. Returns NULL if the block is full or
+ * `size` is 0. */
 void *lua_block_resize(struct lua_block *block, void *old, size_t old_size, size_t size);
-/* Bytes from the start of the block to the end of the last piece in use. */
+/* Returns the number of bytes from the start of the block to the end of the last allocation. */
 size_t lua_block_used(const struct lua_block *block);
-/* The largest piece that the block can give now. */
+/* Returns the size of the largest allocation that can currently succeed. */
 size_t lua_block_room(const struct lua_block *block);
 
 #endif

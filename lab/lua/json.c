@@ -1,5 +1,7 @@
-/* `cjson` is lua-cjson.  It works in memory from malloc, so guards measure each task first: it must
- * fit, and must not fail halfway. */
+/*
+ * Provides `cjson` by wrapping lua-cjson. The library allocates with malloc, so wrappers estimate
+ * the size of each operation first, to make sure that it fits and will not fail halfway.
+ */
 #include "lab/lua/libraries.h"
 
 #include <math.h>
@@ -37,7 +39,8 @@ static uint64_t string_size(lua_State *lua, int index)
     return size;
 }
 
-/* At least the length of the text for the value at `index`, which is negative. */
+/* Returns an upper bound on the length of the JSON for the value at `index`, which must be
+ * negative. */
 static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
 {
     script_spend(8);
@@ -55,7 +58,7 @@ static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
                 (lua_type(lua, -2) == LUA_TSTRING ? string_size(lua, -2) : 0);
     }
     if (highest > count &&
-        highest <= INT32_MAX) { /* the holes of an array become nulls, unless it is too sparse */
+        highest <= INT32_MAX) { /* The gaps in an array become nulls, unless it is too sparse. */
         double ratio = setting(lua, "encode_sparse_array", 2);
         if (ratio == 0 || highest <= count * ratio ||
             highest <= setting(lua, "encode_sparse_array", 3)) {
@@ -86,8 +89,8 @@ static int decode(lua_State *lua)
     return script_guarded(lua);
 }
 
-/* A buffer that cjson kept would outlive the state.  The setting changes no result, so it is only
- * remembered. */
+/* A buffer that cjson kept would outlive the state. The setting does not affect any result, so
+ * it is only stored. */
 static int keep_buffer(lua_State *lua)
 {
     static const char *const options[] = {"off", "on", NULL};
@@ -118,7 +121,9 @@ static int new_instance(lua_State *lua)
     lua_getfield(lua, -1, "encode");
     lua_getupvalue(lua, -1, 1);
     lua_insert(lua, -2);
-    lua_newtable(lua); /* SETTINGS: a script may change the instance's own table */
+    /* This is the SETTINGS upvalue. It is a copy because a script may change the instance's own
+     * table. */
+    lua_newtable(lua);
     lua_getfield(lua, -4, "encode_sparse_array");
     lua_setfield(lua, -2, "encode_sparse_array");
     lua_getfield(lua, -4, "encode_max_depth");

@@ -1,4 +1,6 @@
-/* What a script finds in its globals, and what those functions need of the machine that runs them.
+/*
+ * Declares the libraries that a script finds in its globals, and the engine functions that those
+ * libraries use.
  */
 #ifndef LAB_LUA_LIBRARIES_H
 #define LAB_LUA_LIBRARIES_H
@@ -9,34 +11,35 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Counts work against the script's limit; a step is about one instruction.  Past the limit it does
- * not return. */
+/* Counts work against the script's limit, where a step is about one instruction. Does not return
+ * once the limit is exceeded. */
 void script_spend(uint64_t steps);
-/* Does not return unless the script's memory has room for so many bytes. */
+/* Aborts the script unless its heap has room for `bytes`. */
 void script_need_room(uint64_t bytes);
 
-/* Each sets its globals. */
+/* Each function registers the globals of one library. */
 void script_open_standard(lua_State *lua);
 void script_open_patterns(lua_State *lua);
 void script_open_json(lua_State *lua);
 void script_open_msgpack(lua_State *lua);
 void script_open_struct(lua_State *lua);
 void script_open_redis(lua_State *lua);
-/* Makes the globals and all that they hold read-only.  The registry's SCRIPT_GLOBALS is the table
- * behind them. */
+/* Makes the globals and the library tables in them read-only. The real table of globals is kept
+ * in the registry as SCRIPT_GLOBALS. */
 void script_seal_globals(lua_State *lua);
 #define SCRIPT_GLOBALS "globals"
 
-/* Puts `guard` in the place of a function of the table on top.  The guard gets the function as
- * upvalue 2 and its upvalue as 1. */
+/* Replaces function `name` in the table on top of the stack with `guard`. The guard gets the
+ * original function as upvalue 2, and that function's upvalue as upvalue 1. */
 void script_guard(lua_State *lua, const char *name, lua_CFunction guard);
-/* For a guard: runs the guarded function in the guard's own frame, so that errors name the script's
- * line. */
+/* Called by a guard to run the original function in the guard's own frame, so that errors report
+ * the script's line. */
 int script_guarded(lua_State *lua);
-/* As luaL_loadbuffer, but never takes the text for a compiled chunk. */
+/* Works like luaL_loadbuffer, but never treats the text as a precompiled chunk. */
 int script_load_text(lua_State *lua, const char *text, size_t length, const char *name);
 
-/* What x86-64 makes of a number, on every machine: the lowest integer when it does not fit. */
+/* Converts a number to an integer as x86-64 does, on every platform. A value that does not fit
+ * becomes INT64_MIN. */
 static inline int64_t script_integer(double number)
 {
     return number >= -0x1p63 && number < 0x1p63 ? (int64_t)number : INT64_MIN;

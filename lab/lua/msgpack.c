@@ -1,5 +1,7 @@
-/* `cmsgpack`: MessagePack with the choices of Redis's library (shortest forms, no bin or ext, nil
- * below 16 tables). */
+/*
+ * Implements `cmsgpack` with the same choices as Redis's library: it uses the shortest encodings,
+ * has no bin or ext types, and packs tables nested more than 16 deep as nil.
+ */
 #include "lab/lua/libraries.h"
 
 #include <float.h>
@@ -9,8 +11,8 @@
 
 enum { DEEPEST_PACKED = 16, DEEPEST_UNPACKED = 1000, FIRST_ROOM = 256 };
 
-/* The bytes live in a userdata at `slot`: a luaL_Buffer would need the top of the stack for itself.
- */
+/* The bytes are kept in a userdata at stack index `slot`, because a luaL_Buffer needs the top of
+ * the stack for itself. */
 struct packer {
     lua_State *lua;
     int slot;
@@ -38,7 +40,8 @@ static void put_tagged(struct packer *packer, unsigned tag, uint64_t value, unsi
     put(packer, bytes, width + 1);
 }
 
-/* `wide` is the tag for 16 bits; the one for 32 follows it. */
+/* Writes an array or map header. `wide` is the tag for a 16-bit count, and the next tag is for a
+ * 32-bit count. */
 static void put_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
 {
     if (count < 16)
@@ -99,7 +102,7 @@ static void pack_table(struct packer *packer, int depth)
     }
 }
 
-/* Packs the value on top, and pops it. */
+/* Packs the value on top of the stack, and pops it. */
 static void pack_top(struct packer *packer, int depth)
 {
     lua_State *lua = packer->lua;
@@ -181,7 +184,7 @@ static double unpack_number(struct unpacker *from, unsigned tag)
         return number;
     }
     return (double)(int64_t)(tag >= 0xd0 ? (bits ^ sign) - sign
-                                         : bits); /* Redis reads a uint64 as signed, too */
+                                         : bits); /* Redis also reads a uint64 as signed. */
 }
 
 static void unpack_value(struct unpacker *from, int depth)

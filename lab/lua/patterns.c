@@ -1,7 +1,7 @@
 /*
- * string.find, match, gmatch and gsub.  Lua 5.1's own cannot be stopped while they backtrack, and a
- * long pattern overflows the stack of C.  These give the same results and errors, count their steps
- * against the script's limit and bound their depth.
+ * Implements string.find, match, gmatch and gsub. Lua 5.1's versions cannot be interrupted while
+ * they backtrack, and a long pattern overflows the C stack. These versions give the same results
+ * and errors, but count their steps against the script's limit and bound their recursion depth.
  */
 #include "lab/lua/libraries.h"
 
@@ -17,11 +17,11 @@ struct matcher {
     int count, depth;
     struct {
         const char *at;
-        ptrdiff_t length; /* or OPEN, POSITION */
+        ptrdiff_t length; /* A length, or OPEN or POSITION. */
     } captures[LUA_MAXCAPTURES];
 };
 
-/* Whether `%letter` takes this byte. */
+/* Returns true if the class `%letter` matches this byte. */
 static bool in_class(int byte, int letter)
 {
     static const char letters[] = "acdlpsuwx";
@@ -36,7 +36,8 @@ static bool in_class(int byte, int letter)
     return is == (letter == small);
 }
 
-/* `item` to `after` is one of: a byte, a dot, %x, [set]. */
+/* Returns true if the pattern item from `item` to `after` matches the character. The item is a
+ * byte, a dot, %x or [set]. */
 static bool takes(const char *item, const char *after, char character)
 {
     int byte = (uint8_t)character;
@@ -62,7 +63,7 @@ static const char *after_item(const struct matcher *matcher, const char *item)
     if (*item != '[')
         return item + (*item == '%' ? 2 : 1);
     const char *at = item + (item[1] == '^' ? 2 : 1);
-    do { /* a ] in the first place is a member */
+    do { /* A ] in the first position is a member of the set. */
         if (!*at)
             luaL_error(matcher->lua, "malformed pattern (missing ']')");
         at += *at == '%' && at[1] ? 2 : 1;
@@ -112,7 +113,7 @@ static const char *match_balanced(const struct matcher *matcher, const char *tex
     return NULL;
 }
 
-/* %b, %f and %1 to %9.  Moves the pattern on. */
+/* Matches %b, %f or a back reference from %1 to %9, and advances the pattern. */
 static const char *match_special(const struct matcher *matcher, const char *text,
                                  const char **pattern)
 {
@@ -144,7 +145,7 @@ static const char *match_special(const struct matcher *matcher, const char *text
     return memcmp(matcher->captures[index].at, text, (size_t)length) ? NULL : text + length;
 }
 
-/* An item with *, + or - after it, and the rest of the pattern. */
+/* Matches an item that is followed by *, + or -, and then the rest of the pattern. */
 static const char *match_repeated(struct matcher *matcher, const char *text, const char *item,
                                   const char *after)
 {
@@ -165,7 +166,7 @@ static const char *match_repeated(struct matcher *matcher, const char *text, con
     return NULL;
 }
 
-/* The end of the match that begins at `text`, or NULL. */
+/* Returns the end of the match that begins at `text`, or NULL. */
 static const char *match_here(struct matcher *matcher, const char *text, const char *pattern)
 {
     while (text && *pattern) {
@@ -219,7 +220,7 @@ static void begin(struct matcher *matcher, lua_State *lua, int index)
     matcher->end = matcher->start + length;
 }
 
-/* Without captures, number 0 is the whole match. */
+/* If the pattern has no captures, index 0 is the whole match. */
 static void push_capture(const struct matcher *matcher, int index, const char *from, const char *to)
 {
     if (index >= matcher->count && index)
@@ -298,7 +299,8 @@ static int match(lua_State *lua)
     return search(lua, false);
 }
 
-/* Its upvalues: the text, the pattern, where to go on. */
+/* The iterator of gmatch. Its upvalues are the text, the pattern and the offset at which to
+ * resume. */
 static int next_match(lua_State *lua)
 {
     struct matcher matcher;

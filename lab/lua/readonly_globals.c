@@ -1,9 +1,11 @@
-/* Read-only globals.  Redis's Lua has a flag for it; here a script gets an empty table in the place
- * of each library, which reads through. */
+/*
+ * Makes a script's globals read-only. Redis's Lua has a flag for this, whereas here each library is
+ * replaced with an empty proxy table that forwards reads and rejects writes.
+ */
 #include "lab/lua/libraries.h"
 
 #define READ_ONLY "Attempt to modify a readonly table"
-#define BEHIND    "behind" /* in the registry: for each stand-in, the table behind it */
+#define BEHIND    "behind" /* A registry table that maps each proxy to its real table. */
 
 static int refuse_write(lua_State *lua)
 {
@@ -19,8 +21,8 @@ static int refuse_unknown(lua_State *lua)
                       lua_tostring(lua, 2));
 }
 
-/* Where the first argument is a stand-in, puts its table there.  The guards below have BEHIND as
- * upvalue 1. */
+/* If the first argument is a proxy, replaces it with the real table and returns true. The guards
+ * below have PROXY_TARGETS as upvalue 1. */
 static bool look_behind(lua_State *lua)
 {
     if (!lua_istable(lua, 1))
@@ -65,7 +67,8 @@ static void push_stand_in(lua_State *lua, int table)
     lua_pop(lua, 1);
 }
 
-/* Lets getmetatable give a stand-in for the metatable on top, and pops it. */
+/* Makes getmetatable return a proxy for the metatable on top of the stack, and pops that
+ * metatable. */
 static void seal_metatable(lua_State *lua)
 {
     push_stand_in(lua, lua_gettop(lua));

@@ -1,10 +1,11 @@
-/* The table `redis` of Redis 7.0, and its math.random. */
+/* Implements the `redis` table that Redis 7.0 gives to scripts, and its version of math.random. */
 #include "lab/lua/call.h"
 
 #include <math.h>
 #include <string.h>
 
-#define PAST_ANY_LIMIT ((uint64_t)1 << 62) /* steps: the store ends the script */
+/* Spending this many steps aborts the script when the server ends it. */
+#define PAST_ANY_LIMIT ((uint64_t)1 << 62)
 
 enum {
     STEPS_OF_A_COMMAND = 50,
@@ -19,8 +20,8 @@ static int raise_error(lua_State *lua, const char *text)
     return lua_error(lua);
 }
 
-/* Turns numbers into words, with all their digits.  Returns what is wrong with the arguments, or
- * NULL. */
+/* Converts numeric arguments to strings at full precision. Returns an error message if the
+ * arguments are invalid, or NULL. */
 static const char *make_words(lua_State *lua)
 {
     if (!lua_gettop(lua))
@@ -46,7 +47,7 @@ static struct script_bytes word_at(lua_State *lua, int index)
     return (struct script_bytes){at ? at : "", (uint32_t)length};
 }
 
-/* Pushes the answer, and says whether it is an error. */
+/* Runs a command and pushes its reply. Returns true if the reply is an error. */
 static bool run_command(lua_State *lua)
 {
     const char *wrong = make_words(lua);
@@ -80,7 +81,7 @@ static int call_protected(lua_State *lua)
     return 1;
 }
 
-/* The store has no users, so each command that it knows is allowed. */
+/* The simulated server has no ACL users, so every known command is allowed. */
 static int acl_check_cmd(lua_State *lua)
 {
     const char *wrong = make_words(lua);
@@ -192,7 +193,7 @@ static int replicate_commands(lua_State *lua)
     return 1;
 }
 
-/* This and `debug` do the same in Redis while no debugger runs. */
+/* This function and `debug` behave as they do in Redis when no debugger is attached. */
 static int breakpoint(lua_State *lua)
 {
     lua_pushboolean(lua, false);
@@ -205,8 +206,8 @@ static int debug(lua_State *lua)
     return 0;
 }
 
-/* POSIX's lrand48.  Redis 7.0 seeds it once, at its start.  The job holds the state XOR that seed,
- * so 0 is a fresh server. */
+/* math.random uses POSIX's lrand48, which Redis 7.0 seeds once at startup. The job stores the
+ * state XORed with that seed, so 0 represents a freshly started server. */
 #define FIRST_STATE UINT64_C(0x1234abcd330e)
 
 static int random_number(lua_State *lua)

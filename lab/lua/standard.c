@@ -1,5 +1,8 @@
-/* Lua's own libraries as Redis offers them: no files, no compiled chunks, no addresses, and long
- * work counts against the limit. */
+/*
+ * Opens Lua's standard libraries as Redis offers them. Scripts cannot access files, load
+ * precompiled chunks or see addresses, and expensive library calls count against the instruction
+ * limit.
+ */
 #include "lab/lua/libraries.h"
 
 #include <lualib.h>
@@ -29,7 +32,8 @@ struct pieces {
     bool begun;
 };
 
-/* Lua knows a compiled chunk by its first byte, so a space comes first. */
+/* Lua recognizes a precompiled chunk by its first byte, so the reader returns a space before the
+ * text. */
 static const char *next_piece(lua_State *lua, void *data, size_t *length)
 {
     struct pieces *pieces = data;
@@ -90,8 +94,9 @@ static int load_pieces(lua_State *lua)
     return load_string(lua);
 }
 
-/* Tables and functions are numbered in the order in which the script names them.  Upvalue 1 holds
- * the numbers, and the last at 0. */
+/* Implements tostring with sequence numbers in place of addresses. Tables and functions are
+ * numbered in the order in which the script converts them. Upvalue 1 maps each object to its
+ * number, and holds the last number at index 0. */
 static int to_string(lua_State *lua)
 {
     const int numbers = lua_upvalueindex(1);
@@ -120,7 +125,7 @@ static int to_string(lua_State *lua)
     return 1;
 }
 
-/* Redis 7.0 hands a script the text of an error that is a table. */
+/* If the error is a table, Redis 7.0's pcall returns its `err` text instead. */
 static int protected_call(lua_State *lua)
 {
     luaL_checkany(lua, 1);
@@ -152,7 +157,7 @@ static int by_length(lua_State *lua)
     return after_spending(lua, length_of_first(lua));
 }
 
-/* In each round of the sort, a string may be read to its end. */
+/* Each round of the sort may compare a string up to its end. */
 static int sort(lua_State *lua)
 {
     luaL_checktype(lua, 1, LUA_TTABLE);
@@ -196,7 +201,7 @@ static int collect(lua_State *lua)
                                    : 0);
 }
 
-/* Lua 5.1 counts the results in an int, which overflows. */
+/* Lua 5.1 counts the results in an int, which can overflow. */
 static int unpack(lua_State *lua)
 {
     luaL_checktype(lua, 1, LUA_TTABLE);
@@ -206,7 +211,8 @@ static int unpack(lua_State *lua)
     return after_spending(lua, last - first);
 }
 
-/* lua-bitop negates the number of digits, which the lowest int does not survive. */
+/* lua-bitop negates the number of digits, which overflows for INT_MIN, so the number is clamped
+ * first. */
 static int to_hex(lua_State *lua)
 {
     if (lua_isnumber(lua, 2)) {
@@ -218,8 +224,8 @@ static int to_hex(lua_State *lua)
 
 static void open_base(lua_State *lua)
 {
-    /* Debian's Redis has none of these.  A finalizer, which newproxy allows, would run without the
-     * hook that counts. */
+    /* Debian's Redis has none of these. A finalizer, which newproxy allows, would run without
+     * the hook that counts instructions. */
     static const char *const removed[] = {"dofile",   "loadfile", "print",
                                           "newproxy", "getfenv",  "setfenv"};
     static const luaL_Reg own[] = {{"loadstring", load_string},

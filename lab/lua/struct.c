@@ -1,5 +1,7 @@
-/* `struct`: numbers and strings as C lays them out.  The sizes are those of x86-64 on every
- * machine. */
+/*
+ * Implements the `struct` library, which packs numbers and strings in C's binary layout. The sizes
+ * are those of x86-64 on every platform.
+ */
 #include "lab/lua/libraries.h"
 
 #include <limits.h>
@@ -12,7 +14,7 @@ struct format {
     const char *at;
     bool big_endian;
     size_t alignment;
-    char letter; /* of the field that was read last */
+    char letter; /* The letter of the field that was read last. */
     size_t size;
 };
 
@@ -34,7 +36,8 @@ static size_t read_count(struct format *format, size_t otherwise)
     return (size_t)count;
 }
 
-/* Moves to the next field, and obeys the options before it. */
+/* Advances to the next field and applies any options before it. Returns false at the end of the
+ * format. */
 static bool next_field(struct format *format)
 {
     static const char letters[] = "sxbBhHflLTd";
@@ -95,7 +98,7 @@ static int pack(lua_State *lua)
     int argument = 2, last = lua_gettop(lua);
     uint64_t offset = 0;
     luaL_Buffer out;
-    lua_pushnil(lua); /* a missing argument is this one, and not a piece of the buffer */
+    lua_pushnil(lua); /* A missing argument then reads this nil instead of a piece of the buffer. */
     luaL_buffinit(lua, &out);
     while (next_field(&format)) {
         for (size_t i = padding(&format, offset); i > 0; i--, offset++)

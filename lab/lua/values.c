@@ -1,4 +1,4 @@
-/* RESP 2 and 3 into Lua values and back, by the rules of Redis 7.0. */
+/* Converts RESP2 and RESP3 replies to Lua values and back, following the rules of Redis 7.0. */
 #include "lab/lua/call.h"
 
 #include <inttypes.h>
@@ -132,7 +132,8 @@ static void put_bulk(const char *text, size_t length)
     put("\r\n");
 }
 
-/* Ends a line; a line end within the text would end it early. */
+/* Writes the text and a CRLF. Line breaks within the text become spaces, because they would end
+ * the line early. */
 static void put_line(const char *text, size_t length)
 {
     script_answer(text, length);
@@ -149,7 +150,8 @@ void script_answer_error(const char *text)
     put_line(text, without_line_ends(text));
 }
 
-/* Pushes the field of the table on top, if it has this type. */
+/* If the table on top of the stack has a field of this name and type, pushes it and returns
+ * true. */
 static bool has(lua_State *lua, const char *name, int type)
 {
     lua_pushstring(lua, name);
@@ -176,7 +178,8 @@ static bool put_verbatim(lua_State *lua, bool third)
     return true;
 }
 
-/* A table that stands for one value.  It leaves fields on the stack. */
+/* Writes a table that represents a single value, such as {ok = ...}, and returns false for any
+ * other table. It may leave fields on the stack. */
 static bool put_single(lua_State *lua, bool third)
 {
     if (has(lua, "err", LUA_TSTRING)) {
@@ -259,6 +262,6 @@ static void put_value(lua_State *lua, int depth)
 
 void script_answer_value(lua_State *lua)
 {
-    lua_gc(lua, LUA_GCSTOP, 0); /* a weak table must not shrink after it is counted */
+    lua_gc(lua, LUA_GCSTOP, 0); /* A weak table must not shrink after its entries are counted. */
     put_value(lua, 0);
 }

@@ -1,4 +1,7 @@
-/* Which app waits for a component, for how long, and whether the files say so. */
+/*
+ * Determines which app waits for a component, how long it waits, and whether the project's files
+ * confirm that.
+ */
 #include "lab/base/words/words.h"
 #include "lab/review/search.h"
 #include "sim/server/http/calls.h"

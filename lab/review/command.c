@@ -1,4 +1,4 @@
-/* The options of outage review, its progress line and its exit status. */
+/* Implements `outage review`: its options, its progress line and its exit status. */
 #include "lab/review/command.h"
 
 #include <string.h>

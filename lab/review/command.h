@@ -1,4 +1,4 @@
-/* outage review on the command line. */
+/* Declares the `outage review` subcommand. */
 #ifndef LAB_REVIEW_COMMAND_H
 #define LAB_REVIEW_COMMAND_H
 

@@ -1,8 +1,11 @@
-/* Findings that follow from the files alone, so they have no simulation and no replay. */
+/*
+ * Collects the findings that follow from the project's files alone, and so have no simulation or
+ * replay.
+ */
 #include "lab/review/search.h"
 #include "sim/redis/store.h"
 
-/* Every instance of a service has the same facts, which make one finding. */
+/* Every instance of a service has the same facts, but they should produce only one finding. */
 static bool is_repeated(const struct facts *facts, const struct fact *fact)
 {
     for (const struct fact *other = facts->rows; other < fact; other++)
@@ -49,7 +52,8 @@ static void no_effect_add(struct review *review, const struct fact *fact)
         ->is_recommended = true;
 }
 
-/* An image may declare a VOLUME, but that one is anonymous, so a new container gets another. */
+/* An image may declare a VOLUME, but that volume is anonymous, so a new container gets a
+ * different one. */
 static void no_volume_add(struct review *review, const struct fact *fact)
 {
     uint32_t id = component_find(review->search->world, fact->component);
@@ -73,7 +77,7 @@ static void no_volume_add(struct review *review, const struct fact *fact)
     finding_add_fix(finding, words.change, words.precondition, words.risk)->is_recommended = true;
 }
 
-/* No fault of the review replaces a pod, so the simulation never loses an emptyDir. */
+/* None of the review's faults replaces a pod, so the simulation never loses an emptyDir. */
 static void empty_dir_add(struct review *review, const struct fact *fact)
 {
     const struct world *world = review->search->world;
@@ -82,7 +86,7 @@ static void empty_dir_add(struct review *review, const struct fact *fact)
     if (id == 0)
         return;
     struct review_finding *finding = finding_add(review, FINDING_NO_VOLUME, fact->component);
-    /* A Redis may be only a cache, but whoever turns on its AOF expects the data to last. */
+    /* A Redis may be only a cache, but a user who turns on its AOF expects the data to last. */
     finding->severity = component_at(world, id)->kind != KIND_STORE  ? SEVERITY_HIGH
                         : parameter_get(world, id, STORE_APPENDONLY) ? SEVERITY_MEDIUM
                                                                      : SEVERITY_NOTE;

@@ -2,7 +2,7 @@
 #include "lab/import/folder.h"
 #include "lab/review/search.h"
 
-#define LONG_WAIT_NS  (5 * SECOND_NS) /* The users of the model have given up by then. */
+#define LONG_WAIT_NS  (5 * SECOND_NS) /* The model's users have given up by then. */
 #define SHORT_WAIT_NS (2 * SECOND_NS)
 
 /* A few requests that were in flight at the wrong moment are not worth a finding. */
@@ -11,7 +11,7 @@ static bool is_many(uint64_t failed, uint64_t all)
     return failed * 50 > all;
 }
 
-/* Whether the files, and not only the assumptions, explain why the threads have run out. */
+/* Returns true if the files, and not only the assumptions, explain why the threads ran out. */
 static bool is_exhaustion_founded(const struct review *review, uint32_t caller,
                                   const struct backend_call *call)
 {
@@ -38,10 +38,11 @@ static enum harm harm_of(const struct review *review, const struct trial *trial,
         !is_startup_order(review, trial->caller, id)) {
         struct backend_call call = backend_call_of(review, trial->caller, id);
         const struct fact *timeout = review_fact(review, trial->caller, FACT_TIMEOUT, call.address);
-        /* Another service may well need the few seconds that the owner has given it. */
+        /* Another HTTP service may really need a timeout of several seconds that was set
+         * explicitly. */
         const bool is_http = component_at(review->search->world, id)->kind == KIND_SERVER,
                    is_set = timeout && timeout->basis == BASIS_READ;
-        /* No request is unrelated to the store that has the sessions. */
+        /* Every request depends on the session store, so none counts as unrelated. */
         if (trial->is_saturated && call.is_direct && !call.has_sessions &&
             is_many(trial->counts.unrelated_failed, trial->counts.unrelated) &&
             is_exhaustion_founded(review, trial->caller, &call))
@@ -89,7 +90,7 @@ static uint64_t failed_tenths(const struct trial *trial)
     return all ? (10 * (counts->failed + counts->unrelated_failed) + all / 2) / all : 0;
 }
 
-/* An owner who has chosen a timeout of a few seconds already knows about the call. */
+/* A user who has chosen a timeout of a few seconds already knows about the call. */
 static bool is_chosen_timeout(const struct review *review, const struct finding_origin *origin)
 {
     const struct backend_call call =
@@ -97,7 +98,7 @@ static bool is_chosen_timeout(const struct review *review, const struct finding_
     return call.timeout_ns != 0 && call.timeout_ns <= 2 * LONG_WAIT_NS;
 }
 
-/* Whether a is worse than b.  Among equals, a finding about the owner's own components comes
+/* Returns true if a is worse than b. On a tie, a finding about the user's own components comes
  * before one about an outside service, of which less is known. */
 static bool is_worse(const struct review *review, const struct finding_origin *a,
                      const struct finding_origin *b)
@@ -106,7 +107,8 @@ static bool is_worse(const struct review *review, const struct finding_origin *a
         return a->harm < b->harm;
     if (a->harm == HARM_LOSS)
         return a->trial->lost[a->component] > b->trial->lost[b->component];
-    /* Nearly every project keeps the pool's default timeout, so other findings tell more. */
+    /* Nearly every project keeps the pool's default timeout, so other findings are more
+     * informative. */
     bool is_sql = review_is_sql(review->search->world, a->component);
     if (a->harm <= HARM_WAITS && is_sql != review_is_sql(review->search->world, b->component))
         return !is_sql;
@@ -128,7 +130,8 @@ static bool is_worse(const struct review *review, const struct finding_origin *a
                : a->trial->part.fault == SPOF_HANG && b->trial->part.fault != SPOF_HANG;
 }
 
-/* Each component keeps its worst failure and its worst loss. */
+/* Adds a candidate finding. Only the worst failure and the worst data loss of each component are
+ * kept. */
 static void origin_offer(const struct review *review, struct finding_origin *origins,
                          uint32_t *count, struct finding_origin origin)
 {
@@ -190,7 +193,7 @@ static bool is_same_cause(const struct review *review, const struct finding_orig
            component_at(world, a->component)->kind == component_at(world, b->component)->kind;
 }
 
-/* Returns the line that decides how long the caller waits, or NULL if the harm is no wait. */
+/* Returns the fact that decides how long the caller waits, or NULL if the harm is not a wait. */
 static const struct fact *timeout_fact_of(const struct review *review,
                                           const struct finding_origin *origin)
 {
@@ -213,7 +216,8 @@ static bool is_wait_certain(const struct review *review, const struct finding_or
                                call.address);
 }
 
-/* Whether one change fixes both.  A question never absorbs a statement, which may fail CI. */
+/* Returns true if one change fixes both. A confirmed finding is never merged into a question,
+ * because only confirmed findings can fail CI. */
 static bool is_same_timeout(const struct review *review, const struct finding_origin *kept,
                             const struct finding_origin *other)
 {
@@ -223,8 +227,9 @@ static bool is_same_timeout(const struct review *review, const struct finding_or
            (is_wait_certain(review, kept) || !is_wait_certain(review, other));
 }
 
-/* Names the later waits that have the same timeout as the first, and leaves of each only the
- * finding that requests fail while its component is down. */
+/* Merges the later waits that have the same timeout into the first finding, and names them in
+ * its remark. Each of them remains only as a finding that requests fail while its component is
+ * down. */
 static void timeouts_merge(const struct review *review, struct finding_origin *origins,
                            uint32_t count, struct review_finding *finding)
 {

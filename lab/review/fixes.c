@@ -1,4 +1,7 @@
-/* Simulates the fixes of a finding and judges them.  It also words the findings about instances. */
+/*
+ * Simulates the fixes of a finding and evaluates them. It also writes the text of the findings
+ * about failed instances.
+ */
 #include "lab/review/search.h"
 
 bool planner_cite(const struct planner *planner, uint32_t id, const char *key, const char *target)
@@ -31,7 +34,7 @@ void fix_set(const struct planner *planner, struct fix_words words, const char *
     fix_try(planner, words, commands);
 }
 
-/* --- an instance that fails --- */
+/* --- Instance failures ------------------------------------------------------------------------ */
 
 static void replicas_plan(const struct planner *planner, bool is_single)
 {
@@ -61,7 +64,8 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
 {
     struct review *review = planner->review;
     char commands[256];
-    /* Whoever has raised nginx's default of 60 s has streams or long requests that need it. */
+    /* A project that has raised nginx's default of 60 s probably has streams or long requests
+     * that need it. */
     for (const struct fact *fact = review->facts.rows;
          fact < review->facts.rows + review->facts.count; fact++)
         if (strcmp(fact->key, "timeout_server") == 0 && fact->number > 60)
@@ -81,7 +85,7 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
             commands);
 }
 
-/* Says what the declaration means for this finding: how many instances it creates. */
+/* Cites the component's declaration, with the number of instances that it creates. */
 static void declaration_cite(const struct planner *planner)
 {
     struct review *review = planner->review;
@@ -239,7 +243,7 @@ static uint64_t harm_count(enum harm harm, const struct review_counts *counts)
     return by_harm[harm];
 }
 
-/* The counts reflect the assumed load, so an outcome says only in which direction they move. */
+/* The counts depend on the assumed load, so an outcome reports only the direction of the change. */
 static const char *outcome_of(const struct review *review, const struct finding_draft *draft,
                               const struct review_counts *counts)
 {

@@ -1,4 +1,6 @@
-/* The template of outage.lab, which lists the assumed settings with their present values. */
+/*
+ * Writes the template for outage.lab, which lists the assumed settings with their current values.
+ */
 #include <string.h>
 
 #include "lab/review/report.h"
@@ -40,8 +42,8 @@ static const char *declared_name(const struct script_line *line, enum kind_id ki
                : NULL;
 }
 
-/* Appends ` key=value` from the component's declaration or its last `set`, if either has it.  The
- * value comes from the script and not from the world, so that it keeps the owner's spelling. */
+/* Appends ` key=value` from the component's declaration or its last `set`, if either has it. The
+ * value comes from the script rather than the world, so that it appears as the user wrote it. */
 static bool setting_add(struct text *text, const struct script_line *declaration,
                         struct script_cursor rest, const char *name, const char *key)
 {
@@ -58,8 +60,8 @@ static bool setting_add(struct text *text, const struct script_line *declaration
     return value != NULL;
 }
 
-/* The review adds its own client only after outage.lab, and the hosts of clients and of the
- * simulation's plumbing are not the owner's. */
+/* Returns true if the component is the user's own. That excludes the client that the review adds
+ * after outage.lab, and hosts that have only clients or simulated infrastructure. */
 static bool is_owners(const struct review *review, const struct topic *topic, const char *name)
 {
     if (review->search->has_unrelated && strcmp(name, UNRELATED) == 0)

@@ -1,4 +1,7 @@
-/* Findings about lost writes.  A loss is stated only as far as the files say what is stored. */
+/*
+ * Writes the findings about lost writes. A loss is stated as a fact only to the extent that the
+ * files show what is stored.
+ */
 
 #include "lab/base/words/words.h"
 #include "lab/review/search.h"
@@ -116,7 +119,7 @@ static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, st
     bool has_aof = parameter_get(planner->world, planner->id, STORE_APPENDONLY) != 0;
     planner_cite(planner, planner->id, "appendonly", NULL);
     bool is_unread = finding->is_question;
-    /* What was not read could also add a volume. */
+    /* A file that was not read could also add a volume. */
     if (!is_ephemeral && !is_unread)
         planner_cite(planner, planner->id, FACT_UNMOUNTED, NULL);
     enum redis_content content = content_cite(planner);

@@ -1,4 +1,4 @@
-/* What all findings have in common: their kind, their facts, their fixes and their order. */
+/* Implements what all findings share: their kinds, evidence, fixes and ranking. */
 #include <assert.h>
 
 #include "lab/import/common/plan.h"
@@ -141,9 +141,9 @@ const char *basis_label(enum fact_basis basis, enum language language)
     return labels[basis].in[language];
 }
 
-/* The order is by severity.  Among the medium findings, statements come before questions, and what
- * applies to most projects comes last.  Within a group, each kind appears once before any appears
- * again, so that a short report shows different problems. */
+/* Findings are ordered by severity. Among the medium findings, confirmed ones come before
+ * questions, and those that apply to most projects come last. Within a group, each kind appears
+ * once before any appears again, so that a short report shows different problems. */
 static unsigned rank_of(const struct review_search *search, uint32_t index)
 {
     const struct review_finding *finding = &search->drafts[index]->finding;
@@ -163,7 +163,8 @@ static unsigned rank_of(const struct review_search *search, uint32_t index)
     return (2 * group + is_repeat) * FINDING_KINDS + finding->kind;
 }
 
-/* This is the one place that keeps a finding with an unknown fact from being a statement. */
+/* Phrases a finding that depends on an unknown fact as a question, and caps its severity at
+ * medium. No other code does this. */
 static void question_settle(const struct review *review, struct review_finding *finding)
 {
     char consequence[REVIEW_TEXT_BYTES];

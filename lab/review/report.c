@@ -1,4 +1,7 @@
-/* A review for people, as wrapped text or as Markdown.  Both have the same sentences. */
+/*
+ * Writes the human-readable review, as wrapped text or as Markdown. Both forms have the same
+ * sentences.
+ */
 #include "lab/review/report.h"
 
 #include <sys/ioctl.h>
@@ -40,7 +43,8 @@ static void evidence_write(struct writer *writer, const struct review_evidence *
     }
 }
 
-/* Whoever fixes only the containers that are listed would still have an outage. */
+/* Notes that the list is incomplete, because restart policies for only the listed containers
+ * would still leave an outage. */
 static void omitted_write(struct writer *writer, const struct review_finding *finding,
                           uint32_t shown)
 {
@@ -229,8 +233,9 @@ static bool layout_fits(struct writer writer)
     return lines <= LINES_MAX;
 }
 
-/* A single instance is no news to its owner.  A note or a question without evidence appears only if
- * nothing else does.  A setting without effect is certain and quick to fix, so it has a place. */
+/* Chooses the findings for a short report. Single instances are skipped because the user already
+ * knows about them. A note or a question without evidence appears only if nothing precedes it. A
+ * setting without effect is certain and quick to fix, so one is always included. */
 static void findings_choose(struct writer *writer)
 {
     const struct review *review = writer->review;

@@ -1,4 +1,4 @@
-/* The forms in which a review is written.  All but the last need a finished search. */
+/* Declares the output formats of a review. All but the last function need a finished search. */
 #ifndef LAB_REVIEW_REPORT_H
 #define LAB_REVIEW_REPORT_H
 

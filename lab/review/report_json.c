@@ -1,4 +1,4 @@
-/* A review as a JSON document of the schema outage.review/1. */
+/* Writes a review as a JSON document with the schema outage.review/1. */
 #include "lab/output/export/json.h"
 #include "lab/review/report.h"
 

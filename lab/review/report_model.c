@@ -1,4 +1,7 @@
-/* The beginning of a report: what was chosen, what was reviewed and what was not. */
+/*
+ * Writes the beginning of a report, which says which deployment was chosen and what was and was not
+ * reviewed.
+ */
 #include "lab/review/report_writer.h"
 
 /* Calls are inferred from names and addresses, so only the full report lists them. */

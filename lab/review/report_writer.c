@@ -1,4 +1,7 @@
-/* Writes a report's lines as wrapped text or as Markdown, in which users' text stays text. */
+/*
+ * Writes a report's lines as wrapped text or as Markdown. Text from the user's files is escaped so
+ * that it is never interpreted as markup.
+ */
 #include "lab/review/report_writer.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What the files of the report for people share. */
+/* Declares the writer shared by the files that produce the human-readable report. */
 #ifndef LAB_REVIEW_REPORT_WRITER_H
 #define LAB_REVIEW_REPORT_WRITER_H
 
@@ -14,11 +14,12 @@ enum block { HEADING, PARAGRAPH, ITEM };
 
 /* How much a report shows. */
 struct layout {
-    uint32_t findings; /* These are shown in full. */
-    uint32_t briefs;   /* So many more are shown with only their question or their first fact. */
-    uint32_t facts;    /* Of each finding. */
-    uint32_t names;    /* Of each list. */
-    bool has_extras;   /* Minor notes, and how to correct the model. */
+    uint32_t findings; /* The number of findings shown in full. */
+    /* The number of further findings shown with only their question or their first fact. */
+    uint32_t briefs;
+    uint32_t facts;  /* The facts shown per finding. */
+    uint32_t names;  /* The names shown per list. */
+    bool has_extras; /* Minor notes, and how to correct the model. */
 };
 
 struct writer {
@@ -28,14 +29,15 @@ struct writer {
     struct layout layout;
     uint32_t shown[FINDINGS_SHOWN], shown_count; /* The findings of a short report. */
     int cells;
-    const char *prefix; /* It starts the next line of text, and later lines are indented as far. */
+    /* The prefix of the next line of text. Continuation lines are indented by its width. */
+    const char *prefix;
     int indent;
 };
 
 /* Writes wrapped text or Markdown.  `prefix` is for the text form only. */
 __attribute__((format(printf, 4, 5))) void report_say(struct writer *writer, enum block block,
                                                       const char *prefix, const char *format, ...);
-/* Writes a line that lists whole names. */
+/* Writes a line that lists names, omitting whole names if the list is too long. */
 void report_names(struct writer *writer, const char *label, const struct variables *names);
 /* Writes a command that has the project's folder between these two texts. */
 void report_command(struct writer *writer, const char *label, const char *before,

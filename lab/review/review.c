@@ -1,5 +1,7 @@
-/* The stages of a review: calibration, a run without faults, the faults and capacity, and the
- * fixes. */
+/*
+ * Runs the stages of a review: calibration, a baseline run without faults, the fault and capacity
+ * trials, and the fixes.
+ */
 #include "lab/import/import.h"
 #include "lab/base/words/printable.h"
 #include "lab/import/common/plan.h"
@@ -57,7 +59,8 @@ static void capacities_plan(struct review *review)
     const struct review_search *search = review->search;
     uint64_t cpu_ns = search->cpu_ns;
     uint32_t locking = 0, apps = 0;
-    /* A stack sets `service` too, so the parameter itself cannot tell who has chosen it. */
+    /* A stack preset also sets `service`, so the parameter alone does not show whether the user
+     * chose it. */
     bool is_corrected = facts_is_corrected(&review->facts, "service");
     for (uint32_t id = 0; (id = component_next(search->world, id, KIND_SERVER)) != 0;) {
         bool is_app = review_fact(review, id, FACT_APP, NULL) != NULL;
@@ -112,8 +115,8 @@ static bool calibration_continue(struct review *review, const struct trial *last
 
 /* --- faults --- */
 
-/* Nothing is known about how an outside service is run, so only the owner's reaction to its hang
- * is tested.  The same holds for an app that no file deploys. */
+/* Nothing is known about how an outside service is run, so the only test is how the user's
+ * system reacts when it hangs. The same applies to an app that no file deploys. */
 static void faults_plan(struct review *review)
 {
     const struct review_search *search = review->search;
@@ -151,7 +154,8 @@ static void baseline_plan(struct review *review)
     trial_add(review, TRIAL_BASELINE, "", NULL)->window_ns = 16 * SECOND_NS;
 }
 
-/* An assumed load that the system cannot carry says nothing about the owner's, so it is lowered. */
+/* Evaluates the baseline run. If the system cannot handle an assumed load, that says nothing
+ * about the real load, so the assumption is lowered. */
 static void baseline_judge(struct review *review, const struct trial *trial)
 {
     struct review_search *search = review->search;
@@ -304,7 +308,8 @@ bool review_step(struct review *review, uint64_t max_events)
 
 /* --- opening and closing --- */
 
-/* JSON is YAML.  --summary-export has the rate in http_reqs, and handleSummary in its `values`. */
+/* JSON is parsed as YAML. --summary-export puts the rate in http_reqs, and handleSummary puts it
+ * in http_reqs.values. */
 static bool k6_read(struct review *review)
 {
     struct import import = {.file = review->options.k6_summary,

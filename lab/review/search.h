@@ -1,4 +1,4 @@
-/* What the files of the review share. */
+/* Declares the internal state and functions that the review's files share. */
 #ifndef LAB_REVIEW_SEARCH_H
 #define LAB_REVIEW_SEARCH_H
 
@@ -10,7 +10,7 @@
 
 enum trial_type { TRIAL_CAPACITY, TRIAL_BASELINE, TRIAL_FAULT, TRIAL_SCRIPT };
 
-/* One run of the world with some more commands. */
+/* One run of the world with additional commands. */
 struct trial {
     enum trial_type type;
     char *script;
@@ -21,14 +21,14 @@ struct trial {
     uint64_t inspected;     /* What `inspect` has read. */
     struct review_fix *fix; /* The fix that it tries, or NULL. */
     struct review_counts counts;
-    uint64_t *lost;     /* Acknowledged writes, by the id of the component that had them. */
+    uint64_t *lost;     /* Lost acknowledged writes, by the ID of the component that stored them. */
     uint32_t caller;    /* The app that waits longest for the failing component, or 0. */
     bool is_saturated;  /* All threads of the caller were busy at the fault's end. */
     char repairs[1024]; /* The commands that ended the fault, each scheduled with `at`. */
     char error[REVIEW_TEXT_BYTES];
 };
 
-/* What makes a finding one, and therefore what its fixes have to improve. */
+/* The harm that makes a result a finding, and that its fixes have to reduce. */
 enum harm { HARM_SPREADS, HARM_RESTARTS, HARM_LOSS, HARM_WAITS, HARM_STAYS_DOWN, HARM_FAILURES };
 
 struct finding_origin {
@@ -46,17 +46,18 @@ struct finding_draft {
 struct review_search {
     enum { STAGE_CALIBRATION, STAGE_BASELINE, STAGE_FAULTS, STAGE_FIXES, STAGE_DONE } stage;
     char *imported;          /* The world before the options are applied. */
-    struct session *session; /* It has built `imported`, and never runs. */
+    struct session *session; /* A session that has built `imported` and is never run. */
     struct world *world;
-    uint32_t ids;     /* One more than the highest id of a component. */
-    uint32_t client;  /* The first, which has the main load. */
-    bool *is_entry;   /* By id: every request of the first client may pass through it. */
-    bool *is_reached; /* By id: some client's requests arrive there. */
+    uint32_t ids;    /* One more than the highest id of a component. */
+    uint32_t client; /* The first client, which carries the main load. */
+    /* By ID: the component is on the first client's path, up to and including its first servers. */
+    bool *is_entry;
+    bool *is_reached; /* By ID: some client's requests reach the component. */
     bool has_unrelated;
     size_t world_bytes;     /* The length of the review's world without the unrelated client. */
-    uint64_t load, cpu_ns;  /* These override the world's own unless they are 0. */
-    uint64_t measured_rate; /* Of the k6 summary, or 0. */
-    unsigned rounds;        /* Of the current stage. */
+    uint64_t load, cpu_ns;  /* These override the world's own values unless they are 0. */
+    uint64_t measured_rate; /* The request rate in the k6 summary, or 0. */
+    unsigned rounds;        /* The rounds of the current stage. */
     struct trial **trials;
     uint32_t trial_count, next, stage_first;
     struct finding_draft **drafts;
@@ -78,10 +79,11 @@ bool review_is_sql(const struct world *world, uint32_t id);
 void review_describe(struct review *review);
 /* Writes `world` for the search's current load and CPU time. */
 void review_world_write(struct review *review);
-/* Whether the caller sends requests to the target, directly or through a Kubernetes Service. */
+/* Returns true if the caller sends requests to the target, directly or through a Kubernetes
+ * Service. */
 bool review_calls(const struct review *review, uint32_t caller, uint32_t target);
 
-/* Whether the server has a pool of threads that can run out. */
+/* Returns true if the server has a thread pool that can be exhausted. */
 bool review_has_threads(const struct review *review, uint32_t id);
 /* Writes the client whose requests need only a thread of the server at this address. */
 void review_unrelated_write(const struct review *review, FILE *to, const char *address);
@@ -91,10 +93,11 @@ void review_unrelated_write(const struct review *review, FILE *to, const char *a
 /* What is known about one app's calls to one component. */
 struct backend_call {
     const char *address; /* The component's name, or that of its Service. */
-    bool is_direct;      /* Requests wait for the reply, which is not so for a broker. */
+    bool is_direct;      /* Requests wait for the reply, which is not the case for a broker. */
     bool has_sessions;
-    bool has_value;      /* The files give a timeout or a default, although it may be overridden. */
-    uint64_t timeout_ns; /* Of the pool for a database.  It is 0 if the model does not have it. */
+    bool has_value; /* The files give a timeout or a default, although it may be overridden. */
+    /* For a database, the pool's connectionTimeout. It is 0 if the model has no value. */
+    uint64_t timeout_ns;
     struct fact unknown; /* If its basis is BASIS_UNKNOWN, it says why the timeout is unknown. */
 };
 
@@ -106,7 +109,7 @@ uint32_t review_caller(const struct review *review, uint32_t target);
  * be in another app that gets its timeout from the same line. */
 const struct fact *review_blocking_read(const struct review *review, const char *app,
                                         const char *address);
-/* Whether apps call the component, but only from background threads. */
+/* Returns true if apps call the component only from background threads. */
 bool review_is_background(const struct review *review, uint32_t target);
 
 /* --- trial.c --- */
@@ -137,9 +140,9 @@ void trial_free(struct trial *trial);
  * `consequence`.  The result stays valid until findings_rank. */
 struct review_finding *finding_add(struct review *review, enum finding_kind kind,
                                    const char *component);
-/* Lists a fact that the finding depends on, and copies its text.  It ignores NULL and a fact
- * without a text.  An unknown fact makes the finding a question, and the caller then writes
- * `question` and words `consequence` as a condition. */
+/* Adds a fact to the finding's evidence, and copies its text. NULL and facts without a text are
+ * ignored. An unknown fact makes the finding a question, in which case the caller writes
+ * `question` and phrases `consequence` as a condition. */
 void finding_cite(struct review_finding *finding, const struct fact *fact);
 /* Returns why a setting of this component is unknown, or NULL.  Unlike facts_find_unknown, it also
  * considers FACT_ANY_PROPERTY and FACT_UNMATCHED. */
@@ -162,7 +165,7 @@ void file_findings_collect(struct review *review);
 
 /* --- fixes.c, timeouts.c, losses.c --- */
 
-/* A finding of a fault trial, whose facts, words and fixes are being worked out. */
+/* A finding from a fault trial whose evidence, text and fixes are being worked out. */
 struct planner {
     struct review *review;
     struct review_finding *finding;
@@ -178,20 +181,20 @@ struct fix_words {
 
 /* Cites the fact, or else why it is unknown.  Returns whether there is either. */
 bool planner_cite(const struct planner *planner, uint32_t id, const char *key, const char *target);
-/* Cites a sentence of the review's own.  `place` may be NULL. */
+/* Cites a sentence that the review has written itself. `place` may be NULL. */
 void finding_cite_text(struct review_finding *finding, enum fact_basis basis,
                        const struct fact *place, const char *text);
 /* Adds a fix and queues its trial, unless the finding is full or there are no commands. */
 void fix_try(const struct planner *planner, struct fix_words words, const char *commands);
 /* Tries these settings in the finding's component. */
 void fix_set(const struct planner *planner, struct fix_words words, const char *settings);
-/* The precondition and the risk of giving this component a volume. */
+/* Returns the precondition and the risk of giving this component a volume. */
 struct fix_words volume_words(const struct review *review, uint32_t id, const char *change);
 /* Each adds a finding's facts, consequence and fixes. */
 void timeout_plan(const struct planner *planner);
 void loss_plan(const struct planner *planner);
 void fixes_plan(struct review *review, struct finding_draft *draft);
-/* Words the outcomes of the finished trials, and recommends a fix if one has helped. */
+/* Describes the outcomes of the finished trials, and recommends a fix if one has helped. */
 void fixes_judge(struct review *review, struct finding_draft *draft);
 
 #endif

@@ -1,4 +1,6 @@
-/* The imported system: its components as the report lists them, and the world that the trials run.
+/*
+ * Describes the imported system. It lists the components for the report, and writes the world that
+ * the trials run.
  */
 #include "lab/import/common/plan.h"
 #include "lab/review/search.h"
@@ -29,7 +31,8 @@ const struct fact *review_fact(const struct review *review, uint32_t id, const c
     return facts_find(&review->facts, review_name(review, id), key, target);
 }
 
-/* A Service only forwards, and a Deployment's further pods are the same component to its owner. */
+/* A Service only forwards requests, and the user regards a Deployment's additional pods as one
+ * component, so neither is listed. */
 static bool is_hidden(const struct review *review, uint32_t id)
 {
     const struct fleet *fleet = fleet_with(review->search->world, id);
@@ -138,7 +141,7 @@ static void summary_write(const struct review *review, uint32_t id, struct revie
         text_add(to, TR("a simulated consumer", "시뮬레이션용 컨슈머"));
 }
 
-/* A config or discovery server is not on the way of any request. */
+/* A config or discovery server is not on the path of any request. */
 static bool is_for_startup(const struct review *review, uint32_t caller, uint32_t target)
 {
     const struct world *world = review->search->world;
@@ -180,7 +183,7 @@ static void component_list(struct review *review, uint32_t id, bool *is_listed)
         }
 }
 
-/* Marks the balancers and the first servers on a request's way. */
+/* Marks the balancers and the first servers on a request's path. */
 static void entry_mark(struct review *review, uint32_t id)
 {
     struct review_search *search = review->search;

@@ -1,5 +1,7 @@
-/* Findings about an app that waits for a failing backend: their facts, their words and their fixes.
- * The advice depends only on the call, so that the same cause always gets the same advice. */
+/*
+ * Writes the evidence, text and fixes of findings about an app that waits for a failing backend.
+ * The advice depends only on the call, so that the same cause always gets the same advice.
+ */
 
 #include "lab/base/words/words.h"
 #include "lab/import/project/spring/runtime.h"
@@ -12,8 +14,8 @@ enum { REDIS_TIMEOUT_MS = 200, TRIAL_TIMEOUT_MS = 500, BLOCKING_MARGIN_MS = 1000
 
 /* --- trials --- */
 
-/* Adds the settings that give the calls to the component this timeout and leave the others alone.
- */
+/* Appends the settings that give the calls to the component this timeout, and leave other calls
+ * unchanged. */
 static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t timeout_ns,
                         struct text *to)
 {
@@ -50,7 +52,7 @@ static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t
 
 /* What a fix changes in each caller. */
 struct caller_change {
-    uint64_t timeout_ns;  /* With 0, the timeout stays as it is. */
+    uint64_t timeout_ns;  /* 0 leaves the timeout unchanged. */
     const char *optional; /* The address whose calls become optional, or NULL. */
     const char *settings; /* Any further settings, or NULL. */
 };
@@ -101,7 +103,7 @@ static void database_fixes(const struct planner *planner, uint32_t caller,
     else
         text_printf(&text, "%s.connection-timeout: %u",
                     primary ? primary->text : "spring.datasource.hikari", TRIAL_TIMEOUT_MS);
-    /* HikariCP needs the validation to end before the wait does. */
+    /* HikariCP requires validationTimeout to be shorter than connectionTimeout. */
     bool has_validation = review_fact(review, caller, "validationTimeout", NULL) != NULL;
     text_add(&text, has_validation ? ", validation-timeout: 250" : "");
     if (call->has_value && call->timeout_ns > TRIAL_TIMEOUT_MS * MS_NS)
@@ -127,7 +129,8 @@ static void database_fixes(const struct planner *planner, uint32_t caller,
                 (struct caller_change){.settings = "connectionTimeout=250 socketTimeout=250"});
 }
 
-/* Tries the change alone, and then with what else may be needed. */
+/* Tries the change alone, and then together with a cache error handler or a circuit breaker if
+ * one may be needed. */
 static void timeout_fixes(const struct planner *planner, uint32_t caller, const char *address,
                           struct fix_words words, struct caller_change change)
 {
@@ -157,8 +160,8 @@ static void timeout_fixes(const struct planner *planner, uint32_t caller, const 
     callers_try(planner, (struct fix_words){both, needs, risk, words.is_trial_value}, change);
 }
 
-/* Nothing says how long the service normally takes, so the advice has no number.  A reader would
- * copy it, and a payment that takes longer would then be charged although its order fails. */
+/* The service's normal latency is unknown, so the advice has no number. A reader would copy it,
+ * and a slower payment would then be charged even though its order fails. */
 static void http_fixes(const struct planner *planner, uint32_t caller,
                        const struct backend_call *call)
 {
@@ -190,7 +193,7 @@ static void http_fixes(const struct planner *planner, uint32_t caller,
         (struct caller_change){.timeout_ns = TRIAL_TIMEOUT_MS * MS_NS});
 }
 
-/* By default, Lettuce keeps using a master that has fallen silent, even after a failover. */
+/* By default, Lettuce keeps using a master that has stopped responding, even after a failover. */
 static void failover_fix(const struct planner *planner, const struct fact *key,
                          struct fix_words words, struct caller_change change)
 {
@@ -270,7 +273,7 @@ static void redis_fixes(const struct planner *planner, uint32_t caller,
         blocking_read_fix(planner);
 }
 
-/* --- facts and words --- */
+/* --- Evidence and text ------------------------------------------------------------------------ */
 
 static void default_cite(const struct planner *planner, uint32_t caller, const struct fact *place,
                          const char *text)
@@ -338,7 +341,8 @@ static void timeout_facts_cite(const struct planner *planner, uint32_t caller,
     finding_cite(finding, review_fact(review, caller, FACT_UNSAFE_CALL, call->address));
     no_effect_cite(planner, review_fact(review, caller, FACT_NO_EFFECT, call->address));
     finding_cite(finding, review_fact(review, caller, FACT_CACHE_ERRORS, call->address));
-    /* A timeout affects every user of the client.  The assumptions need the last lines. */
+    /* A timeout affects every user of the client. The last evidence slots are reserved for
+     * assumptions. */
     for (uint32_t i = 0;
          i < review->facts.count && finding->evidence_count < REVIEW_EVIDENCE_MAX - 5; i++) {
         const struct fact *user = &review->facts.rows[i];

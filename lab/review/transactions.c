@@ -1,3 +1,7 @@
+/*
+ * Reports HTTP calls and message sends inside @Transactional, and simulates each with and without
+ * its fix.
+ */
 #include "lab/review/transactions.h"
 
 #include <inttypes.h>
@@ -69,7 +73,7 @@ static void trials_add(struct review *review, struct review_finding *finding,
     trial->fix = fix;
 }
 
-/* --- an HTTP call --- */
+/* --- HTTP calls ------------------------------------------------------------------------------- */
 
 /* Returns the longest timeout that the app is known to have for HTTP, or else a minute. */
 static uint64_t http_timeout_ms(const struct review *review, uint32_t app)
@@ -86,7 +90,8 @@ static uint64_t http_timeout_ms(const struct review *review, uint32_t app)
     return longest_ns >= MS_NS ? longest_ns / MS_NS : 60000;
 }
 
-/* The app's own pool, threads and timeouts face an API that hangs. */
+/* Writes a world in which the app's own pool, threads and timeouts are tested against an API
+ * that hangs. */
 static void http_script_write(const struct review *review, const char *name, struct text *script)
 {
     const struct world *world = review->search->world;
@@ -175,7 +180,7 @@ static void http_plan(struct review *review, const struct fact *call)
     trials_add(review, finding, fix, script, NULL);
 }
 
-/* --- a send --- */
+/* --- Message sends ---------------------------------------------------------------------------- */
 
 static void orphans_count(struct trial *trial, struct world *world)
 {
@@ -228,7 +233,7 @@ void transactions_plan(struct review *review)
     const struct facts *facts = &review->facts;
     for (const struct fact *fact = facts->rows; fact < facts->rows + facts->count; fact++) {
         bool is_http = strcmp(fact->key, FACT_HTTP_IN_TRANSACTION) == 0;
-        /* An app's facts of one kind are adjacent, so the first of them stands for all. */
+        /* An app's facts of one kind are adjacent, so only the first of them is processed. */
         if ((!is_http && strcmp(fact->key, FACT_SEND_IN_TRANSACTION) != 0) ||
             fact->basis == BASIS_UNKNOWN ||
             (fact > facts->rows && is_fact_of(fact - 1, fact->key, fact->component)))
@@ -249,7 +254,7 @@ static void finding_judge(struct review *review, struct review_finding *finding,
         return;
     finding->counts = before->counts;
     after->fix->counts = after->counts;
-    if (harm == 0) /* The app's timeout or pool has contained it, at least at this load. */
+    if (harm == 0) /* The app's timeout or pool contained the problem, at least at this load. */
         finding->severity = SEVERITY_MEDIUM;
     else if (rest == 0)
         text_add(&TEXT(after->fix->outcome),

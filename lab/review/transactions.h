@@ -1,4 +1,7 @@
-/* Findings about calls inside @Transactional, which are simulated in small worlds of their own. */
+/*
+ * Produces the findings about calls inside @Transactional, which are simulated in small worlds of
+ * their own.
+ */
 #ifndef LAB_REVIEW_TRANSACTIONS_H
 #define LAB_REVIEW_TRANSACTIONS_H
 

@@ -1,11 +1,15 @@
-/* One run: the world warms up, is measured under a fault, recovers, and has its losses counted. */
+/*
+ * Runs one trial, in which the world warms up, is measured under a fault and recovers. The lost
+ * writes are then counted.
+ */
 #include "lab/import/common/plan.h"
 #include "lab/output/report/spof_run.h"
 #include "lab/review/search.h"
 #include "sim/ledger/ledger.h"
 #include "sim/server/server.h"
 
-#define BOOT_NS         (5 * SECOND_NS) /* What has a restart policy is running by then. */
+/* Components with a restart policy are running again by then. */
+#define BOOT_NS         (5 * SECOND_NS)
 #define RECOVERY_END_NS (180 * SECOND_NS)
 
 static struct trial *trial_queue(struct review *review, enum trial_type type, const char *world,
@@ -112,7 +116,8 @@ static void repair(struct trial_worker *worker, const char *verb, const char *na
                     line);
 }
 
-/* An operator starts what no supervisor will, because only then can its losses be counted. */
+/* Starts the stopped processes that have no restart policy, as an operator would, because their
+ * losses can be counted only once they are running. */
 static void stopped_start(struct trial_worker *worker, const struct world *world)
 {
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
@@ -135,7 +140,7 @@ static void losses_count(const struct review *review, struct trial *trial,
         }
 }
 
-/* Does what is due at the end of a phase.  Returns true after the last one. */
+/* Performs the actions at the end of a phase. Returns true after the last phase. */
 static bool phase_end(const struct review *review, struct trial_worker *worker, struct world *world)
 {
     struct trial *trial = worker->trial;

@@ -1,4 +1,7 @@
-/* What happened to the app, in lines: it connected, waits, was disconnected, lost keys. */
+/*
+ * Reports what happens to the user's app, one line per event: it connected, is waiting for a
+ * response, was disconnected or lost keys.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -8,10 +11,12 @@
 
 #define LOOK_NS    (100 * MS_NS)
 #define SILENCE_NS (1 * SECOND_NS)
-#define AWAY_NS    (10 * SECOND_NS) /* redis-cli comes and goes */
-#define NAMED_MOST 12u              /* lost keys; of the others only how many */
+/* Shorter gaps are not reported, because redis-cli connects and disconnects all the time. */
+#define AWAY_NS    (10 * SECOND_NS)
+#define NAMED_MOST 12u /* Maximum number of lost keys listed by name. The rest are only counted.   \
+                        */
 #define KEYS_MOST  1000u
-#define SLOW       90u /* hundredths of the wall's speed */
+#define SLOW       90u /* Below this percentage of real time, the simulation is reported as slow. */
 #define LINE_BYTES 1000u
 
 static void say_line(struct serve *serve, const char *words)
@@ -60,9 +65,9 @@ static uint64_t figure(const struct serve *serve, const char *metric)
     return session_figure(serve->session, name, &value) ? (uint64_t)value.number : 0;
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
+/* --- Lost keys -------------------------------------------------------------------------------- */
 
-/* Its store can be asked again. */
+/* Returns true if the key is in `state` and its Redis server is up again. */
 static bool lost_lately(const struct serve *serve, const struct external_app_key *key,
                         uint32_t state)
 {
@@ -92,14 +97,15 @@ static bool say_keys(struct serve *serve, const struct external_app_key *keys, u
     return found > 0;
 }
 
-/* After a restart.  What is lost is known when the store has read its files. */
+/* Reports the keys lost in a restart. The loss is known only after Redis has loaded its files. */
 static void look_at_keys(struct serve *serve)
 {
     static struct external_app_key keys[KEYS_MOST];
     uint64_t lost = figure(serve, "acked_lost");
     uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->guest);
     uint64_t now_ns = session_now(serve->session);
-    /* An app that writes a lost key again at once takes it out of `acked_lost`. */
+    /* `acked_lost` alone is not enough: an app that rewrites a lost key immediately removes it
+     * from that count. */
     bool untold = fault_ns != 0 && fault_ns >= serve->told.lost_ns &&
                   now_ns >= serve->told.keys_ns + SECOND_NS;
     if (lost <= serve->told.lost && !untold) {
@@ -109,7 +115,7 @@ static void look_at_keys(struct serve *serve)
     serve->told.keys_ns = now_ns;
     const struct external_app_key_counts found = external_app_keys_since(
         served_world(serve), serve->guest, serve->told.lost_ns, keys, KEYS_MOST);
-    uint32_t count = found.lost + found.back; /* they come first */
+    uint32_t count = found.lost + found.back; /* These keys come first in `keys`. */
     count = count < KEYS_MOST ? count : KEYS_MOST;
     bool gone =
         say_keys(serve, keys, count, EXTERNAL_APP_KEY_GONE, "Acknowledged keys were lost: {0}",
@@ -125,7 +131,7 @@ static void look_at_keys(struct serve *serve)
     serve->told.lost_ns = session_now(serve->session);
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 static void look_at_connections(struct serve *serve)
 {
@@ -180,7 +186,8 @@ static void look_at_speed(struct serve *serve)
     serve->told.slow = speed < SLOW;
 }
 
-/* The seconds of a timer run down by themselves: that is no news. */
+/* Returns true if the half-open connections have changed. A keepalive timer that is merely
+ * counting down is not a change. */
 static bool deaf_changed(struct serve *serve)
 {
     const struct serve_deaf *was = &serve->told.deaf, *is = &serve->deaf;

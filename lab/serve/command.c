@@ -1,4 +1,4 @@
-/* outage serve: the words behind it. */
+/* Parses the command-line arguments of `outage serve`. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -7,7 +7,7 @@
 #include "lab/cli/manual.h"
 #include "lab/serve/serve.h"
 
-/* False with the reason on standard error. */
+/* Parses a port number. On failure, prints the reason to standard error and returns false. */
 static bool port_read(const char *words, uint16_t *port, enum language language)
 {
     char *end;
@@ -20,7 +20,7 @@ static bool port_read(const char *words, uint16_t *port, enum language language)
     return false;
 }
 
-/* False with the reason on standard error. */
+/* Returns true for TARGET_OK. Otherwise prints the error to standard error and returns false. */
 static bool target_is_fine(enum target_error error, enum language language)
 {
     if (error != TARGET_OK)

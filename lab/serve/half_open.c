@@ -1,13 +1,16 @@
 /*
- * Connections that have not noticed a power cut, and the keepalive probes that end them.
+ * Tracks the connections that a power cut has left half-open, and the keepalive probes that end
+ * them.
  *
- * This computer's kernel answers the app's probes itself.  So the lab watches for them, and passes
- * them on to the world once the machine is back: its kernel resets the connection.
+ * The real kernel answers the app's probes by itself. This file therefore watches for probes and
+ * forwards them to the simulation once the simulated machine is back, whose kernel then resets the
+ * connection.
  */
 #include "lab/serve/serve_state.h"
 
-#define LOOK_NS   (100 * MS_NS)
-#define SETTLE_NS (300 * MS_NS) /* the app's last ACK may be delayed, and is no probe */
+#define LOOK_NS (100 * MS_NS)
+/* Grace period, so that the app's last, delayed ACK is not mistaken for a probe. */
+#define SETTLE_NS (300 * MS_NS)
 
 static void deaf_forget(struct line *line)
 {
@@ -15,7 +18,8 @@ static void deaf_forget(struct line *line)
     line->counted = line->looked = line->probed = false;
 }
 
-/* False: it is too early to tell, or the probe is on its way. */
+/* Forwards a keepalive probe if one has arrived and the machine is back. Returns false during
+ * the grace period and once a probe has been forwarded. */
 static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uint64_t wall_ns)
 {
     struct line *line = &serve->lines[number];
@@ -33,7 +37,8 @@ static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uin
     return false;
 }
 
-/* A timer that ends before the connection was idle for long enough starts again. */
+/* Reads the keepalive timers of the app's sockets. Expired timers are read again, because a
+ * timer restarts if the connection has not been idle for long enough. */
 static void timers_read(struct serve *serve, const uint32_t *numbers, uint32_t count,
                         uint64_t wall_ns)
 {

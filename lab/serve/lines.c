@@ -1,10 +1,15 @@
-/* What apps say and hear: bytes of sockets on one side, the guest's connections on the other. */
+/*
+ * Relays data between the real sockets of the user's app and the app's connections in the
+ * simulation.
+ */
 #include <string.h>
 
 #include "lab/serve/serve_state.h"
 
-#define OWED_BYTES_MAX (16u << 20)     /* requests of one app that may wait for answers */
-#define LAST_ANSWER_NS (1 * SECOND_NS) /* as long an app that said its last word is waited for */
+#define OWED_BYTES_MAX (16u << 20) /* Maximum size of the unanswered requests on one connection.   \
+                                    */
+/* How long to wait for outstanding responses after the app has closed its sending side. */
+#define LAST_ANSWER_NS (1 * SECOND_NS)
 
 static bool input(struct serve *serve, uint32_t kind, uint32_t number)
 {
@@ -25,7 +30,7 @@ static bool is_answered(const struct serve *serve, uint32_t number)
     return external_app_unanswered(served_world(serve), serve->guest, number) == 0;
 }
 
-/* The app is done with it. */
+/* Closes the connection in the simulation on behalf of the app. */
 static void line_close(struct serve *serve, uint32_t number)
 {
     if (serve->lines[number].open)
@@ -34,7 +39,7 @@ static void line_close(struct serve *serve, uint32_t number)
     line_forget(serve, number);
 }
 
-/* --- what the app says ------------------------------------------------------------------------ */
+/* --- Input from the app ----------------------------------------------------------------------- */
 
 static void on_opened(void *user, uint32_t number, uint32_t port)
 {
@@ -48,7 +53,7 @@ static void on_opened(void *user, uint32_t number, uint32_t port)
     }
 }
 
-/* Something is to be done when all that was asked is answered. */
+/* Marks the connection as having work to do once all its requests have been answered. */
 static void line_wait(struct serve *serve, uint32_t number)
 {
     serve->waiting += !serve->lines[number].waits;
@@ -74,7 +79,8 @@ static void line_answered(struct serve *serve, uint32_t number)
     }
 }
 
-/* One request on its way.  False: the connection is no more. */
+/* Sends the parsed request into the simulation. Returns false if the connection had to be
+ * closed. */
 static bool line_say(struct serve *serve, uint32_t number)
 {
     struct line *line = &serve->lines[number];
@@ -93,7 +99,7 @@ static bool line_say(struct serve *serve, uint32_t number)
     return true;
 }
 
-/* False: the connection is no more. */
+/* Handles one result of the parser. Returns false if the connection was closed. */
 static bool line_found(struct serve *serve, uint32_t number, enum resp_parser_found found)
 {
     struct line *line = &serve->lines[number];
@@ -107,7 +113,8 @@ static bool line_found(struct serve *serve, uint32_t number, enum resp_parser_fo
     return false;
 }
 
-/* What came at once was written at once: a pipeline is one write(). */
+/* Handles data from the app. Requests that arrive together are sent together, because a pipeline
+ * is one write(). */
 static void on_said(void *user, uint32_t number, const char *at, size_t bytes)
 {
     struct serve *serve = user;
@@ -132,7 +139,8 @@ static void on_said(void *user, uint32_t number, const char *at, size_t bytes)
     }
 }
 
-/* `printf 'PING\r\n' | nc` closes its half at once, and still wants the answer. */
+/* Handles the end of the app's input. A client such as `echo PING | nc` half-closes the
+ * connection immediately but still expects the response. */
 static void on_ended(void *user, uint32_t number, bool gone)
 {
     struct serve *serve = user;
@@ -160,7 +168,7 @@ struct sockets_callbacks lines_callbacks(struct serve *serve)
         .user = serve, .opened = on_opened, .said = on_said, .ended = on_ended, .rests = on_rests};
 }
 
-/* --- what it hears ---------------------------------------------------------------------------- */
+/* --- Output to the app ------------------------------------------------------------------------ */
 
 void lines_hear(struct serve *serve, const struct external_app_output *output)
 {

@@ -1,4 +1,7 @@
-/* What the user should know about the app now.  The screen and --plain use the same words. */
+/*
+ * Builds the notes that tell the user about the app's current state. The screen and --plain use the
+ * same text.
+ */
 #include <string.h>
 
 #include "lab/serve/serve.h"
@@ -6,7 +9,8 @@
 #include "sim/net/external_ports.h"
 #include "sim/redis/store.h"
 
-/* English for one, English for several, Korean.  {0} is the count, {1} the seconds. */
+/* `words` holds the English singular, English plural and Korean templates. {0} is the count and
+ * {1} the seconds. */
 static void counted_add(struct text *to, const char *const words[3], uint32_t count,
                         uint64_t seconds, enum language language)
 {
@@ -43,7 +47,8 @@ static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum langua
                     language);
 }
 
-/* An app sends each store the same commands: the longest list is shown. */
+/* Lists the unsupported commands. An app sends the same commands to every Redis server, so only
+ * the longest list is shown. */
 static void missing_add(struct text *to, const struct world *world, enum language language)
 {
     const char *names = "";
@@ -68,7 +73,8 @@ static void password_add(struct text *to, const struct world *world, enum langua
                         "사용자 이름을 default로 지정하세요."));
 }
 
-/* Without the log Redis touches its disk only when it saves. */
+/* Explains why a full disk has no effect yet: without the AOF, Redis writes to disk only for a
+ * snapshot. */
 static void disk_add(struct text *to, const struct world *world, enum language language)
 {
     static const char *const words[][2] = {

@@ -1,4 +1,4 @@
-/* Simulated time beside the wall's clock.  See pace.h. */
+/* Keeps simulated time in step with the wall clock. See pace.h. */
 #include "lab/serve/pace.h"
 
 #define SPEED_OVER_NS UINT64_C(1000000000)

@@ -1,39 +1,42 @@
 /*
- * The clock of the wall and simulated time, side by side: a second here is a second there.
+ * Keeps simulated time in step with the wall clock.
  *
- * Where the computer is too slow, or the program was stopped for a while, the world falls behind:
- * it never jumps over what apps would have lived through.
+ * If the computer is too slow or the program was suspended, the simulation falls behind. It never
+ * skips time that connected apps would have experienced.
  */
 #ifndef LAB_SERVE_PACE_H
 #define LAB_SERVE_PACE_H
 
 #include <stdint.h>
 
-/* Nobody may leave the world alone for longer than PACE_LOOK_NS: what passes beyond
- * PACE_MOST_NS did not pass in it. */
+/* The caller must update the simulation at least every PACE_POLL_NS. Any part of a gap beyond
+ * PACE_MAX_GAP_NS is not simulated. */
 #define PACE_LOOK_NS UINT64_C(100000000)
 #define PACE_MOST_NS UINT64_C(250000000)
 
 struct pace {
-    uint64_t wall_ns, world_ns;             /* together */
-    uint64_t seen_ns;                       /* the wall, last */
-    uint64_t since_wall_ns, since_world_ns; /* where the speed is measured from */
-    uint32_t speed;                         /* of the last whole second, in hundredths */
+    /* A wall-clock time and the simulated time that corresponds to it. */
+    uint64_t wall_ns, world_ns;
+    uint64_t seen_ns;                       /* The latest wall-clock time seen. */
+    uint64_t since_wall_ns, since_world_ns; /* Start of the current speed measurement. */
+    uint32_t speed;                         /* Speed over the last full second, in percent. */
 };
 
-/* From here on they go side by side. */
+/* Aligns the two clocks at the given times. */
 void pace_begin(struct pace *pace, uint64_t wall_ns, uint64_t world_ns);
 
-/* Where the world should be now; never less than before. */
+/* Returns the time that the simulation should have reached by now. The result does not decrease
+ * unless the clocks are realigned. */
 uint64_t pace_due(struct pace *pace, uint64_t wall_ns);
 
-/* The world came only so far in the time that it had: it goes on from there. */
+/* Records that the simulation only reached `world_ns` in the time available, and realigns the
+ * clocks there. */
 void pace_fell_behind(struct pace *pace, uint64_t world_ns);
 
-/* When the wall's clock shows this simulated time. */
+/* Returns the wall-clock time at which the simulation should reach `world_ns`. */
 uint64_t pace_wall(const struct pace *pace, uint64_t world_ns);
 
-/* 100: as fast as the wall; 40: x0.4. */
+/* Returns the speed as a percentage of real time: 100 is real time and 40 is 0.4x. */
 uint32_t pace_speed(const struct pace *pace);
 
 #endif

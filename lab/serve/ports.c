@@ -1,4 +1,7 @@
-/* Which part of the world is at which port, and what somebody finds who connects there. */
+/*
+ * Assigns real TCP ports to the simulated Redis servers and Sentinels, and keeps each port open,
+ * silent or refusing according to its component's state.
+ */
 #include <errno.h>
 #include <string.h>
 
@@ -8,11 +11,11 @@
 
 #define FIRST_STORE    16379u
 #define FIRST_SENTINEL 26379u
-#define TRIED_MOST     1000u /* ports, for one part */
+#define TRIED_MOST     1000u /* Maximum number of ports to try for one component. */
 
-/* --- the app's place in the world ------------------------------------------------------------- */
+/* --- Adding the app to the simulation --------------------------------------------------------- */
 
-/* `app`, or `app-2` when that is taken. */
+/* Finds an unused component name, for example `app`, or `app-2` if that is taken. */
 static void free_name(const struct world *world, const char *wanted, char name[32])
 {
     struct text text = {.at = name, .bytes = 32};
@@ -24,7 +27,7 @@ static void free_name(const struct world *world, const char *wanted, char name[3
     }
 }
 
-/* As commands, so that a shared run has them, too. */
+/* Adds the app and its machine through commands, so that a shared run includes them. */
 static bool make_guest(struct serve *serve, struct error *error)
 {
     char machine[32], app[32], line[100];
@@ -37,7 +40,7 @@ static bool make_guest(struct serve *serve, struct error *error)
     return session_line(serve->session, line, error);
 }
 
-/* --- which port ------------------------------------------------------------------------------- */
+/* --- Port assignment -------------------------------------------------------------------------- */
 
 static bool port_put(struct serve *serve, uint32_t part, uint16_t port)
 {
@@ -46,7 +49,8 @@ static bool port_put(struct serve *serve, uint32_t part, uint16_t port)
     return session_input(serve->session, &input);
 }
 
-/* One that refuses now could be taken again, by whoever asks. */
+/* Returns true if the port is already assigned. Trying to bind is not enough, because a port
+ * that currently refuses connections could be bound again. */
 static bool is_ours(const struct serve *serve, uint32_t port)
 {
     for (uint32_t i = 0; i < serve->port_count; i++)
@@ -55,7 +59,7 @@ static bool is_ours(const struct serve *serve, uint32_t port)
     return false;
 }
 
-/* The next port that is free, from `first` on. */
+/* Assigns the first free port at or after `first` to the component. */
 static bool port_find(struct serve *serve, uint32_t part, uint32_t first)
 {
     for (uint32_t port = first; port < first + TRIED_MOST && port <= UINT16_MAX; port++)
@@ -90,7 +94,7 @@ static void find_all(struct serve *serve)
     find_parts(serve, KIND_SENTINEL, FIRST_SENTINEL);
 }
 
-/* The port that a person asked for: that one or none. */
+/* Opens the port that the user asked for. Fails if it is taken, without trying another port. */
 static bool port_asked(struct serve *serve, struct error *error)
 {
     char number[8];
@@ -111,7 +115,8 @@ static bool has_guest(const struct serve *serve)
            component_at(served_world(serve), serve->guest)->kind == KIND_GUEST;
 }
 
-/* What the world has to know.  It is told again when it went back to before that. */
+/* Adds the app to the simulation if necessary and sends it the date and the port assignments.
+ * This is repeated after a rewind to a time before the app was added. */
 static bool introduce(struct serve *serve, struct error *error)
 {
     uint64_t passed_ns = serve->options.wall_ns() - serve->opened_ns;
@@ -142,7 +147,7 @@ bool ports_open(struct serve *serve, struct error *error)
     return serve->port_count != 0;
 }
 
-/* --- what one finds there --------------------------------------------------------------------- */
+/* --- Port states ------------------------------------------------------------------------------ */
 
 static enum port_state state_of(const struct serve *serve, uint32_t part)
 {

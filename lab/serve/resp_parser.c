@@ -1,5 +1,7 @@
-/* Bytes of an app as whole requests.  See resp_parser.h; the order of the checks is that of Redis's
- * networking.c. */
+/*
+ * Parses an app's bytes into complete Redis requests. See resp_parser.h. The checks run in the same
+ * order as in Redis's networking.c.
+ */
 #include "lab/serve/resp_parser.h"
 
 #include <limits.h>
@@ -11,12 +13,12 @@
 
 #define LINE_BYTES_MAX     (64u << 10)  /* PROTO_INLINE_MAX_SIZE */
 #define ARGUMENT_BYTES_MAX (512u << 20) /* proto-max-bulk-len */
-#define KEPT_BYTES         (64u << 10)  /* memory that a connection at rest may keep */
+#define KEPT_BYTES         (64u << 10)  /* Maximum buffer size kept between requests. */
 #define LONG_WORDS         " of more than 1 MiB"
 #define LONG_NAME_BYTES    64u
 #define WRONG              "Protocol error: expected '$', got '?'"
 
-/* --- the request so far ----------------------------------------------------------------------- */
+/* --- The request buffer ----------------------------------------------------------------------- */
 
 static bool room_for(char **at, uint32_t *room, uint32_t bytes)
 {
@@ -44,7 +46,7 @@ static void begin(struct resp_parser *split)
     split->whole = split->long_one = false;
 }
 
-/* Room for so many bytes more; false: they are not kept. */
+/* Reserves `more` bytes in `words`. Returns false if the bytes are to be discarded. */
 static bool words_room(struct resp_parser *split, uint32_t more)
 {
     if (split->long_one)
@@ -64,7 +66,8 @@ static void word_put(struct resp_parser *split, struct string word)
         split->bytes = (uint32_t)(string_pack(split->words + split->bytes, word) - split->words);
 }
 
-/* Its name, and why nobody will know it. */
+/* Replaces an oversized request with an unknown command that consists of its name and the
+ * reason. */
 static void name_long_one(struct resp_parser *split)
 {
     char name[LONG_NAME_BYTES + sizeof LONG_WORDS] = "request";
@@ -101,16 +104,17 @@ static enum resp_parser_found error(struct resp_parser *split, const char *words
     return RESP_PARSER_ERROR;
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
-/* The line up to and with `last`, and `more` bytes behind it; its beginning may have come before.
- * Empty (at NULL): its end is not here yet. */
+/* Consumes a line through the terminator `last` and `more` further bytes, and returns it without
+ * them. The line may have begun in an earlier chunk. Returns a string with `at` NULL if the line
+ * is incomplete. */
 static struct string line_take(struct resp_parser *split, const char **at, const char *end,
                                char last, uint32_t more)
 {
     const char *from = *at, *stop = NULL;
     if (split->line_bytes > 0 && more > 0 && split->line[split->line_bytes - 1] == last)
-        stop = from; /* only what is behind it is missing */
+        stop = from; /* Only the byte after the terminator is missing. */
     else if ((stop = memchr(from, last, (size_t)(end - from))) != NULL)
         stop += more;
     bool ends = stop != NULL && stop < end;
@@ -132,20 +136,20 @@ static struct string line_take(struct resp_parser *split, const char **at, const
     return (struct string){split->line, bytes};
 }
 
-/* No end of a line for so long: no line will come. */
+/* Returns true if the unterminated line has exceeded the limit. */
 static bool line_too_long(const struct resp_parser *split)
 {
     return split->line_bytes > LINE_BYTES_MAX;
 }
 
-/* --- a request as a line ---------------------------------------------------------------------- */
+/* --- Inline commands -------------------------------------------------------------------------- */
 
 static bool blank(char c)
 {
     return c == ' ' || (c >= '\t' && c <= '\r');
 }
 
-/* What \x41, \n or \" stand for; goes behind it. */
+/* Decodes a backslash escape such as \x41 or \" and advances *at past it. */
 static char escaped(const char **at, const char *end)
 {
     static const char letters[] = "nrtba", meant[] = "\n\r\t\b\a";
@@ -159,8 +163,9 @@ static char escaped(const char **at, const char *end)
     return (char)(letter ? meant[letter - letters] : *c);
 }
 
-/* One word, with its quotes taken off, into `word`; false: a quote is not closed as it should be.
- * A quote may begin within a word, and ends it. */
+/* Reads one argument into `word` and removes its quotes. Returns false if a quote is not closed
+ * properly. A quote may open in the middle of an argument, and the closing quote ends the
+ * argument. */
 static bool word_read(const char **at, const char *end, char *word, uint32_t *bytes)
 {
     const char *c = *at;
@@ -190,7 +195,7 @@ static bool word_read(const char **at, const char *end, char *word, uint32_t *by
 
 static enum resp_parser_found line_split(struct resp_parser *split, struct string line)
 {
-    const char *nul = memchr(line.at, '\0', line.bytes); /* a line ends there, too */
+    const char *nul = memchr(line.at, '\0', line.bytes); /* A NUL also ends the line. */
     const char *at = line.at, *end = nul ? nul : line.at + line.bytes;
     char *word = malloc(line.bytes + 1);
     uint32_t bytes;
@@ -219,9 +224,9 @@ static enum resp_parser_found line_next(struct resp_parser *split, const char **
                                 : RESP_PARSER_MORE;
 }
 
-/* --- a request as an array -------------------------------------------------------------------- */
+/* --- RESP arrays ------------------------------------------------------------------------------ */
 
-/* "*3" */
+/* Parses an array header such as "*3". */
 static enum resp_parser_found array_begin(struct resp_parser *split, const char **at,
                                           const char *end)
 {
@@ -237,7 +242,7 @@ static enum resp_parser_found array_begin(struct resp_parser *split, const char 
     return RESP_PARSER_MORE;
 }
 
-/* "$5" */
+/* Parses a bulk string header such as "$5". */
 static enum resp_parser_found argument_begin(struct resp_parser *split, const char **at,
                                              const char *end)
 {
@@ -261,7 +266,7 @@ static enum resp_parser_found argument_begin(struct resp_parser *split, const ch
     return RESP_PARSER_MORE;
 }
 
-/* Its bytes, and the end of its line, which may be any two. */
+/* Consumes the bytes of an argument and its two terminating bytes, whose values are not checked. */
 static enum resp_parser_found argument_take(struct resp_parser *split, const char **at,
                                             const char *end)
 {
@@ -283,10 +288,10 @@ static enum resp_parser_found argument_take(struct resp_parser *split, const cha
     return --split->arguments == 0 ? request(split) : RESP_PARSER_MORE;
 }
 
-/* --- the usual request: an array that came in one piece --------------------------------------- */
+/* --- Fast path: a complete array in one chunk ------------------------------------------------- */
 
-/* "$5" or "*3" and the end of its line; returns what follows.  NULL: it is not all here, or not a
- * plain number of at most five digits. */
+/* Parses a header such as "$5" or "*3" and returns a pointer past its line ending. Returns NULL
+ * if the header is incomplete or is not a plain number of at most five digits. */
 static inline const char *head_read(const char *c, const char *end, char sign, uint32_t *number)
 {
     if (end - c < 4 || *c != sign || c[1] < '0' || c[1] > '9')
@@ -299,7 +304,8 @@ static inline const char *head_read(const char *c, const char *end, char sign, u
     return *c == '\r' ? c + 2 : NULL;
 }
 
-/* False: nothing is taken, and the steps above read the request, find its error or make room. */
+/* Parses a complete array. Returns false without consuming anything if the incremental parser
+ * above has to read the request, report an error or grow the buffer. */
 static bool array_whole(struct resp_parser *split, const char **at, const char *end)
 {
     uint32_t count, bytes;
@@ -309,7 +315,7 @@ static bool array_whole(struct resp_parser *split, const char **at, const char *
         return false;
     for (; count > 0; count--, c += bytes + 2) {
         c = head_read(c, end, '$', &bytes);
-        /* Packed words are shorter than those on the wire. */
+        /* Packed arguments are shorter than their wire form. */
         if (!c || end - c < bytes + 2 || c + bytes - *at > split->room)
             return false;
         to = string_pack(to, (struct string){c, bytes});

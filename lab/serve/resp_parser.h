@@ -1,9 +1,10 @@
 /*
- * What an app writes to a Redis port, as whole requests: arrays of strings, or lines with quotes as
- * a person types them.  The rules and the words of errors are those of Redis 7.0.
+ * Parses the bytes that an app writes to a Redis port into complete requests, which are either RESP
+ * arrays of strings or inline commands with quoting. The rules and error messages are those of
+ * Redis 7.0.
  *
- * Bytes may come in pieces of any size; each is looked at once, and nothing is kept but the request
- * that is not whole yet.
+ * Input may arrive in chunks of any size. The parser is incremental and buffers only the current,
+ * incomplete request.
  */
 #ifndef LAB_SERVE_RESP_PARSER_H
 #define LAB_SERVE_RESP_PARSER_H
@@ -15,32 +16,35 @@
 #define REQUEST_BYTES_MAX (1u << 20)
 
 enum resp_parser_found {
-    RESP_PARSER_MORE,    /* the piece is used up */
-    RESP_PARSER_REQUEST, /* words: one request */
-    RESP_PARSER_ERROR,   /* error: what Redis answers before it closes the connection */
-    RESP_PARSER_FOREIGN  /* HTTP, as a web page would send it: closed without an answer */
+    RESP_PARSER_MORE,    /* The chunk has been consumed and more input is needed. */
+    RESP_PARSER_REQUEST, /* `words` holds one request. */
+    /* `error` holds the message that Redis sends before it closes the connection. */
+    RESP_PARSER_ERROR,
+    /* An HTTP request, as a web page would send it. The connection is closed without a response. */
+    RESP_PARSER_FOREIGN
 };
 
-/* Zeroed at the beginning of a connection. */
+/* Parser state. Zero it when a connection opens. */
 struct resp_parser {
-    char *words; /* packed (sim/net/redis_string.h) */
+    char *words; /* Packed arguments (see sim/net/redis_string.h). */
     uint32_t bytes, room;
-    uint32_t wire_bytes; /* of the request as the app wrote it */
+    uint32_t wire_bytes; /* Size of the request as the app sent it. */
     const char *error;
-    char wrong[40]; /* an error with a letter of the app's in it */
+    char wrong[40]; /* Buffer for an error message that quotes a character of the input. */
 
-    char *line; /* the beginning of a line whose end is still to come */
+    char *line; /* The start of a line whose end has not arrived yet. */
     uint32_t line_bytes, line_room;
-    uint32_t arguments; /* of an array: still to come */
-    uint32_t left;      /* bytes of the argument that comes, with its line end; 0: none does */
-    bool whole;         /* `words` was handed out */
-    bool long_one;      /* longer than REQUEST_BYTES_MAX: its bytes are passed over */
+    uint32_t arguments; /* Number of array elements still to be read. */
+    /* Remaining bytes of the current argument, including its CRLF, or 0 between arguments. */
+    uint32_t left;
+    bool whole;    /* `words` has been returned to the caller. */
+    bool long_one; /* The request exceeds REQUEST_BYTES_MAX, so its bytes are skipped. */
     bool no_memory;
 };
 
-/* Reads on at *at, and goes behind what it took.  What it found is valid until the next call.  A
- * request that is too long becomes one that no server knows, `SET of more than 1 MiB`: so its error
- * comes in its place, also in a transaction. */
+/* Parses from *at and advances *at past the consumed bytes. The result is valid until the next
+ * call. An oversized request is replaced by an unknown command such as `SET of more than 1 MiB`,
+ * so that its error is returned in the right order, even inside a transaction. */
 enum resp_parser_found resp_parser_next(struct resp_parser *split, const char **at,
                                         const char *end);
 void resp_parser_release(struct resp_parser *split);

@@ -1,4 +1,7 @@
-/* A session behind real ports: its clock, and one turn of the loop.  See serve.h. */
+/*
+ * Runs a session behind real ports: advances its clock and performs each iteration of the serve
+ * loop. See serve.h.
+ */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +13,8 @@
 #include "lab/serve/serve_state.h"
 
 #define SLICE_EVENTS 2000
-#define TURN_NS      (20 * MS_NS) /* of work; then apps and people have their turn */
+/* Maximum wall-clock time to simulate before apps and user input are served again. */
+#define TURN_NS (20 * MS_NS)
 
 const char *serve_missing(enum language language)
 {
@@ -83,7 +87,7 @@ void serve_stand(struct serve *serve, bool stands)
     serve->stands = stands;
 }
 
-/* Brings the world to where the wall's clock is, or as far as it comes in a turn. */
+/* Advances the simulation to the wall-clock time, or as far as it gets within TURN_NS. */
 static bool catch_up(struct serve *serve)
 {
     uint64_t begun_ns = serve->options.wall_ns();
@@ -102,7 +106,8 @@ static bool catch_up(struct serve *serve)
     return true;
 }
 
-/* Somebody else moved the clock.  Apps cannot go back: they find their connections reset. */
+/* Handles a clock change made outside serve_turn. Apps cannot go back in time, so a rewind
+ * resets their connections. */
 static void find_clock(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
@@ -123,7 +128,8 @@ static void wake_for_next(struct serve *serve)
     sockets_wake(serve->sockets, wakes_ns);
 }
 
-/* What apps say is said now: the world is brought there first.  Answers leave in one go. */
+/* The simulation catches up before the sockets are read, so that requests arrive at the current
+ * time. Responses are flushed together. */
 bool serve_turn(struct serve *serve)
 {
     find_clock(serve);

@@ -1,12 +1,13 @@
 /*
- * A session whose stores and Sentinels are reached at real ports of this computer (127.0.0.1).
+ * Exposes a session's Redis servers and Sentinels on real ports of 127.0.0.1.
  *
- * Simulated time goes as the wall's clock does.  Who drives the loop watches serve_descriptor, and
- * calls serve_turn when it is readable and after whatever else was done to the session: a command,
- * a way back.  Only serve_turn moves the clock while ports are open.
+ * Simulated time follows the wall clock. The main loop watches serve_descriptor and calls
+ * serve_turn when it is readable, and also after any other change to the session, such as a command
+ * or a rewind. While ports are open, only serve_turn advances the clock.
  *
- * An app cannot go back in time.  Its connections are reset then, and while the past is gone
- * through again the ports refuse: else an app that connects again by itself would end the replay.
+ * A real app cannot go back in time, so a rewind resets its connections. The ports refuse
+ * connections while the past is replayed, because an app that reconnects automatically would
+ * otherwise end the replay.
  */
 #ifndef LAB_SERVE_SERVE_H
 #define LAB_SERVE_SERVE_H
@@ -18,72 +19,79 @@
 struct serve;
 
 struct serve_options {
-    uint16_t port;             /* of the first store; 0: 16379, or the next one that is free */
-    uint64_t date_ms;          /* since 1970, now */
-    uint64_t (*wall_ns)(void); /* the monotonic clock; a test has its own */
-    /* What happened to the app, as a line; NULL: nobody wants to know. */
+    uint16_t port;    /* Port of the first Redis server. 0 selects 16379 or the next free port. */
+    uint64_t date_ms; /* The current time, in milliseconds since 1970. */
+    uint64_t (*wall_ns)(void); /* The monotonic clock. Tests supply their own. */
+    /* Receives one line for each event that affects the app. May be NULL. */
     void (*news)(void *user, const char *words);
     void *user;
-    bool shows_notes; /* a screen draws them (serve_note_add), so they are no news */
+    /* A screen draws the notes (serve_note_add), so they are not reported as events. */
+    bool shows_notes;
     enum language language;
 };
 
-/* Makes the machine `laptop` and the guest `app` where the world has no guest, and opens the ports.
- * The session's output.guest has to call serve_hears.  NULL and the error: a port is taken, or
- * nothing can be served. */
+/* Adds the machine `laptop` and the guest `app` if the world has no guest, and opens the ports.
+ * The session's output.guest must call serve_handle_output. Returns NULL and sets the error if a
+ * port is taken or there is nothing to serve. */
 struct serve *serve_open(struct session *session, const struct serve_options *options,
                          struct error *error);
-void serve_close(struct serve *serve); /* apps are disconnected */
+void serve_close(struct serve *serve); /* Disconnects all apps. */
 
 void serve_hears(struct serve *serve, const struct external_app_output *output);
 
 int serve_descriptor(const struct serve *serve);
-/* False: the session failed (session_error). */
+/* Runs one iteration of the serve loop. Returns false if the session has failed (see
+ * session_error) or is over. */
 bool serve_turn(struct serve *serve);
-/* Only the ports: at once what the world says.  serve_turn does it, too. */
+/* Updates the port states from the simulation immediately. serve_turn also does this. */
 void serve_set_ports(struct serve *serve);
 
-/* The world stands, and apps wait; the session may be looked at and changed. */
+/* Pauses or resumes the simulation. While it is paused, apps wait, and the session can be
+ * inspected and changed. */
 void serve_stand(struct serve *serve, bool stands);
-uint32_t serve_speed(const struct serve *serve); /* 100: as the wall; 40: the computer is slow */
+/* Returns the speed as a percentage of real time, which is below 100 if the computer cannot keep
+ * up. */
+uint32_t serve_speed(const struct serve *serve);
 
-/* Connections that still wait at a Redis whose power was cut and is back. */
+/* Counts the half-open connections to a Redis server that has come back after a power cut. */
 struct serve_deaf {
-    uint32_t listen, wait;         /* for messages; for the answer to a blocking command */
-    uint32_t timed, never, unseen; /* of both: with keepalive, without, not known */
-    uint64_t timer_ns;             /* until the last of the keepalive timers ends */
+    uint32_t listen, wait; /* Subscribers, and connections that wait on a blocking command. */
+    uint32_t timed, never, unseen; /* How many of these have keepalive on, off or unknown. */
+    uint64_t timer_ns;             /* Time until the last keepalive timer expires. */
 };
 struct serve_deaf serve_deaf(const struct serve *serve);
 
-/* What the user should know about the app now, each as one line. */
+/* One-line notes that tell the user about the app's current state. */
 enum serve_note { NOTE_DEAF, NOTE_MISSING, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
 #define SERVE_NOTE_BYTES 480u
-/* Adds nothing when the note does not apply. */
+/* Appends the note's text, or nothing if the note does not apply. */
 void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
                     const struct serve_deaf *deaf, enum language language);
 
 struct serve_port {
-    uint32_t part; /* component */
+    uint32_t part; /* Component ID. */
     uint16_t port;
     enum port_state state;
 };
-/* What is served where; NULL at the end. */
+/* Returns served port number `i` in the list, or NULL past the end. */
 const struct serve_port *serve_port(const struct serve *serve, uint32_t i);
-/* "cache: redis-cli -p 16379 (simulated; ...)" */
+/* Appends a description such as "cache: redis-cli -p 16379 (simulated; ...)". */
 void serve_port_words(const struct serve *serve, const struct serve_port *port, struct text *to);
 
-/* The world that is served when no file is named. */
+/* Writes the path of the world that is served when no file is given. */
 void serve_world_path(char *path, size_t bytes);
 
 struct serve_asked {
     char path[4096];
-    uint16_t port; /* 0: none was named */
+    uint16_t port; /* 0 if no port was given. */
     bool plain;
-    struct targets through; /* real servers in place of a world */
+    struct targets through; /* Real servers to proxy instead of serving a world. */
 };
-/* Why `serve` does not work here, as a sentence; NULL: it does. */
+/* Returns a sentence that explains why `serve` is unavailable on this platform, or NULL if it is
+ * available. */
 const char *serve_missing(enum language language);
-/* Reads the words behind `serve`; else the exit status, and why is said. */
+/* Parses the arguments after `serve`. Returns 0 on success; otherwise prints the reason and
+ * returns the exit status. */
 int serve_read(int argc, char **argv, enum language language, struct serve_asked *asked);
 
 #endif

@@ -1,4 +1,4 @@
-/* Inside of lab/serve: what its files share. */
+/* State and functions shared by the files of lab/serve. */
 #ifndef LAB_SERVE_SERVE_STATE_H
 #define LAB_SERVE_SERVE_STATE_H
 
@@ -6,34 +6,35 @@
 #include "lab/serve/serve.h"
 #include "lab/serve/resp_parser.h"
 
-/* A connection of an app, by its number. */
+/* One connection of the app. Connections are indexed by socket number. */
 struct line {
     struct resp_parser split;
-    uint64_t owed_bytes; /* of requests since all was answered */
-    uint64_t ended_ns;   /* since when it says no more; 0 it does */
-    uint64_t deaf_ns;    /* since when its other end is gone; 0: it is not */
-    uint64_t timer_ns;   /* by the wall's clock: when the app's keepalive timer ends */
-    uint32_t segments;   /* that had come from the app when it fell silent */
-    uint8_t keepalive;   /* enum peer_keepalive, if `looked` */
+    /* Request bytes sent since the connection last had no unanswered requests. */
+    uint64_t owed_bytes;
+    uint64_t ended_ns; /* When the app closed its sending side (plus 1), or 0 if it has not. */
+    uint64_t deaf_ns;  /* Wall-clock time at which the connection was found half-open, or 0. */
+    uint64_t timer_ns; /* Wall-clock time at which the app's keepalive timer expires. */
+    uint32_t segments; /* TCP segments received from the app by the end of the grace period. */
+    uint8_t keepalive; /* An enum peer_keepalive, valid if `looked` is set. */
     bool counted, looked, probed;
-    bool open;  /* in the world */
-    bool wrong; /* split.error comes behind the answers, and the end */
-    bool waits; /* something is to be done when all is answered */
+    bool open;  /* The connection is open in the simulation. */
+    bool wrong; /* After the outstanding responses, send split.error and close the connection. */
+    bool waits; /* There is work to do once all requests have been answered. */
 };
 
-/* What was told about the app. */
+/* What has already been reported about the app. */
 struct told {
     uint64_t looked_ns;
-    uint64_t here_ns; /* when it was connected last; 0 never */
+    uint64_t here_ns; /* When the app was last seen connected, or 0 if never. */
     uint64_t broken;
-    uint64_t silent_ns; /* since when; 0: nothing was told */
-    uint64_t lost;      /* writes */
-    uint64_t lost_ns;   /* those lost later are still to be told */
-    uint64_t keys_ns;   /* when its keys were looked at last */
+    uint64_t silent_ns; /* Start of the reported wait for a response, or 0 if none was reported. */
+    uint64_t lost;      /* Number of lost writes. */
+    uint64_t lost_ns;   /* Writes lost after this time have not been reported yet. */
+    uint64_t keys_ns;   /* When the app's keys were last checked. */
     bool slow, full;
     char notes[SERVE_NOTES][SERVE_NOTE_BYTES];
     struct serve_deaf deaf;
-    uint64_t timer_ns; /* when the timer of `deaf` ends */
+    uint64_t timer_ns; /* When the keepalive timer in `deaf` expires. */
     char program[48];
 };
 
@@ -43,19 +44,21 @@ struct serve {
     struct sockets *sockets;
     struct pace pace;
     struct serve_port ports[PORTS_MAX];
-    bool port_taken[PORTS_MAX]; /* by another program, while it refused */
+    /* Another program took the port while it was refusing connections. */
+    bool port_taken[PORTS_MAX];
     uint32_t port_count;
-    uint32_t components; /* of the world, when it was last searched for parts to serve */
+    /* The world's component count at the last search for components to serve. */
+    uint32_t components;
     uint32_t guest;
-    uint64_t opened_ns; /* by the wall's clock, when options.date_ms was the date */
-    uint64_t now_ns;    /* where serve_turn left the session */
+    uint64_t opened_ns; /* The wall-clock time that corresponds to options.date_ms. */
+    uint64_t now_ns;    /* Simulated time at the end of the last serve_turn. */
     bool stands;
-    bool connected;   /* session_connected, when serve_turn left it */
-    uint32_t waiting; /* lines */
+    bool connected;   /* session_connected at the end of the last serve_turn. */
+    uint32_t waiting; /* Number of connections that have `waits` set. */
     struct line lines[SOCKETS_MAX + 1];
     struct told told;
     struct serve_deaf deaf;
-    uint64_t deaf_looked_ns; /* by the wall's clock */
+    uint64_t deaf_looked_ns; /* Wall-clock time of the last half-open check. */
 };
 
 static inline struct world *served_world(const struct serve *serve)
@@ -63,28 +66,25 @@ static inline struct world *served_world(const struct serve *serve)
     return session_variant(serve->session, 0)->world;
 }
 
-/* --- ports.c: which part is where, and what one finds there ------------------------------------
- */
+/* --- ports.c: port assignment and port states ------------------------------------------------- */
 bool ports_open(struct serve *serve, struct error *error);
 void ports_follow(struct serve *serve);
 
-/* --- lines.c: what apps say and hear -----------------------------------------------------------
- */
+/* --- app_connections.c: data to and from the app ---------------------------------------------- */
 struct sockets_callbacks lines_callbacks(struct serve *serve);
 void lines_hear(struct serve *serve, const struct external_app_output *output);
-void lines_settle(struct serve *serve); /* ends those that waited long enough */
-void lines_reset(struct serve *serve);  /* all: the session went elsewhere */
-void lines_close(struct serve *serve);  /* all: nobody serves them any more */
+/* Resumes or closes the connections whose requests were answered or have timed out. */
+void lines_settle(struct serve *serve);
+void lines_reset(struct serve *serve); /* Resets all connections, after the session was rewound. */
+void lines_close(struct serve *serve); /* Closes all connections, because serving has ended. */
 
-/* --- half_open.c: connections that have not noticed a power cut --- */
+/* --- half_open.c: connections left half-open by a power cut ----------------------------------- */
 void deaf_follow(struct serve *serve);
 
-/* --- app_events.c
- * ------------------------------------------------------------------------------------
- */
+/* --- app_events.c: events reported to the user ------------------------------------------------ */
 void news_look(struct serve *serve);
-void news_full(struct serve *serve); /* once: what apps say is not kept any more */
-/* Another program listens there now. */
+void news_full(struct serve *serve); /* Reports, once, that the log of the app's input is full. */
+/* Reports that another program has taken the port. */
 void news_port(struct serve *serve, const struct serve_port *port);
 
 #endif

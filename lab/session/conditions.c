@@ -1,6 +1,4 @@
-/*
- * Conditions in the variants of a session: read for one of them, looked at in it.
- */
+/* Parses conditions such as `METRIC OP VALUE` and evaluates them in a session's variants. */
 #include "lab/base/errors.h"
 #include "lab/session/session_state.h"
 
@@ -8,7 +6,7 @@
 
 #define USAGE "METRIC OP VALUE [within W]"
 
-/* Words that the metric never holds are a slip of the pen, and no condition. */
+/* Parses a text operand. A value that the metric can never have is rejected as a typo. */
 static bool words_read(struct session *session, const struct command *command, unsigned word,
                        struct condition *condition, struct error *error)
 {
@@ -102,7 +100,7 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
     return true;
 }
 
-/* --- looking ---------------------------------------------------------------------------------- */
+/* --- Evaluation ------------------------------------------------------------------------------- */
 
 bool condition_holds(struct session *session, uint32_t variant, const struct condition *condition,
                      struct value *found, bool *known)
@@ -122,7 +120,7 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
     return condition_compare(found->number, right.number, condition);
 }
 
-/* Of two values, which is farther from what the condition asks for. */
+/* Returns true if `now` is worse than `before` with respect to the condition's bound. */
 static bool is_worse(const struct condition *condition, int64_t now, int64_t before)
 {
     bool least = condition->operator== OP_GREATER || condition->operator== OP_GREATER_EQUAL;

@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Commands that are not named here may go back, replay, or write what has happened so far. */
+/* Returns true if the command works without a history. Other commands may rewind, replay or
+ * write out the run so far. */
 static bool needs_no_history(const struct command *command)
 {
     unsigned word = command_innermost(command);
@@ -29,9 +30,10 @@ static bool can_copy_whole(const struct session *session)
         session->options.branches || session->hidden || session->app.port_count)
         return false;
     for (uint32_t i = 0; i < session->peak_count; i++)
-        if (!session->peaks[i].known) /* it would be counted by a replay */
+        if (!session->peaks[i].known) /* This peak would have to be computed by a replay. */
             return false;
-    for (uint32_t i = 0; i < session->line_count; i++) { /* earlier lines may have scheduled one */
+    /* Even a past line may have scheduled such a command. */
+    for (uint32_t i = 0; i < session->line_count; i++) {
         command_unpack(&command, session->lines[i]);
         if (!needs_no_history(&command))
             return false;
@@ -39,7 +41,8 @@ static bool can_copy_whole(const struct session *session)
     return true;
 }
 
-/* What is scheduled for this variant by its name still acts; what is for others is dropped. */
+/* Copies the variant names, so that commands scheduled for this variant by name still run and
+ * those for other variants are dropped. */
 static void names_take(struct session *to, const struct session *from, uint32_t variant)
 {
     strcpy(to->kept, from->forked ? from->variants[variant].name : from->kept);
@@ -50,7 +53,8 @@ static void names_take(struct session *to, const struct session *from, uint32_t 
             strcpy(to->ended[to->ended_count++], from->variants[i].name);
 }
 
-/* Closes a session, and keeps its first world if a copy of `from` fits it; NULL otherwise. */
+/* Closes the spare session and returns its first world if a copy of `from` fits in it. Otherwise
+ * returns NULL. */
 static struct world *world_inherit(struct session *spare, const struct session *from)
 {
     struct world *world = NULL;

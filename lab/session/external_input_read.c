@@ -1,14 +1,15 @@
 /*
- * What an app said, read from the lines of a shared run:
+ * Parses the `heard` lines of a shared run, which record the input of an external app:
  *
- *   heard TIME EVENTS [VARIANT:] serves PART PORT | date MS-SINCE-1970
- *   heard TIME EVENTS [VARIANT:] CONNECTION opens PART | reads | rests | closes
- *   heard TIME EVENTS [VARIANT:] CONNECTION says WORD...
- *   heard TIME EVENTS [VARIANT:] CONNECTION inline BYTES WORD...    as typed into telnet
- *   heard more WORD...       the request before has more words
- *   heard rest REST WORD...  its last word goes on with REST
+ * - heard TIME EVENTS [VARIANT:] serves PART PORT | date MS-SINCE-1970
+ * - heard TIME EVENTS [VARIANT:] CONNECTION opens PART | reads | rests | closes
+ * - heard TIME EVENTS [VARIANT:] CONNECTION says WORD...
+ * - heard TIME EVENTS [VARIANT:] CONNECTION inline BYTES WORD... (as typed into telnet)
+ * - heard more WORD... (adds arguments to the previous request)
+ * - heard rest REST WORD... (also appends REST to its last argument)
  *
- * In a word %0A is the byte with that number, so a request holds any bytes and a line only text.
+ * Arguments are percent-encoded (%0A), so a request can contain any bytes while a line contains
+ * only text.
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
@@ -21,14 +22,14 @@
 #include "sim/net/redis_string.h"
 
 #define CONNECTIONS_MOST  65535u
-#define REQUEST_BYTES_MAX (16u << 20) /* far more than a port takes */
+#define REQUEST_BYTES_MAX (16u << 20) /* Far more than a served port accepts. */
 
-/* A request that may go on in the next line. */
+/* A request that may continue on the next line. */
 struct heard_request {
     bool open;
-    uint32_t heard, line; /* whose; where it begins */
+    uint32_t heard, line; /* Index into session->heard, and the line where the request begins. */
     struct input_log_input input;
-    char *bytes; /* of its words, one behind the other */
+    char *bytes; /* The arguments, concatenated. */
     uint32_t *ends;
     uint32_t count, limit, used, room;
 };
@@ -52,7 +53,7 @@ static bool counts(const struct command *command, unsigned word, uint64_t most, 
                                         command_word(command, word), "0", high);
 }
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Arguments -------------------------------------------------------------------------------- */
 
 static int digit(char c)
 {
@@ -104,7 +105,7 @@ static bool words_add(struct heard_request *request, const struct command *comma
     return true;
 }
 
-/* --- requests --------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static uint32_t digits_of(uint32_t number)
 {
@@ -175,7 +176,7 @@ void heard_request_close(struct session *session)
     session->heard_open = NULL;
 }
 
-/* heard more WORD... | heard rest REST WORD... */
+/* Parses a continuation line: `heard more WORD...` or `heard rest REST WORD...`. */
 static bool goes_on(struct session *session, const struct command *command, struct error *error)
 {
     struct heard_request *request = request_of(session);
@@ -188,9 +189,10 @@ static bool goes_on(struct session *session, const struct command *command, stru
            words_add(request, command, rest ? 3 : 2, error);
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
-/* The part's number is known when the world is built. */
+/* Parses a component name and stores its index in heard_parts. The component's ID is known only
+ * once the world is built. */
 static bool part_read(struct session *session, const struct command *command, unsigned word,
                       struct external_app_input *input, struct error *error)
 {
@@ -232,8 +234,8 @@ static bool kind_read(const struct command *command, unsigned word,
                      "opens, says, inline, reads, rests, closes, leaves, pipes, writes, probes");
 }
 
-/* What is said from this word on; *end: the first word behind it, or 0 when the rest are words of a
- * request. */
+/* Parses the input that starts at `word`. Sets *end to the first word after it, or to 0 if the
+ * remaining words are the arguments of a request. */
 static bool input_read(struct session *session, const struct command *command, unsigned word,
                        struct external_app_input *input, unsigned *end, struct error *error)
 {

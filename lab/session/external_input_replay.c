@@ -1,6 +1,6 @@
 /*
- * What an app outside said in a run that is repeated: each variant hears it again at its place,
- * until an app speaks for itself.
+ * Replays the recorded input of an external app. Each variant receives each input at its original
+ * position in the run, until a live app connects.
  */
 #include "lab/session/session_state.h"
 
@@ -36,7 +36,7 @@ void heard_unforked(struct session *session)
     for (uint32_t i = session->heard_count; i-- > 0;) {
         struct heard *heard = &session->heard[i];
         if (heard->named)
-            continue; /* of a file, which forks again */
+            continue; /* Loaded from a file, which will fork again. */
         input_log_clear(&heard->tape);
         *heard = session->heard[--session->heard_count];
     }
@@ -58,7 +58,8 @@ uint64_t heard_inputs(const struct session *session, uint32_t variant)
     return inputs;
 }
 
-/* How many the variant heard again; `spoke`: an app outside connected for itself. */
+/* Returns how many recorded inputs the variant has replayed. Sets *live_app_connected if a live
+ * app has connected. */
 static uint64_t heard_so_far(const struct history *history, bool *spoke)
 {
     uint64_t inputs, again = 0;
@@ -96,7 +97,7 @@ bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *
 {
     struct shared_action *action = session->action_count ? shared_next(session, variant) : NULL;
     struct heard *heard = session->heard_count ? heard_next(session, variant) : NULL;
-    /* The variants of a fork are all made before they hear anything. */
+    /* All variants of a fork are created before any of them receives input. */
     bool forks =
         action && session->forked && strcmp(command_word(&action->command, 0), "variant") == 0;
     if (action && heard && !forks && action->inputs >= heard->reader.number)
@@ -153,7 +154,7 @@ void heard_kept(struct session *session, const char *name)
     } else {
         input_log_cut(&before->tape, heard_so_far(session->base_history, &spoke));
         if (!input_log_join(&before->tape, &kept->tape))
-            abort(); /* a row of pointers */
+            abort(); /* Out of memory for the small array of stretches. */
         input_log_clear(&kept->tape);
         *kept = session->heard[--session->heard_count];
     }

@@ -1,4 +1,7 @@
-/* What was typed in a session: read, joined to keys, taken back. */
+/*
+ * Lists the commands entered in a session, groups them by keypress and undoes them. See
+ * input_history.h.
+ */
 #include "lab/session/input_history.h"
 
 #include <stdlib.h>
@@ -7,7 +10,8 @@
 #include "lab/base/files/alloc.h"
 #include "lab/session/snapshot.h"
 
-/* The lab types two lines by itself when an app outside connects: its machine, and the app. */
+/* Returns true for the two commands that the lab issues by itself for an external app, which add
+ * its machine and the app. */
 static bool is_of_guest(const struct session *session, uint32_t i)
 {
     const struct command *command = &session->typed[i].command;
@@ -35,7 +39,7 @@ static void lines_copy(struct input_history *typed, const struct session *sessio
     }
 }
 
-/* `variant b set cache save=""` types a command for b alone. */
+/* Unwraps a line such as `variant b set cache save=""` into a command that applies only to b. */
 static void fork_unwrap(struct input_history_line *line)
 {
     struct command fork = line->command;
@@ -90,7 +94,8 @@ static void line_again(struct session *session, const struct input_history_line 
         session->typed[before].joins = line->joins;
 }
 
-/* Twins have each command twice: the first one's are said. */
+/* Appends the commands of one keypress. Each variant records its own copy, so only the first
+ * variant's commands are listed. */
 static void key_add(struct text *what, const struct session *session, uint32_t first)
 {
     for (uint32_t i = first; i < session->typed_count; i++)
@@ -108,7 +113,8 @@ bool input_history_undo(struct session *session, struct text *what)
         return false;
     while (first > floor && session->typed[first].joins)
         first--;
-    /* Going back to an instant takes all keys of that instant: the earlier ones are done again. */
+    /* Rewinding to an instant undoes every keypress at that instant, so the earlier ones are
+     * executed again. */
     uint64_t time_ns = session->typed[first].time_ns;
     uint32_t from = first;
     while (from > floor && session->typed[from - 1].time_ns == time_ns &&

@@ -1,44 +1,48 @@
 /*
- * What a person typed in a session, key by key: to read it, to take the last key back, and to do
- * it again from the start.
+ * Gives access to the commands that the user entered in a session, grouped by keypress, so that
+ * they can be listed, undone or replayed from the start.
  */
 #ifndef LAB_SESSION_INPUT_HISTORY_H
 #define LAB_SESSION_INPUT_HISTORY_H
 
 #include "lab/session/session.h"
 
-/* Commands that were typed for one variant, oldest first. */
+/* The entered commands, oldest first. */
 struct input_history {
     struct input_history_line {
         struct command command;
-        char variant[32]; /* "": it was typed before the fork, or there is none */
-        bool joins;       /* one key typed it together with the one before */
-        bool repeated;    /* a shared run did it */
-        bool of_guest;    /* the lab did it for an app outside */
+        /* Empty if the command was entered before the fork or there is no fork. */
+        char variant[32];
+        bool joins;    /* The same keypress produced this command and the previous one. */
+        bool repeated; /* The command was replayed from a shared run. */
+        bool of_guest; /* The lab issued the command on behalf of an external app. */
     } * lines;
     uint32_t count;
 };
 
-/* All that changed the run, also what is ahead after going back.  input_history_release frees it.
- */
+/* Collects all commands that changed the run, including those that lie in the future after a
+ * rewind. Free the result with input_history_release. */
 void input_history_take(struct input_history *typed, struct session *session);
 void input_history_release(struct input_history *typed);
-/* Is it for this variant?  The name of the only world is "". */
+/* Returns true if the command applies to the variant. Without a fork, the variant's name is "". */
 bool input_history_is_for(const struct input_history_line *line, const char *variant);
 
-/* How many commands were typed up to where the world stands. */
+/* Returns the number of commands entered up to the current simulated time. */
 uint32_t typed_count(struct session *session);
-/* One key typed all from this one on. */
+/* Groups the commands from `first` onward as one keypress. */
 void input_history_join(struct session *session, uint32_t first);
-/* Takes the last key back: the clock returns to where it was pressed, and what came after never
- * was.  Adds its commands to `what`.  False: nothing was typed since the start or the fork. */
+/* Undoes the last keypress: rewinds to the moment it was pressed and discards everything after
+ * that. Appends its commands to `what`. Returns false if nothing was entered since the start or
+ * the fork. */
 bool input_history_undo(struct session *session, struct text *what);
 
-/* A line of the file that was carried out, from 0 on; false at the end.  `*building`: it stands
- * before the first `run`.  A line that is only for `variant` is returned without its prefix. */
+/* Gets executed line `i` of the file, counting from 0, or returns false past the end. Sets
+ * `*building` if the line precedes the first `run`. A line that applies only to `variant` is
+ * returned without its prefix. */
 bool session_file_line(const struct session *session, uint32_t variant, uint32_t i,
                        struct command *command, bool *building);
-/* When a shared run does the next thing that somebody typed; TIME_NEVER: nothing is to come. */
+/* Returns the time at which a shared run replays its next user command, or TIME_NEVER if none is
+ * left. */
 uint64_t session_next_action(struct session *session);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * What apps outside of the world do in a session: in all variants, and kept by their histories.
- */
+/* Delivers the input of external apps to all variants of a session, whose histories record it. */
 #include "lab/base/errors.h"
 #include "lab/session/history/external_input_log.h"
 #include "lab/session/session_state.h"
@@ -20,7 +18,7 @@ static bool put(struct session *session, const struct external_app_input *input)
     return in_first && !session->app.full;
 }
 
-/* --- what its machine offers ------------------------------------------------------------------ */
+/* --- Served ports and the date ---------------------------------------------------------------- */
 
 static void port_note(struct app *app, const struct external_app_input *input)
 {
@@ -33,7 +31,8 @@ static void port_note(struct app *app, const struct external_app_input *input)
     app->port_count += i == app->port_count;
 }
 
-/* The worlds may stand before it was said. */
+/* Sends the date and the served ports again, because the worlds may have been rewound to before
+ * they were first sent. */
 static void offers_put(struct session *session)
 {
     const struct app *app = &session->app;
@@ -44,7 +43,8 @@ static void offers_put(struct session *session)
         put(session, &app->ports[i]);
 }
 
-/* People go on seeing the ports; they are kept when an app connects (offers_put). */
+/* Restores the ports in each world so that the user still sees them. They are recorded only when
+ * an app connects (resend_ports_and_date). */
 void app_moved(struct session *session)
 {
     const struct app *app = &session->app;
@@ -56,9 +56,10 @@ void app_moved(struct session *session)
                                (uint16_t)app->ports[k].port);
 }
 
-/* --- its connections -------------------------------------------------------------------------- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
-/* What is open in a world was another app's, or this one's before the session went elsewhere. */
+/* Closes the connections that are open in the worlds. They belong to another app, or to this app
+ * before the session was rewound or switched. */
 static void others_close(struct session *session)
 {
     for (uint32_t i = 0; i < session->variant_count; i++) {
@@ -89,7 +90,7 @@ static bool app_begin(struct session *session, const struct external_app_input *
     others_close(session);
     offers_put(session);
     session->app.connected = session->own_way = true;
-    heard_moved(session); /* what a shared run would say is over */
+    heard_moved(session); /* A shared run's recorded input ends here. */
     return true;
 }
 

@@ -1,4 +1,4 @@
-/* A link's letters, and what its lines may be.  See link.h. */
+/* Encodes and decodes links, and validates the scripts in them. See link.h. */
 #include "lab/session/link.h"
 
 #include <stdlib.h>
@@ -14,7 +14,8 @@
 
 static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/* Deflate alone does not notice a changed letter. */
+/* Stores the script's CRC-32. Raw deflate has no checksum, so it would not detect a changed
+ * character. */
 static void sum_put(unsigned char sum[SUM_BYTES], const char *script, size_t bytes)
 {
     uLong crc = crc32(0, (const Bytef *)script, (uInt)bytes);
@@ -54,9 +55,10 @@ char *link_pack(const char *script, size_t bytes)
     return letters;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Decoding --------------------------------------------------------------------------------- */
 
-/* Up to the first sign that is no letter: a sentence may end behind a link. */
+/* Decodes base64url up to the first character outside the alphabet, because punctuation may
+ * follow a link. */
 static size_t bytes_of(const char *at, const char *end, unsigned char *bytes)
 {
     unsigned held = 0, bits = 0;
@@ -78,7 +80,7 @@ static size_t bytes_of(const char *at, const char *end, unsigned char *bytes)
     return count;
 }
 
-/* `script` has room for LINK_RUN_MOST + 2. */
+/* Decompresses and validates a script. `script` must have room for LINK_RUN_MAX_BYTES + 2 bytes. */
 static enum link_verdict inflated(const unsigned char *packed, size_t count, char *script)
 {
     unsigned char sum[SUM_BYTES];
@@ -120,7 +122,7 @@ char *link_unpack(const char *letters, size_t count, enum link_verdict *state)
     return NULL;
 }
 
-/* --- its lines -------------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
 static bool is_newer(const char *version)
 {
@@ -136,7 +138,8 @@ static bool is_newer(const char *version)
     return false;
 }
 
-/* Also the command that it holds: `act 1s 5 b: at 2s chart FILE`.  `again` holds any. */
+/* Returns true if the command writes a file, including a nested one as in `act 1s 5 b: at 2s
+ * chart FILE`. `again` counts because it can contain any command. */
 static bool writes(const struct command *command)
 {
     for (unsigned at = 0; at < command->count;) {
@@ -156,7 +159,8 @@ static bool writes(const struct command *command)
     return false;
 }
 
-/* Nothing in it steers a terminal. */
+/* Returns true if the text is valid UTF-8 without control characters that could manipulate a
+ * terminal. */
 static bool is_text(const char *at)
 {
     for (size_t bytes; *at; at += bytes) {

@@ -1,50 +1,54 @@
 /*
- * A shared run in a link: raw deflate of its lines, then their CRC-32, in base64url behind `#run=`.
+ * Encodes a shared run as a URL. The run's lines are compressed with raw deflate, followed by their
+ * CRC-32, and appended to `#run=` in base64url.
  */
 #ifndef LAB_SESSION_LINK_H
 #define LAB_SESSION_LINK_H
 
 #include "lab/session/session.h"
 
-#define LINK_MOST     1900 /* characters, with the page's URL: chat programs cut longer ones */
-#define LINK_RUN_MOST (2u << 20) /* bytes of its lines: more than deflate puts into LINK_MOST */
-#define LINK_FILE     "#run"     /* what a session of a link has for the name of its file */
+/* Maximum characters, including the page's URL. Chat programs truncate longer links. */
+#define LINK_MOST 1900
+/* Maximum decoded size, which is more than deflate can fit into LINK_MAX_CHARS. */
+#define LINK_RUN_MOST (2u << 20)
+#define LINK_FILE     "#run" /* The file name of a session opened from a link. */
 
 enum link_verdict {
     LINK_WHOLE,
     LINK_CUT,
     LINK_DAMAGED,
-    LINK_NEWER, /* a later version wrote it */
+    LINK_NEWER, /* A later version created the link. */
     LINK_HUGE,
-    LINK_WRITES /* one of its lines would write a file */
+    LINK_WRITES /* One of its commands would write a file. */
 };
 
-/* --- link.c: letters and lines ---------------------------------------------------------------- */
+/* --- link.c: encoding and validation ---------------------------------------------------------- */
 
-/* The letters of these lines.  The caller frees. */
+/* Returns the encoded form of the script. The caller frees it. */
 char *link_pack(const char *script, size_t bytes);
-/* The lines of a shared run, ended by a NUL; the caller frees.  Blanks and ends of lines among the
- * letters count for nothing.  NULL with the reason. */
+/* Decodes a link into a NUL-terminated script, which the caller frees. Whitespace in the input
+ * is ignored. On failure, returns NULL and stores the reason in *state. */
 char *link_unpack(const char *letters, size_t count, enum link_verdict *state);
-/* May a link hold these lines? */
+/* Checks whether the script is allowed in a link. */
 enum link_verdict link_check(const char *script);
 const char *link_refusal(enum link_verdict state, enum language language);
 
-/* --- linking.c: of a session ------------------------------------------------------------------ */
+/* --- linking.c: creating a link for a session ------------------------------------------------- */
 
 /* Returns whether the page has no address that others can open, so that a link is only a fragment.
  * The page says so with OUTAGE_PAGE=#. */
 bool link_is_page_local(void);
-/* $OUTAGE_PAGE; NULL: it names no page. */
+/* Returns $OUTAGE_PAGE, or NULL if it does not name a page. */
 const char *link_page(void);
 
 struct link {
-    char url[LINK_MOST + 1]; /* "": this run fits into none */
-    char words[400];         /* why not; else what of an app's data it holds, or "" */
+    char url[LINK_MOST + 1]; /* Empty if the run does not fit into a link. */
+    char words[400]; /* Why there is no URL; otherwise a note on the app data it contains, or "". */
 };
 /* Appends the run's lines as a link holds them, which is without comments. */
 bool session_append_link_lines(struct text *to, struct session *session);
-/* There is a page.  False with the error: the run cannot be shared at all. */
+/* Creates the link for a session. A page must be configured. Returns false and sets the error if
+ * the run cannot be shared at all. */
 bool session_link(struct session *session, bool no_values, struct link *link, struct error *error);
 
 #endif

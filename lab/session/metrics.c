@@ -1,5 +1,6 @@
 /*
- * Metrics as a command names them: of a part, of one variant, a peak, or of the run as a whole.
+ * Resolves and reads the metrics that commands name: a component's metric, optionally of one
+ * variant or as a peak, or a metric of the whole run.
  */
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
@@ -10,10 +11,10 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "sim/engine/need.h"
 
-/* --- of the run --------------------------------------------------------------------------------
- */
+/* --- Metrics of the whole run ----------------------------------------------------------------- */
 
-/* A metric_ref names them from the end of the component numbers on. */
+/* A metric_ref identifies a group of run metrics by a component ID that counts down from
+ * UINT32_MAX. */
 static const struct run_metrics *metrics_of_run(struct metric_ref metric)
 {
     return run_metrics[UINT32_MAX - metric.component];
@@ -24,7 +25,7 @@ bool metric_is_of_run(struct metric_ref metric)
     return metric.component > UINT32_MAX - RUN_METRICS_MAX;
 }
 
-/* Those whose name stands before the dot, if no part is named so. */
+/* Finds the group of run metrics named before the dot, unless a component has that name. */
 static const struct run_metrics *const *run_metrics_named(const struct world *world,
                                                           const char *name)
 {
@@ -56,8 +57,7 @@ static bool run_metric(const struct run_metrics *const *of, const char *name,
     return false;
 }
 
-/* --- of any kind -------------------------------------------------------------------------------
- */
+/* --- All metrics ------------------------------------------------------------------------------ */
 
 const struct metric *session_metric_row(struct session *session, uint32_t variant,
                                         struct metric_ref metric)
@@ -75,14 +75,15 @@ bool session_read(struct session *session, uint32_t variant, struct metric_ref m
     return world_read(session->variants[variant].world, metric, value);
 }
 
-/* What a lesson's own world waits for or expects is on no screen: an open prediction does not hide
- * it from the world. */
+/* Returns true for a file's `run`, `expect` and `goal` lines. Their metrics are not displayed,
+ * so they may use a metric that an open prediction hides. */
 static bool is_on_no_screen(const struct command *command)
 {
     return command->line && word_listed(command_word(command, 0), "run expect goal");
 }
 
-/* Of the variants before the colon ("a" or "a,b,c") the one that is asked for, or the first. */
+/* Resolves a variant prefix such as "a" or "a,b,c". Keeps *variant if it is listed, and
+ * otherwise selects the first in the list. */
 static bool variant_of_list(const struct session *session, const char *names, size_t bytes,
                             unsigned word, uint32_t *variant, struct error *error)
 {

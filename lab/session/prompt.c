@@ -1,6 +1,4 @@
-/*
- * What the prompt asks for: help, the words that may come next, and its shell.
- */
+/* Session support for the prompt: help, completion and the shell. */
 #include "lab/session/language/help.h"
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"

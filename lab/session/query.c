@@ -1,4 +1,7 @@
-/* `print` of an expression of PromQL, or of an alert: what the monitor answers now. */
+/*
+ * Implements `print` for a PromQL expression or an alert by querying the monitor at the current
+ * time.
+ */
 #include "lab/session/query.h"
 
 #include <math.h>
@@ -12,9 +15,10 @@
 #define ALERTS_MAX  256
 #define LABEL_CELLS 32
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
-/* The language has taken the quotes of name="cache" away. */
+/* Appends a word and restores the quotes around label values, as in name="cache", which the
+ * command parser has removed. */
 static void word_add(struct text *text, const char *word, bool *in_braces)
 {
     bool open = false;
@@ -38,14 +42,15 @@ static void word_add(struct text *text, const char *word, bool *in_braces)
     text_add(text, open ? "\"" : "");
 }
 
-/* A sign that no metric has in its name. */
+/* Returns true if the word contains a character that no metric name has. */
 static bool has_sign(const char *word)
 {
     const char *greater = strchr(word, '>');
     return strpbrk(word, "()[]{}<=*/+'") || (greater && (greater == word || greater[-1] != '-'));
 }
 
-/* Its whole line may have been copied from the screen. */
+/* Returns the alert that the first argument names, or 0. Further words are ignored, because the
+ * alert's whole line may have been pasted from the screen. */
 static uint32_t alert_named(const struct world *world, const struct command *command)
 {
     uint32_t id = component_find(world, command_word(command, 1));
@@ -75,9 +80,10 @@ bool monitor_query_read(const struct world *world, const struct command *command
     bool good = monitor_samples(world) && promql_check(world, query->words, &error);
     if (bare && (signs || good))
         return true;
-    if (command->count == 2 && !command->words[1].quoted) /* `up`, `cpu`: of all parts */
+    if (command->count == 2 && !command->words[1].quoted) /* such as `up` or `cpu` */
         return good && !strchr(query->words, '.');
-    /* In quotes it is a text, unless it names a metric and can only be meant as an expression. */
+    /* A quoted argument is plain text, unless it names a metric and can only be meant as an
+     * expression. */
     bool names = strpbrk(query->words, "abcdefghijklmnopqrstuvwxyz") != NULL;
     bool window = strstr(query->words, "])") != NULL || strstr(query->words, "{name") != NULL;
     return signs && names && (good || (window && command->line == 0));
@@ -95,7 +101,7 @@ bool monitor_query_check(const struct world *world, const struct query_words *qu
     return false;
 }
 
-/* --- answering -------------------------------------------------------------------------------- */
+/* --- Printing results ------------------------------------------------------------------------- */
 
 static void number_add(struct text *text, double number)
 {

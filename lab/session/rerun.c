@@ -1,7 +1,7 @@
 /*
- * The same again with another setting: `again COMMAND; COMMAND`.  The run begins anew as two
- * worlds, one as it was and one with the change.  In both, all that was typed and all that apps
- * said happens again at the same times.
+ * Implements `again COMMAND; COMMAND`, which repeats the run with different settings. The run
+ * restarts as two variants, one unchanged and one with the changes. Both replay all entered
+ * commands and all app input at the original times.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -13,11 +13,11 @@
 
 static const char first_name[] = "first", again_name[] = "again";
 
-/* --- the change ------------------------------------------------------------------------------- */
+/* --- Parsing the changes ---------------------------------------------------------------------- */
 
 struct change {
     struct command command;
-    unsigned from; /* its first word in the line */
+    unsigned from; /* Index of the change's first word in the line. */
 };
 
 static void word_copy(struct command *to, const struct command *from, unsigned word, size_t bytes)
@@ -55,7 +55,8 @@ static unsigned changes_read(const struct command *line, struct change changes[C
     return count;
 }
 
-/* Each of them is right in the world as it began: else nothing is done at all. */
+/* Validates the changes on a copy of the initial world, so that nothing is applied if any of
+ * them fails. */
 static bool changes_try(struct session *session, const struct change *changes, unsigned count,
                         struct error *error)
 {
@@ -78,7 +79,7 @@ static bool changes_try(struct session *session, const struct change *changes, u
     return right;
 }
 
-/* --- what is done again ----------------------------------------------------------------------- */
+/* --- The commands and input to replay --------------------------------------------------------- */
 
 struct past {
     struct shared_action *actions;
@@ -93,7 +94,8 @@ static void past_add(struct past *past, const struct shared_action *action)
     past->actions[past->count++] = *action;
 }
 
-/* What was typed and said up to now, and what a shared run has still to come. */
+/* Collects the commands and app input so far, plus the actions that a shared run has yet to
+ * replay. */
 static void past_take(struct session *session, struct past *past)
 {
     uint64_t inputs;
@@ -101,7 +103,7 @@ static void past_take(struct session *session, struct past *past)
     past->end_ns = session_now(session);
     past->tape.memory = tape->memory;
     if (!input_log_share(&past->tape, tape, inputs))
-        abort(); /* a row of pointers */
+        abort(); /* Out of memory for the small array of stretches. */
     for (uint32_t i = session->floor_typed; i < session->typed_count; i++)
         past_add(past, &session->typed[i]);
     for (uint32_t i = 0; i < session->action_count; i++)
@@ -133,7 +135,7 @@ static bool past_give(struct session *session, const struct past *past, const ch
     return true;
 }
 
-/* --- two worlds ------------------------------------------------------------------------------- */
+/* --- Forking and replaying -------------------------------------------------------------------- */
 
 static bool typed(struct session *session, const struct command *command, struct error *error)
 {
@@ -159,11 +161,12 @@ static bool fork(struct session *session, const struct change *changes, unsigned
     return true;
 }
 
-/* What fails now did not fail then, or the other way round: the run goes on. */
+/* Replays up to `end_ns`. Most errors are ignored, because a command that succeeded the first
+ * time may fail now, and vice versa. */
 static void go_on(struct session *session, uint64_t end_ns)
 {
     struct session_output *output = &session->options.output, said = *output;
-    output->text = NULL; /* it was read then */
+    output->text = NULL; /* The user saw this output during the first run. */
     output->error = NULL;
     output->acted = NULL;
     while (!clock_advance(session, end_ns, 0) && session->failed &&
@@ -214,7 +217,7 @@ bool again_begin(struct session *session, struct call *call)
     if (!may_begin(session, call, count) || !changes_try(session, changes, count, call->error))
         return false;
     bool connected = session->app.connected;
-    session->app.connected = false; /* nobody hears the answers of a replay */
+    session->app.connected = false; /* Responses from a replay must not reach the app. */
     snapshot_here(session);
     past_take(session, &past);
     bool done = begin_anew(session, call, changes, count, &past);
@@ -230,5 +233,5 @@ void again_end(struct session *session)
     if (!session->app.served)
         return;
     session_unfork(session, SOURCE_TYPED);
-    session->app.connected = connected; /* its connections are there as they were */
+    session->app.connected = connected; /* The app's connections are unchanged. */
 }

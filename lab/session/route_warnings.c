@@ -1,4 +1,6 @@
-/* Likely mistakes in routes.  A mistake that spans several lines is reported on the first. */
+/*
+ * Detects likely mistakes in routes. A mistake that spans several lines is reported on the first.
+ */
 #include "lab/session/route_warnings.h"
 
 #include <limits.h>
@@ -48,7 +50,7 @@ static bool any_step(const struct world *world, step_test *test, const void *wit
     return false;
 }
 
-/* --- key 0 --- */
+/* --- Use of key 0 ----------------------------------------------------------------------------- */
 
 static bool uses_key_zero(const struct world *world, const struct route_step *step,
                           const void *table)
@@ -87,7 +89,7 @@ static bool warn_key_zero(const struct judged_step *at, struct text *text)
            key_zero_warning(at->world, table, text, at->language);
 }
 
-/* --- a lock that is also a key --- */
+/* --- A lock that is also a key ---------------------------------------------------------------- */
 
 /* Is `step` a Redis command on the key that the lock takes? */
 static bool uses_key_of(const struct world *world, const struct route_step *step, const void *with)
@@ -133,7 +135,7 @@ static bool warn_lock_is_key(const struct judged_step *at, struct text *text)
     return true;
 }
 
-/* --- the other mistakes in a step --- */
+/* --- Other mistakes in a step ----------------------------------------------------------------- */
 
 static bool warn_returns_variable(const struct judged_step *at, struct text *text)
 {
@@ -206,7 +208,7 @@ static bool warn_indented(const struct judged_step *at, struct text *text)
     return true;
 }
 
-/* --- a route that nothing runs --- */
+/* --- Unused routes ---------------------------------------------------------------------------- */
 
 static bool mentions(const char *word, const char *name)
 {

@@ -4,7 +4,8 @@
 
 #include "lab/session/warnings.h"
 
-/* These follow the numbers of the rules about settings, with which they share `warning.rule`. */
+/* These values come after those of the rules about settings, because both are stored in
+ * `warning.rule`. */
 enum route_rule {
     ROUTE_RULE_NONE,
     ROUTE_RULE_INDENTED = 1u << 16,
@@ -16,7 +17,7 @@ enum route_rule {
     ROUTE_RULE_LOADED_ENTITY
 };
 
-/* Judges a route, or one of its lines, and appends the first warning that applies. */
+/* Checks a route, or one of its lines, and appends the first warning that applies. */
 enum route_rule route_warning(const struct session *session, const struct touched_setting *touched,
                               struct text *text);
 /* Appends the warning if `table` is a declared table that has no row 0 and never gets one. */

@@ -1,4 +1,7 @@
-/* The shell of the person at a session's prompt: where they are logged in, and their pipes. */
+/*
+ * The shell behind a session's prompt, which tracks the host that the user is logged in to and the
+ * pipelines.
+ */
 #ifndef LAB_SESSION_SHELL_H
 #define LAB_SESSION_SHELL_H
 
@@ -6,9 +9,11 @@
 #include "lab/session/session.h"
 
 struct shell *session_shell(struct session *session);
-/* While it is on, what the session says goes through the pipes of the shell's last line. */
+/* While enabled, the session's output passes through the pipeline of the shell's last command
+ * line. */
 void session_pipe(struct session *session, bool on);
-/* The machine for the prompt; "": at the desk, or there is no session. */
+/* Returns the host name to show in the prompt, or "" if the user is not logged in to a host or
+ * there is no session. */
 const char *session_host(const struct session *session);
 
 #endif

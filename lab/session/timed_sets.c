@@ -1,6 +1,6 @@
 /*
- * A --set with a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND.  The session executes it as a typed
- * command when the clock reaches that time, so a shared run records it.
+ * Handles a --set with a time: NAME.SETTING@60s=VALUE, or @60s=COMMAND. The session executes it as
+ * a typed command when the clock reaches that time, so a shared run records it.
  */
 #include "lab/base/errors.h"
 #include "lab/session/session_state.h"
@@ -40,7 +40,7 @@ unsigned command_innermost(const struct command *command)
     }
 }
 
-/* Fills in the command that it carries out; one without words changes nothing. */
+/* Converts a timed setting to the command that applies it. An empty command changes nothing. */
 static bool command_read(const char *set, struct command *command, struct error *error)
 {
     char pair[COMMAND_BYTES];

@@ -1,4 +1,4 @@
-/* See until_filter.h. */
+/* Skips evaluations of a `run until` condition that cannot be true yet. See until_filter.h. */
 #include "lab/session/until_filter.h"
 
 #include <string.h>

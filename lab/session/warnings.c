@@ -1,7 +1,7 @@
 /*
- * Warnings about settings (sim/warnings) and routes.  Commands are noted as they act, and judged
- * only when no further line can act at the same instant, because a later line may make a setting
- * effective.
+ * Reports warnings about settings (sim/warnings) and routes. Commands are recorded as they execute
+ * but checked only when no further line can run at the same instant, because a later line may make
+ * a setting effective.
  */
 #include "lab/session/session_state.h"
 
@@ -15,7 +15,7 @@
 #include "sim/warnings/warnings.h"
 #include "sim/sentinel/sentinel.h"
 
-#define RULE_MASTER_NAME (1u << 17) /* It follows the numbers of enum route_rule. */
+#define RULE_MASTER_NAME (1u << 17) /* This value comes after those of enum route_rule. */
 
 #define WARNINGS_MAX 1000 /* A generated world may repeat one mistake on every line. */
 
@@ -71,7 +71,8 @@ static void note_rewiring(struct session *session, uint32_t variant, const struc
             note(session, setting, false);
 }
 
-/* Notes each line of a route at its place in the file.  An edit has only the command's place. */
+/* Records each line of a route with its position in the file. An edit has only the command's
+ * position. */
 static void note_route(struct session *session, uint32_t variant, const struct command *command)
 {
     const bool is_edit = strcmp(command_word(command, 0), "edit") == 0;
@@ -125,7 +126,7 @@ static void judge_long_transaction(struct session *session, const struct world *
         report(session, &warning, false);
 }
 
-/* A Sentinel here calls its master by the component's name, whereas tutorials say `mymaster`. */
+/* A simulated Sentinel names its master after the component, whereas tutorials use `mymaster`. */
 static void judge_master_name(struct session *session, const struct world *world,
                               const struct command *command)
 {
@@ -177,7 +178,7 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
         if (row < 0 || !strchr(command_word(command, word), '='))
             continue;
         note(session, setting, strcmp(verb, "set") == 0);
-        /* Unsetting cancels the earlier setting, and needs no judging itself. */
+        /* Unsetting cancels the earlier setting and needs no check of its own. */
         if (pair_unsets(&component_kind(world, id)->parameters[row], command_word(command, word)))
             session->touched_count--;
     }
@@ -235,7 +236,8 @@ static void find_plans(const struct session *session, struct subject *subject)
     }
 }
 
-/* Variants, `every` and rewinding all repeat a line, but it gets its warning only once. */
+/* Emits a warning once per line, even though variants, `every` and rewinding execute the line
+ * repeatedly. */
 static void report(struct session *session, const struct warning *warning, bool indirect)
 {
     for (uint32_t i = 0; i < session->warning_count; i++) {
@@ -250,7 +252,7 @@ static void report(struct session *session, const struct warning *warning, bool 
     session->options.output.warning(session->options.output.user, warning);
 }
 
-/* Judges the settings that one command gave to one component. */
+/* Checks the settings that one command gave to one component. */
 static void judge(struct session *session, const struct touched_setting *settings, uint32_t count)
 {
     struct subject subject = {.world = session->variants[settings->variant].world,
@@ -259,7 +261,7 @@ static void judge(struct session *session, const struct touched_setting *setting
     unsigned parameter;
     for (uint32_t i = 0; i < count; i++)
         subject.given[settings[i].parameter] |= settings[i].id != 0;
-    struct subject trial = subject; /* The search for plans is slow, and seldom needed. */
+    struct subject trial = subject; /* The search for planned settings is slow and seldom needed. */
     if (!warning_next(&trial, &(unsigned){0}, &parameter, &TEXT(warning.text), LANGUAGE_EN))
         return;
     find_plans(session, &subject);
@@ -276,7 +278,7 @@ static void judge(struct session *session, const struct touched_setting *setting
     }
 }
 
-/* Judges the noted routes, or only their lines, and removes them from the list. */
+/* Checks the recorded routes, or only their lines, and removes them from the list. */
 static void judge_routes(struct session *session, bool only_lines)
 {
     for (uint32_t i = 0; i < session->touched_count; i++) {

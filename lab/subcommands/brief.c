@@ -1,4 +1,7 @@
-/* outage brief [NAME] [DESIGN]: the list of briefs, one of them, or a design in its trials. */
+/*
+ * Implements `outage brief [NAME] [DESIGN]`, which lists the design briefs, shows one, or runs a
+ * design through its trials.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
 #include "lab/lab.h"
@@ -43,7 +46,7 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     return true;
 }
 
-/* --- the brief -------------------------------------------------------------------------------- */
+/* --- Printing the brief ----------------------------------------------------------------------- */
 
 static void line_put(const char *before, const char *words)
 {
@@ -97,7 +100,7 @@ static void brief_put(const struct brief *brief, const char *word, enum language
            word);
 }
 
-/* --- what the trials found -------------------------------------------------------------------- */
+/* --- Printing the results of the trials ------------------------------------------------------- */
 
 static void needs_put(const struct brief *brief, const struct brief_result *result,
                       enum language language)
@@ -119,7 +122,7 @@ static void needs_put(const struct brief *brief, const struct brief_result *resu
     }
 }
 
-/* What the known design costs; 0: there is none that is cheaper. */
+/* Returns the cost of the brief's cheaper reference design, or 0 if there is none below `cost`. */
 static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
 {
     static struct brief_result known;
@@ -151,7 +154,7 @@ static void result_put(const struct brief *brief, const struct brief_result *res
     section_put(brief, SECTION_TALK, language);
 }
 
-/* Dollars are kept as cents. */
+/* Dollar amounts are stored in cents. */
 static void money_write(struct json *json, const char *name, const struct brief *brief,
                         uint64_t amount)
 {
@@ -226,7 +229,7 @@ static void result_write(const struct brief *brief, const struct brief_result *r
     json_close(&json, '}');
 }
 
-/* The run of the first need that broke, or else the first run. */
+/* Prints the script that replays the first failed requirement, or the first run if none failed. */
 static void replay_put(const struct brief *brief, const char *design,
                        const struct brief_result *result)
 {

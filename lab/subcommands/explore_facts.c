@@ -198,7 +198,7 @@ static void write_table_rows(struct json *json, const struct world *world, uint3
     json_close(json, ']');
 }
 
-/* A key that is no constant is the one that its line used last, or else 1, as `key` is. */
+/* A key that is not a constant gets the value that its line used last, or else 1, as `key` does. */
 static void write_redis_keys(struct json *json, const struct race_run *run)
 {
     struct world *world = race_get_world(run);

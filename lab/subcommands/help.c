@@ -31,7 +31,7 @@ static const struct manual_row *find_manual_page(char **argv)
     return manual_find(words);
 }
 
-/* For programs. */
+/* Lists the options in a form that other programs can read. */
 static int options_list(char **argv, enum language language)
 {
     struct text text = TEXT(help_buffer);
@@ -60,7 +60,7 @@ static void join_query_words(struct text *to, char **argv)
         text_printf(to, "%s%s", i ? " " : "", argv[i]);
 }
 
-/* Several words are no name: `split brain`. */
+/* Searches for a phrase such as `split brain`, because several words cannot be a name. */
 static int words_looked_up(char **argv, enum language language)
 {
     char words[QUERY_BYTES];
@@ -71,7 +71,7 @@ static int words_looked_up(char **argv, enum language language)
                : batch_misuse(ERROR_NOTHING_ON, words, NULL, "", language);
 }
 
-/* A word may be a subcommand, and a topic of the lab: `run` is both. */
+/* A word may be both a subcommand and a lab topic, as `run` is. */
 int help_command(int argc, char **argv, enum language language)
 {
     static char topic[HELP_TEXT_BYTES];
@@ -118,7 +118,7 @@ int help_report_unknown(char **argv, enum language language)
         free(content_paths_world(word, &error));
     join_query_words(&TEXT_CLEARED(query), argv);
     bool is_term = !strpbrk(query, "/.");
-    /* The subject of a lesson is no typo: `rdb` does not mean `run`. */
+    /* A lesson's subject is not treated as a typo, so `rdb` is not corrected to `run`. */
     if (is_term && error.id != ERROR_NO_PLACE &&
         look_up(query, LOOK_UP_LESSONS, &TEXT_CLEARED(help_buffer), language))
         error_set(&error, ERROR_NO_PLACE, 0, word);

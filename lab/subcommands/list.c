@@ -1,4 +1,4 @@
-/* outage list: what can be opened by name. */
+/* Implements `outage list`, which prints everything that can be opened by name. */
 #include "lab/subcommands/subcommands.h"
 
 #include <stdio.h>
@@ -16,8 +16,8 @@
 #include "lab/base/paths/content_paths.h"
 
 #define KIND_CELLS      10
-#define NAME_CELLS      21 /* 05-all-disconnected, and two blanks */
-#define WIDE_NAME_CELLS 29 /* non-repeatable-read.explore, and two blanks */
+#define NAME_CELLS      21 /* Fits 05-all-disconnected plus two spaces. */
+#define WIDE_NAME_CELLS 29 /* Fits non-repeatable-read.explore plus two spaces. */
 
 static const char *const kinds[SHELVES][LANGUAGES] = {
     [SHELF_EXPERIMENTS] = {[LANGUAGE_EN] = "explore", [LANGUAGE_KO] = "실험"},
@@ -32,7 +32,8 @@ static void put_column(const char *words, int cells)
     printf("%s%*s", words, blanks > 1 ? blanks : 2, "");
 }
 
-/* Appends nothing if the place cannot be read, and then `why` has the reason. */
+/* Appends the title of the item at `path`. If it cannot be read, appends nothing and stores the
+ * reason in `why`. */
 static void append_place_title(struct text *to, enum shelf shelf, const char *path,
                                enum language language, struct text *why)
 {

@@ -67,7 +67,8 @@ static void results_add(struct text *text, const struct model *model, const stru
     unsigned max_rows = extent == LOOK_UP_BEST ? BEST_ROWS_PER_KIND : MAX_ROWS_PER_KIND;
     if (found->note && !lessons_only)
         text_printf(text, "%s\n", found->note);
-    /* The kinds come in the order of their best rows, so the first result is that of home. */
+    /* The kinds are ordered by their best rows, so the first result is the same as on the home
+     * screen. */
     for (const struct found_row *best = found->rows; best < end; best++) {
         if (shown[best->kind] || (lessons_only && (found->note || best->kind != FOUND_LESSON)))
             continue;

@@ -1,4 +1,4 @@
-/* outage on-call: the list of incidents, or one of them. */
+/* Implements `outage on-call`, which lists the incidents or plays one. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-/* outage serve: chooses between the screen, plain lines and the proxy. */
+/* Implements `outage serve`, choosing between the screen, plain-text mode and the fault proxy. */
 #include "lab/subcommands/subcommands.h"
 
 #include <unistd.h>

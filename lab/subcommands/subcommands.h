@@ -1,4 +1,6 @@
-/* The subcommands that list or open the lab's content. lab/main.c has the table of all. */
+/*
+ * The subcommands that list or open the lab's content. lab/main.c has the table of all subcommands.
+ */
 #ifndef LAB_SUBCOMMANDS_SUBCOMMANDS_H
 #define LAB_SUBCOMMANDS_SUBCOMMANDS_H
 
@@ -7,7 +9,7 @@
 #include "lab/base/paths/content_paths.h"
 #include "sim/engine/error.h"
 
-/* Everything that has a name, a line each: its kind, its name, its title. */
+/* Prints one line for each named item, with its kind, name and title. */
 int list_command(int argc, char **argv, enum language language);
 
 enum list_style {
@@ -16,7 +18,7 @@ enum list_style {
 };
 void list_shelf(enum shelf shelf, enum list_style style, enum language language);
 
-/* A design brief: on the screen, as lines, or with a design in its trials. */
+/* Shows a design brief on the screen or as plain text, or runs a design through its trials. */
 int brief_command(int argc, char **argv, enum language language);
 
 enum look_up_extent {
@@ -35,10 +37,11 @@ int help_print_page(char **argv, enum language language);
  */
 int help_report_unknown(char **argv, enum language language);
 
-/* A world behind real ports: on the screen, or as lines. */
+/* Serves a world on real ports, with a screen or in plain-text mode. */
 int lab_serve_command(int argc, char **argv, enum language language);
 
-/* An experiment: on the screen, as lines, or as a table. Without a name it lists them. */
+/* Opens an experiment on the screen, as plain text or as a table. Without a name, lists the
+ * experiments. */
 int explore_command(int argc, char **argv, enum language language, bool language_told);
 
 /* The on-call mode: without a name it lists the incidents. */

@@ -1,4 +1,7 @@
-/* The additions: where each goes in a world, and its lines. */
+/*
+ * Plans the additions of clients, servers, load balancers, Redis and Prometheus: where each goes in
+ * a world, and which commands add it.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -50,7 +53,7 @@ const char *put_site(struct plan *plan, const char *settings)
     return web;
 }
 
-/* --- users and servers ------------------------------------------------------------------------ */
+/* --- Clients and servers ---------------------------------------------------------------------- */
 
 static const char *put_users_of(struct plan *plan, uint32_t to)
 {
@@ -91,7 +94,7 @@ void add_users(struct plan *plan, uint32_t chosen)
     plan_choose(plan, to ? put_users_of(plan, to) : put_site(plan, ""));
 }
 
-/* Those who asked the server ask the balancer from now on. */
+/* Adds a load balancer and redirects the server's callers to it. */
 static void put_balancer(struct plan *plan, uint32_t server, const char *list)
 {
     static const char *const keys[] = {"to", "calls"};
@@ -157,7 +160,7 @@ const char *threads_for_calls(const struct world *world, uint32_t server)
     return parameter_get(world, server, (unsigned)threads) < 50 ? " maxThreads=50" : "";
 }
 
-/* The server and its peers call a new part, and nothing else. */
+/* Makes the server and its peers call the new component and nothing else. */
 static void peers_call(struct plan *plan, uint32_t server, const char *callee, const char *op,
                        const char *keys)
 {
@@ -184,7 +187,7 @@ static void peers_call(struct plan *plan, uint32_t server, const char *callee, c
     }
 }
 
-/* A second tier: it takes over the calls of the server before it. */
+/* Adds a second tier, which takes over the calls of the server in front of it. */
 static const char *put_tier(struct plan *plan, uint32_t server)
 {
     static const char *const keys[] = {"calls",       "via",   "calls_op", "calls_keys",
@@ -203,9 +206,9 @@ static const char *put_tier(struct plan *plan, uint32_t server)
     return api;
 }
 
-/* A Redis, database or queue that was added before any server came with a client of its own, so
- * that it had traffic.  The first web server replaces that client, unless the user has
- * made it their own by changing its rate or sharing its host. */
+/* A Redis, database or queue that was added before any server came with a placeholder client, so
+ * that it had traffic. The first web server replaces that client, unless the user has customized
+ * it by changing its rate or sharing its host. */
 static void remove_stand_ins(struct plan *plan, uint32_t backend)
 {
     const struct world *world = plan->world;
@@ -230,7 +233,7 @@ static bool is_first_broker(const struct world *world, uint32_t id)
            !*setting_text(world, id, "join");
 }
 
-/* The chosen component if it fits, or else the newest one that does, as its primary. */
+/* Returns the primary of the chosen component if that fits, or else of the newest one that does. */
 static uint32_t backend_of(const struct world *world, uint32_t chosen,
                            bool (*fits)(const struct world *world, uint32_t id))
 {
@@ -302,7 +305,7 @@ void add_chat(struct plan *plan, uint32_t chosen)
 
 /* --- Redis ------------------------------------------------------------------------------------ */
 
-#define AT_ONCE "repl-diskless-sync-delay=0" /* else a new replica waits five seconds */
+#define AT_ONCE "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds. */
 
 static const char *put_cache(struct plan *plan, uint32_t chosen)
 {
@@ -329,7 +332,8 @@ void add_cache(struct plan *plan, uint32_t chosen)
     plan_choose(plan, put_cache(plan, chosen));
 }
 
-/* The master that gets a replica or Sentinels; *id is 0 when it is new. */
+/* Returns the name of the master that gets a replica or Sentinels, adding one if necessary. *id
+ * is 0 if it is new. */
 static const char *need_master(struct plan *plan, uint32_t chosen, uint32_t *id)
 {
     static const char *const in_cluster[LANGUAGES] = {
@@ -364,7 +368,7 @@ void add_replica(struct plan *plan, uint32_t chosen)
     }
     const char *master = need_master(plan, chosen, &id);
     put_replica(plan, master, id);
-    plan_choose(plan, master); /* it is the one to break */
+    plan_choose(plan, master); /* The user will want to break the master next. */
 }
 
 static void callers_follow(struct plan *plan, const char *master, const char *sentinels)
@@ -442,7 +446,7 @@ void add_cluster(struct plan *plan, uint32_t chosen)
     plan_choose(plan, nodes[0]);
 }
 
-/* --- the monitor ------------------------------------------------------------------------------ */
+/* --- Prometheus ------------------------------------------------------------------------------- */
 
 void add_monitor(struct plan *plan, uint32_t chosen)
 {

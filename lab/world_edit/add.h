@@ -25,15 +25,16 @@ struct addition {
 };
 extern const struct addition additions[ADDITIONS];
 
-/* `chosen` names the component next to which it goes.  If there is none, it goes wherever it fits.
- */
+/* Plans an addition next to the component named `chosen`. If there is no such component, the
+ * addition goes wherever it fits. */
 void plan_add(struct plan *plan, const struct world *world, enum addition_id what,
               const char *chosen);
 
 /* Returns a chat server that has no broker, preferring the one nearest to `chosen`, or 0. */
 uint32_t find_chat_server_without_broker(const struct world *world, uint32_t chosen);
 
-/* The additions behind the digits 5 to 8 of --plain, for a component of this kind or KIND_NONE. */
+/* Returns the additions that the keys 5 to 8 make in --plain, for a component of this kind or
+ * KIND_NONE. */
 const enum addition_id *additions_usual(enum kind_id kind);
 
 /* Lists the databases and Redis masters that can get a replica, with that of `chosen` first. */

@@ -1,4 +1,7 @@
-/* The additions around a database: itself, its replica, PgBouncer, and a cache in front of it. */
+/*
+ * Plans the database additions: the database itself, a replica, PgBouncer, a failover endpoint and
+ * a cache in front of it.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -25,7 +28,8 @@ uint32_t database_near(const struct world *world, uint32_t chosen)
     return 0;
 }
 
-/* The last tier of web servers behind the chosen part; 0: none that can take one more call. */
+/* Returns the last tier of web servers behind the chosen component, or 0 if there is none that
+ * can take another call. */
 static uint32_t server_for_database(const struct world *world, uint32_t chosen)
 {
     uint32_t server = nearest_of(world, chosen, KIND_SERVER), at = server;
@@ -38,8 +42,8 @@ static uint32_t server_for_database(const struct world *world, uint32_t chosen)
                : server;
 }
 
-/* The workers of these brokers that call nothing yet insert a row for each message.  Returns
- * whether any of their workers writes to the database. */
+/* Makes the workers of these brokers that call nothing yet insert a row for each message.
+ * Returns whether any of their workers writes to the database. */
 static bool workers_write(struct plan *plan, const char *brokers, const char *database)
 {
     const struct world *world = plan->world;
@@ -83,7 +87,7 @@ static uint32_t only_redis(const struct world *world, uint32_t server)
                : 0;
 }
 
-/* That Redis becomes the cache in front of the server's new database. */
+/* Turns the server's only Redis into the cache in front of its new database. */
 static void redis_becomes_cache(struct text *pairs, struct callees *calls,
                                 const struct world *world, uint32_t server)
 {
@@ -141,7 +145,8 @@ void put_standby(struct plan *plan, uint32_t primary)
     snprintf(more, sizeof more, " replicaof=%s", name_of(plan->world, primary));
     put_like(plan, primary, "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled",
              more);
-    plan_choose(plan, name_of(plan->world, primary)); /* it is the one to break */
+    /* The user will want to break the primary next. */
+    plan_choose(plan, name_of(plan->world, primary));
 }
 
 /* --- PgBouncer and endpoints ------------------------------------------------------------------ */
@@ -230,9 +235,9 @@ void add_bouncer(struct plan *plan, uint32_t chosen)
         servers_call(plan, chosen, plan->chosen);
 }
 
-/* --- a cache in front ------------------------------------------------------------------------- */
+/* --- A cache in front of the database --------------------------------------------------------- */
 
-/* A server that only writes gets something to read. */
+/* Adds a read to a server that only writes, so that the cache has something to serve. */
 static void reads_add(struct callees *calls, const char *database)
 {
     unsigned first = calls->count;

@@ -1,5 +1,6 @@
 /*
- * The plan of each addition, for their table.  `chosen` is a part, or 0.
+ * Declares the planning function of each addition for the table in additions.c. `chosen` is a
+ * component ID or 0.
  */
 #ifndef LAB_WORLD_EDIT_ADD_PLANS_H
 #define LAB_WORLD_EDIT_ADD_PLANS_H
@@ -26,25 +27,27 @@ void add_postgres(struct plan *plan, uint32_t chosen);
 void add_bouncer(struct plan *plan, uint32_t chosen);
 void add_endpoint(struct plan *plan, uint32_t chosen);
 
-/* --- what the plans share --------------------------------------------------------------------- */
+/* --- Helpers shared by the plans -------------------------------------------------------------- */
 
 /* Adds three joined RabbitMQ nodes or Kafka brokers, selects the first, and lists their names. */
 void put_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names);
-/* A web server with its users; `settings` begins with a blank. */
+/* Adds a web server and its client. `settings` must begin with a space. */
 const char *put_site(struct plan *plan, const char *settings);
-/* The same for a server that uses a database.  `cache` may be NULL.  If it publishes to `queue`
- * (which may be ""), the workers of that queue do the writing. */
+/* Like plan_site, for a server that uses a database. `cache` may be NULL. If the server
+ * publishes to `queue` (which may be ""), the workers of that queue do the writing. */
 const char *put_site_before(struct plan *plan, const char *database, const char *cache,
                             const char *queue);
-/* A client that writes directly to a component.  `key` is "to" or "via". */
-/* Adds a client that gives a backend traffic until the first web server replaces it. */
+/* Adds a client that sends traffic directly to a backend until the first web server replaces it.
+ * `key` is "to" or "via". */
 void put_placeholder(struct plan *plan, const char *key, const char *to, const char *op);
-/* " maxThreads=50" for a server that has too few to wait for calls, or "". */
+/* Returns " maxThreads=50" for a server that has too few threads to wait for calls, or else "". */
 const char *threads_for_calls(const struct world *world, uint32_t server);
-/* The primary that the part is, copies, or reaches by its calls; 0: none. */
+/* Returns the primary database that the component is, replicates or reaches through its calls,
+ * or 0. */
 uint32_t database_near(const struct world *world, uint32_t chosen);
 void put_standby(struct plan *plan, uint32_t primary);
-/* The servers of this database read through the cache.  False: none is left without one. */
+/* Makes the servers of this database read through the cache. Returns false if there is no such
+ * server without a cache. */
 bool put_in_front(struct plan *plan, uint32_t database, const char *cache);
 
 #endif

@@ -1,4 +1,4 @@
-/* Redis Pub/Sub between the chat servers that share users. */
+/* Plans the addition of Redis Pub/Sub between chat servers that share users. */
 #include "lab/world_edit/add.h"
 #include "lab/world_edit/add_plans.h"
 #include "lab/world_edit/wiring.h"

@@ -1,4 +1,4 @@
-/* The additions around a queue: its brokers, its producer and its workers. */
+/* Plans the queue additions: the brokers, a producer and workers. */
 #include <stdio.h>
 #include <string.h>
 
@@ -6,7 +6,8 @@
 #include "lab/world_edit/calls.h"
 #include "lab/world_edit/wiring.h"
 
-/* It calls the chosen part for each message, if that takes calls. */
+/* Adds a worker that calls the chosen component for each message, if that component accepts
+ * calls. */
 static const char *put_worker(struct plan *plan, const char *from, bool log, uint32_t chosen)
 {
     const struct world *world = plan->world;
@@ -102,7 +103,7 @@ void add_worker(struct plan *plan, uint32_t chosen)
     uint32_t queue = nearest_of(world, chosen, KIND_RABBITMQ);
     queue = queue ? queue : nearest_of(world, chosen, KIND_KAFKA);
     if (worker) {
-        /* Without a group each worker would read the whole log. */
+        /* Without a group, each worker would read the whole topic. */
         if (is_kind(world, asked_by(world, worker), KIND_KAFKA) &&
             !*setting_text(world, worker, "group"))
             pair_add(&text, "group", name_of(world, worker));

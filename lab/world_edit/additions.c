@@ -56,7 +56,7 @@ void plan_add(struct plan *plan, const struct world *world, enum addition_id wha
               const char *chosen)
 {
     uint32_t id = component_find(world, chosen);
-    /* A machine stands for the first part on it. */
+    /* If a machine is chosen, use the first component on it. */
     uint32_t machine = is_kind(world, id, KIND_MACHINE) ? id : 0;
     for (uint32_t on = 0; id == machine && (on = component_next(world, on, KIND_NONE)) != 0;)
         if (machine && on != machine && component_at(world, on)->machine == machine)

@@ -21,7 +21,7 @@ void callees_read(struct callees *calls, const struct world *world, uint32_t ser
         const char *list = setting;
         setting_add(&TEXT(setting), world, server, keys_of_calls[k]);
         for (unsigned i = 0; i <= calls->count; i++) {
-            if (*list) /* one value is for all */
+            if (*list) /* A single value applies to all calls. */
                 text_list_next(&list, value, sizeof value);
             memcpy(calls->at[i].values[k], value, sizeof value);
         }

@@ -1,5 +1,6 @@
 /*
- * The calls of a server as a list: `calls=` and the settings that have a value for each of them.
+ * Represents a server's downstream calls as a list, built from `calls=` and the settings that have
+ * one value per call.
  */
 #ifndef LAB_WORLD_EDIT_CALLS_H
 #define LAB_WORLD_EDIT_CALLS_H
@@ -16,20 +17,21 @@ struct callee {
 };
 
 struct callees {
-    struct callee at[CALLS_MOST + 1]; /* behind the last: the values of one more */
+    /* The entry after the last one holds the default values for a new call. */
+    struct callee at[CALLS_MOST + 1];
     unsigned count;
 };
 
 void callees_read(struct callees *calls, const struct world *world, uint32_t server);
-/* Puts a call before the one at `place`; `op` and `keys` may be NULL.  A full list stays as it is.
- */
+/* Inserts a call at index `position`. `op` and `keys` may be NULL. A full list is left
+ * unchanged. */
 void callees_insert(struct callees *calls, unsigned place, const char *name, const char *op,
                     const char *keys);
 void callees_remove(struct callees *calls, unsigned place);
-/* Adds " calls=..." and the settings that the server has to change for it. */
+/* Appends " calls=..." and any per-call settings that differ from the server's current ones. */
 void callees_add(struct text *pairs, const struct callees *calls, const struct world *world,
                  uint32_t server);
-/* The first database or pgbouncer that it calls; 0: none. */
+/* Returns the first database or PgBouncer that the component calls, or 0. */
 uint32_t database_called(const struct world *world, uint32_t id);
 
 #endif

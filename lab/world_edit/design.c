@@ -52,7 +52,7 @@ static uint32_t writer_next(const struct world *world, uint32_t id)
     return id;
 }
 
-/* The clients that write, and the workers, use the new brokers from now on. */
+/* Moves the writing clients and the workers to the new brokers. */
 static void writers_move(struct plan *plan, const char *brokers, const char *op)
 {
     const struct world *world = plan->world;
@@ -88,7 +88,7 @@ static void one_log(struct plan *plan, uint32_t chosen)
     writers_move(plan, brokers, "produce");
 }
 
-/* Redis has three roles, and its row names the one that it would take. */
+/* Redis can take one of three roles, and its menu row names the one that it would take. */
 static struct addition redis_addition(const struct world *world, uint32_t server)
 {
     struct addition cache = additions[ADD_CACHE];
@@ -163,7 +163,7 @@ static bool has_use(const struct world *world, enum addition_id what)
     }
 }
 
-/* --- machines --------------------------------------------------------------------------------- */
+/* --- Machines --------------------------------------------------------------------------------- */
 
 enum {
     WORD_KIND = 1,
@@ -234,7 +234,7 @@ static bool is_host_of_copy(const struct plan *plan, const char *host)
 
 void design_adapt(struct plan *plan, const char *design, uint32_t id, const char *on)
 {
-    static struct plan own; /* It is large, and keys come one at a time. */
+    static struct plan own; /* Static because it is large. Keypresses are handled one at a time. */
     const struct world *world = plan->world;
     char text[COMMAND_BYTES];
     struct script_line line;
@@ -287,7 +287,7 @@ void design_move(struct plan *plan, const struct world *world, const char *desig
     plan_choose(plan, part);
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 /* clang-format off */
 static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
@@ -305,7 +305,8 @@ static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
 };
 /* clang-format on */
 
-/* What can name the replica of a database, once there is one; no key: nothing can. */
+/* Returns the setting that can refer to a database's replica, once there is one. The key is NULL
+ * if there is no such setting. */
 static struct edit edit_for_replica(const struct world *world, uint32_t id)
 {
     static char both[2 * NAME_BYTES];
@@ -321,7 +322,7 @@ static struct edit edit_for_replica(const struct world *world, uint32_t id)
     return (struct edit){"read_from", {"", name_of(world, replica), both}};
 }
 
-/* It takes the place of one with its key; returns the count. */
+/* Adds an edit, replacing any with the same key, and returns the new count. */
 static unsigned edit_put(struct edit edits[DESIGN_EDITS], unsigned count, struct edit edit)
 {
     unsigned at = 0;
@@ -335,7 +336,7 @@ static unsigned edit_put(struct edit edits[DESIGN_EDITS], unsigned count, struct
 
 unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS])
 {
-    static const char given[] = /* the load, the speeds, and what has a list of its own */
+    static const char given[] = /* load, speeds and settings with their own menu */
         "service,external,query_time,work,calls_optional,rate,connections,send,room,update,"
         "keepalive,disk,disk-speed";
     const struct edit *usual;

@@ -1,4 +1,4 @@
-/* The table of the most used settings. */
+/* The tables of each component's most used settings, and the plans that change them. */
 #include "lab/world_edit/edit.h"
 
 #include <string.h>
@@ -271,6 +271,6 @@ bool edit_has_value(const struct world *world, uint32_t id, const char *key, con
     struct error error;
     if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error))
         return setting_is(world, id, key, value);
-    parameter_add(&TEXT(same), world, row, number); /* 2mb is 2097152 */
+    parameter_add(&TEXT(same), world, row, number); /* Normalize, so that 2mb equals 2097152. */
     return setting_is(world, id, key, same);
 }

@@ -10,7 +10,7 @@
 struct setting_label {
     const char *key;
     const char *label[LANGUAGES];
-    const char *noun[LANGUAGES];  /* What a count counts.  The English noun is singular. */
+    const char *noun[LANGUAGES];  /* The noun for the counted items, singular in English. */
     const char *about[LANGUAGES]; /* Replaces the parameter's description.  It may be NULL. */
     enum kind_id kind;            /* KIND_NONE matches any kind. */
     bool of_crowd;                /* It matches only a client whose connections are users. */

@@ -1,4 +1,4 @@
-/* The table of cures, and the plan of each.  See mitigation.h. */
+/* The table of mitigations and the plan of each. See mitigation.h. */
 #include "lab/world_edit/mitigation.h"
 
 #include <inttypes.h>
@@ -12,8 +12,8 @@
 #include "sim/machine/machine.h"
 #include "sim/server/server.h"
 
-#define USUAL_RATE  100 /* a second, where no client has one */
-#define USUAL_CALLS 25  /* under way: Resilience4j's default */
+#define USUAL_RATE  100 /* Requests per second, if no client has a rate. */
+#define USUAL_CALLS 25  /* Resilience4j's default for concurrent calls. */
 #define RATE_MOST   100000
 
 static const char *const no_caller[LANGUAGES] = {
@@ -28,14 +28,14 @@ static const char *const no_retries[LANGUAGES] = {
 static const char *const has_it[LANGUAGES] = {"This option is already applied.",
                                               "이미 적용되어 있습니다."};
 
-/* --- what the world can take ------------------------------------------------------------------ */
+/* --- Estimating capacity ---------------------------------------------------------------------- */
 
 static uint64_t within(uint64_t number, uint64_t least, uint64_t most)
 {
     return number < least ? least : number > most ? most : number;
 }
 
-/* Two digits: 3,847 is 3,800. */
+/* Rounds down to two significant digits, so 3,847 becomes 3,800. */
 static uint64_t rounded(uint64_t number)
 {
     uint64_t unit = 1;
@@ -87,7 +87,8 @@ static uint64_t service_ns(const struct world *world, uint32_t server)
     return cpu_time_ns(world, server, parameter_by_name(world, server, "service"));
 }
 
-/* Requests a second that the cores of one server allow, and its threads. */
+/* These two return the requests per second that one server's cores, and its threads, can
+ * sustain. */
 static uint64_t cores_allow(const struct world *world, uint32_t server)
 {
     bool loops = setting_is(world, server, "model", "eventloop");
@@ -107,14 +108,15 @@ static uint64_t threads_allow(const struct world *world, uint32_t server)
            busy_ns;
 }
 
-/* An estimate for a first value, without the time of its calls; `limit` measures it. */
+/* Estimates a server's capacity to choose an initial value, ignoring the time of its calls.
+ * `limit` measures the real capacity. */
 static uint64_t capacity_of(const struct world *world, uint32_t server)
 {
     uint64_t cores = cores_allow(world, server), threads = threads_allow(world, server);
     return within(cores < threads ? cores : threads, 1, RATE_MOST);
 }
 
-/* --- who gets it ------------------------------------------------------------------------------ */
+/* --- Choosing the component ------------------------------------------------------------------- */
 
 static bool is_caller(const struct world *world, uint32_t id)
 {
@@ -128,7 +130,8 @@ static bool retries(const struct world *world, uint32_t id)
     return is_caller(world, id) && parameter_by_name(world, id, "retry") != 0;
 }
 
-/* The chosen part, or one that asks it, or one whose requests reach it, or any. */
+/* Returns the best caller that `fits`: the chosen component, or else a direct caller of it, an
+ * indirect caller, or any other. */
 static uint32_t caller_of(struct plan *plan, uint32_t chosen,
                           bool (*fits)(const struct world *world, uint32_t id))
 {
@@ -150,7 +153,8 @@ static uint32_t caller_of(struct plan *plan, uint32_t chosen,
     return found;
 }
 
-/* The server that takes a caller's requests, also behind a balancer; 0: it asks something else. */
+/* Returns the server that handles a caller's requests, even behind a balancer, or 0 if the
+ * target is not a server. */
 static uint32_t server_asked(const struct world *world, uint32_t caller)
 {
     uint32_t to = component_find(world, setting_text(world, caller, "calls"));
@@ -167,7 +171,8 @@ static uint32_t server_of(struct plan *plan, uint32_t chosen)
     return server;
 }
 
-/* Servers behind one balancer get it together.  `more` begins with a blank. */
+/* Applies a setting to the component and to its peers behind the same balancer. `more` must
+ * begin with a space. */
 static void put(struct plan *plan, uint32_t part, const char *key, const char *value,
                 const char *more)
 {
@@ -189,7 +194,7 @@ static void put_number(struct plan *plan, uint32_t part, const char *key, uint64
     put(plan, part, key, value, "");
 }
 
-/* The name of the balancer before a server, which is added where there is none. */
+/* Returns the name of the balancer in front of a server, adding one if there is none. */
 static const char *balancer_for(struct plan *plan, uint32_t server)
 {
     uint32_t balancer = balancer_before(plan->world, server);
@@ -202,7 +207,7 @@ static const char *balancer_for(struct plan *plan, uint32_t server)
     return "";
 }
 
-/* --- in who calls ----------------------------------------------------------------------------- */
+/* --- Caller-side mitigations ------------------------------------------------------------------ */
 
 static void breaker(struct plan *plan, uint32_t chosen)
 {
@@ -226,9 +231,9 @@ static void bulkhead(struct plan *plan, uint32_t chosen)
     uint32_t caller = caller_of(plan, chosen, is_caller);
     uint32_t server = caller ? server_asked(world, caller) : 0;
     uint64_t calls = USUAL_CALLS;
-    if (is_kind(world, caller, KIND_SERVER)) /* half of its threads stay free */
+    if (is_kind(world, caller, KIND_SERVER)) /* Keep half of its threads free. */
         calls = within(parameter_by_name(world, caller, "maxThreads") / 2, 1, USUAL_CALLS);
-    else if (server) /* those at work, and what it does in 50 ms more */
+    else if (server) /* Requests in progress plus 50 ms of capacity. */
         calls = peers_of(world, server) *
                 (1 + capacity_of(world, server) *
                          (service_ns(world, server) + parameter_by_name(world, server, "external") +
@@ -284,9 +289,10 @@ static void follow_failover(struct plan *plan, uint32_t chosen)
         put(plan, caller, edit->key, edit->values[1], "");
 }
 
-/* --- in who is called ------------------------------------------------------------------------- */
+/* --- Server-side mitigations ------------------------------------------------------------------ */
 
-/* What it does in a tenth of a second.  Threads that only wait for a core are a queue, too. */
+/* Bounds the queue to what the server handles in 100 ms. Threads that only wait for a core also
+ * form a queue, so they are reduced too. */
 static void short_queue(struct plan *plan, uint32_t chosen)
 {
     enum { THREADS_A_CORE = 10 };
@@ -307,7 +313,7 @@ static void short_queue(struct plan *plan, uint32_t chosen)
         plan->refusal = NULL;
 }
 
-/* A quarter of the time that its users wait. */
+/* Sets the queue timeout to a quarter of the client's timeout. */
 static void queue_timeout(struct plan *plan, uint32_t chosen)
 {
     uint32_t server = server_of(plan, chosen), users = users_of(plan->world, server);
@@ -343,9 +349,10 @@ static void probes(struct plan *plan, uint32_t chosen)
         " readinessProbe=/health restart=always");
 }
 
-/* --- copies ----------------------------------------------------------------------------------- */
+/* --- Scaling and deployment ------------------------------------------------------------------- */
 
-/* A server that mostly waits is full while its CPU is idle: then requests are counted. */
+/* A server that mostly waits is saturated while its CPU is idle, so it scales on the request
+ * rate instead. */
 static void autoscaler(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;

@@ -1,5 +1,6 @@
 /*
- * The standard cures, each as one key: which part gets it, and with a value that fits this world.
+ * The standard mitigations, each applied with one keypress. A mitigation's plan chooses the
+ * component to change and a value that suits this world.
  */
 #ifndef LAB_WORLD_EDIT_MITIGATION_H
 #define LAB_WORLD_EDIT_MITIGATION_H
@@ -16,13 +17,13 @@ extern const struct cure cures[];
 
 /* The menu lists Lettuce's mitigations only in a system where they have an effect. */
 bool cure_is_offered(const struct cure *cure, const struct world *world);
-/* `chosen`: the part that gets it, or else the nearest one that can. */
+/* Plans a mitigation for the component `chosen`, or else for the nearest one that supports it. */
 void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
                const char *chosen);
 
-/* The client whose requests reach this part and come at a rate; 0: none. */
+/* Returns a fixed-rate client whose requests reach this component, or 0. */
 uint32_t users_of(const struct world *world, uint32_t id);
-/* Its rate, a second and 1 at least. */
+/* Returns the client's rate in requests per second, which is at least 1. */
 uint64_t users_rate(const struct world *world, uint32_t client);
 
 #endif

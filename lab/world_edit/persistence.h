@@ -1,6 +1,6 @@
 /*
- * Redis persistence as one choice.  It stands for `save` and `appendonly`, which are easy to set to
- * a combination that the user did not intend.
+ * Presents Redis persistence as a single choice that sets both `save` and `appendonly`, which are
+ * easy to set to a combination that the user did not intend.
  */
 #ifndef LAB_WORLD_EDIT_PERSISTENCE_H
 #define LAB_WORLD_EDIT_PERSISTENCE_H

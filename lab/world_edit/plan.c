@@ -1,4 +1,4 @@
-/* Plans: their lines, free names, and the settings of parts by their keys. */
+/* Builds plans, generates unused names and reads component settings by key. */
 #include "lab/world_edit/plan.h"
 
 #include <stdarg.h>
@@ -8,7 +8,7 @@
 
 #include "lab/session/language/script.h"
 
-#define STEM_MOST 24 /* a name has 31 letters at most, with its number */
+#define STEM_MOST 24 /* A name has at most 31 characters, including its number. */
 
 const char *const naming_keys[] = {
     "via",         "to",        "calls",     "from",           "watch", "bus",
@@ -124,7 +124,7 @@ static bool is_taken(const struct plan *plan, const char *name)
 const char *plan_new_name(struct plan *plan, const char *like)
 {
     if (plan->name_count == PLAN_NAMES)
-        abort(); /* no addition has so many parts */
+        abort(); /* No addition has this many components. */
     char *name = plan->names[plan->name_count];
     size_t stem = strlen(like);
     while (stem > 1 && like[stem - 1] >= '0' && like[stem - 1] <= '9')
@@ -138,9 +138,10 @@ const char *plan_new_name(struct plan *plan, const char *like)
     return name;
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
-/* A process that is down gets what is set at its next start: only its file has it. */
+/* Reads the configuration file's value for a process that is down, because changes take effect
+ * only at its next start. */
 static uint64_t setting_value(const struct world *world, uint32_t id, unsigned row)
 {
     const struct component *part = component_at(world, id);
@@ -185,7 +186,7 @@ void pair_add(struct text *text, const char *key, const char *value)
 
 uint32_t master_of(const struct world *world, uint32_t store)
 {
-    enum { STEPS_MOST = 16 }; /* replicas may copy each other in a circle */
+    enum { STEPS_MOST = 16 }; /* Replicas may form a cycle. */
     for (unsigned i = 0; i < STEPS_MOST; i++) {
         uint32_t master = component_find(world, setting_text(world, store, "replicaof"));
         if (!is_kind(world, master, KIND_STORE) && !is_database(world, master))

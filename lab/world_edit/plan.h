@@ -1,5 +1,6 @@
 /*
- * A plan: the lines of the language that one key stands for.  Making one changes nothing.
+ * A plan is the list of commands that one menu action expands to. Creating a plan does not change
+ * the world.
  */
 #ifndef LAB_WORLD_EDIT_PLAN_H
 #define LAB_WORLD_EDIT_PLAN_H
@@ -24,14 +25,14 @@ struct plan_change {
 
 struct plan {
     const struct world *world;
-    char lines[PLAN_BYTES]; /* each ends with a newline */
+    char lines[PLAN_BYTES]; /* Each line ends with a newline. */
     size_t used;
-    char names[PLAN_NAMES][NAME_BYTES]; /* that it gives to new parts and machines */
+    char names[PLAN_NAMES][NAME_BYTES]; /* Names reserved for new components and machines. */
     uint32_t name_count;
-    char chosen[NAME_BYTES];    /* the part to go on with; "": any */
-    const char *const *refusal; /* why it cannot be done, in each language; NULL: it can */
+    char chosen[NAME_BYTES];    /* The component to select afterwards, or "" for any. */
+    const char *const *refusal; /* Why the plan is impossible, in each language, or NULL. */
 
-    /* plan_line records what each line does, so that nobody has to search `lines`. */
+    /* plan_line records what each line does, so that callers need not search `lines`. */
     struct plan_change changes[PLAN_CHANGES];
     uint32_t change_count;
     bool changes_hosts; /* It may add, remove or resize a host, and so change the cost. */
@@ -39,7 +40,7 @@ struct plan {
 };
 
 void plan_begin(struct plan *plan, const struct world *world);
-/* Copies the line at *at (0 at first) and moves on; false at the end. */
+/* Copies the line at offset *at (initially 0) and advances *at. Returns false at the end. */
 bool plan_next(const struct plan *plan, size_t *at, char line[COMMAND_BYTES]);
 
 /* Returns the first change with this action and name, or NULL. A NULL name matches any name. */
@@ -50,26 +51,28 @@ const struct plan_change *plan_main_addition(const struct plan *plan);
 /* Drops the lines in order to rewrite them, but keeps the reserved names and the chosen one. */
 void plan_clear_lines(struct plan *plan);
 
-/* --- for those who make plans ------------------------------------------------------------------
- */
+/* --- Building plans --------------------------------------------------------------------------- */
 
 void plan_line(struct plan *plan, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void plan_set(struct plan *plan, const char *name, const char *key, const char *value);
 void plan_choose(struct plan *plan, const char *name);
-/* A name that is free: `like` itself, or with the next number (web, web-2; app-1, app-2). */
+/* Reserves an unused name: `like` itself or `like` with the next number (web, web-2; app-1,
+ * app-2). */
 const char *plan_new_name(struct plan *plan, const char *like);
 
-/* A text setting as the part's configuration has it; "" when its kind has none such. */
+/* Returns the configured value of a text setting, or "" if the component's kind has no such
+ * setting. */
 const char *setting_text(const struct world *world, uint32_t id, const char *key);
-/* Any setting, as a person would type it. */
+/* Appends the value of any setting as a user would type it. */
 void setting_add(struct text *text, const struct world *world, uint32_t id, const char *key);
 bool setting_is(const struct world *world, uint32_t id, const char *key, const char *value);
-/* Adds " key=value", in quotes where it needs them. */
+/* Appends " key=value", quoted if necessary. */
 void pair_add(struct text *text, const char *key, const char *value);
-/* The settings that name other parts; ends with NULL. */
+/* The settings that refer to other components, terminated by NULL. */
 extern const char *const naming_keys[];
 
-/* The store or database whose copy it is, through all steps; itself when it is a master. */
+/* Follows `replicaof` to the Redis master or primary database. Returns the component itself if
+ * it is not a replica. */
 uint32_t master_of(const struct world *world, uint32_t store);
 
 static inline const char *name_of(const struct world *world, uint32_t id)

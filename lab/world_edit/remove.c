@@ -1,4 +1,7 @@
-/* The lines that remove a part: first its callers are rewired, then it goes with its machine. */
+/*
+ * Plans the commands that remove a component. Its callers are rewired first, and then it is removed
+ * together with its machine.
+ */
 #include "lab/world_edit/remove.h"
 
 #include <string.h>
@@ -33,7 +36,7 @@ static bool take(struct removal *removal, uint32_t id)
     return true;
 }
 
-/* The first part of a list that stays; 0: none. */
+/* Returns the first component in the list that is not being removed, or 0. */
 static uint32_t first_left(const struct removal *removal, const char *list)
 {
     char name[NAME_BYTES];
@@ -45,7 +48,7 @@ static uint32_t first_left(const struct removal *removal, const char *list)
     return 0;
 }
 
-/* The master of this store's family afterwards; 0: nothing of it is left. */
+/* Returns the master of this replication group after the removal, or 0 if no member remains. */
 static uint32_t master_left(const struct removal *removal, uint32_t store)
 {
     const struct world *world = removal->world;
@@ -58,7 +61,7 @@ static uint32_t master_left(const struct removal *removal, uint32_t store)
     return 0;
 }
 
-/* Who does its work for a caller that named it with this key; 0: nobody. */
+/* Returns the component that replaces `id` for a caller that refers to it with this key, or 0. */
 static uint32_t heir_of(const struct removal *removal, uint32_t id, const char *key)
 {
     const struct world *world = removal->world;
@@ -84,7 +87,8 @@ static uint32_t heir_of(const struct removal *removal, uint32_t id, const char *
     return passes ? first_left(removal, setting_text(world, id, "calls")) : 0;
 }
 
-/* A setting without those who go.  Returns the last of them; 0: it named none. */
+/* Writes a setting's list without the removed components. Returns the last removed one, or 0 if
+ * the list has none. */
 static uint32_t list_left(const struct removal *removal, uint32_t id, const char *key,
                           struct text *left)
 {
@@ -104,7 +108,7 @@ static uint32_t list_left(const struct removal *removal, uint32_t id, const char
     return lost;
 }
 
-/* What a setting says afterwards; false: it stays as it is. */
+/* Writes the value that a setting has after the removal. Returns false if it does not change. */
 static bool rewired(const struct removal *removal, uint32_t id, const char *key, struct text *value)
 {
     const struct world *world = removal->world;
@@ -112,7 +116,7 @@ static bool rewired(const struct removal *removal, uint32_t id, const char *key,
     if (list_has("to,calls", key) && *setting_text(world, id, "via")) {
         char via[LIST_BYTES];
         uint32_t guide = list_left(removal, id, "via", &TEXT(via));
-        if (guide && !*via) { /* the last Sentinel goes: it asks the master by its name */
+        if (guide && !*via) { /* Without Sentinels, name the master directly. */
             text_clear(value);
             lost = guide;
         }
@@ -141,14 +145,14 @@ static bool is_orphan(const struct removal *removal, uint32_t id)
     if (part->kind == KIND_ALERT)
         return goes(removal, component_next(world, 0, KIND_MONITOR));
     if (part->kind == KIND_SENTINEL && goes(removal, sentinel_ask(world, part->name)))
-        return true; /* the master that it promoted */
+        return true; /* The master that it promoted is being removed. */
     if (part->kind == KIND_CLIENT && first_left(removal, setting_text(world, id, "via")))
         return false;
     return loses_all(removal, id, "to") || loses_all(removal, id, "from") ||
            loses_all(removal, id, "watch");
 }
 
-/* A weight belongs to the server at its place. */
+/* Weights correspond to servers by position, so a removed server's weight is dropped too. */
 static void weights_add(struct text *pairs, const struct removal *removal, uint32_t id)
 {
     char name[NAME_BYTES], weight[NAME_BYTES], left[LIST_BYTES] = "";
@@ -166,7 +170,8 @@ static void weights_add(struct text *pairs, const struct removal *removal, uint3
     pair_add(pairs, "weights", left);
 }
 
-/* Each call keeps its own settings.  A server that goes leaves its calls to its caller. */
+/* Appends the remaining calls, each with its own settings. The calls of a removed server pass to
+ * its caller. */
 static void calls_left_add(struct text *pairs, const struct removal *removal, uint32_t id)
 {
     const struct world *world = removal->world;
@@ -218,8 +223,8 @@ static void rewire(struct plan *plan, const struct removal *removal, uint32_t id
         plan_line(plan, "set %s%s", name_of(plan->world, id), pairs);
 }
 
-/* After a failover the lines that built the world still call the new master a replica of the one
- * that goes. */
+/* Makes a promotion permanent. After a failover, the commands that built the world still declare
+ * the new master a replica of the one being removed. */
 static void promotion_keep(struct plan *plan, const struct removal *removal, uint32_t store)
 {
     const struct world *world = plan->world;
@@ -281,7 +286,7 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
         promotion_keep(plan, &removal, first);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         size_t before = plan->used;
-        if (!goes(&removal, id) && !is_clustered(world, id)) /* a cluster sees to that itself */
+        if (!goes(&removal, id) && !is_clustered(world, id)) /* A cluster reconfigures itself. */
             rewire(plan, &removal, id);
         if (plan->used > before && !plan->chosen[0])
             plan_choose(plan, name_of(world, id));

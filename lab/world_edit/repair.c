@@ -1,4 +1,4 @@
-/* Finds cut lines and disks that are full or fail. */
+/* Finds cut network links and disks that are full or failing. */
 #include "lab/world_edit/repair.h"
 
 #include <string.h>
@@ -6,7 +6,7 @@
 #include "sim/machine/inside.h"
 #include "sim/net/way.h"
 
-#define PAIRS_OF_MOST 64 /* machines; of more only the lines of the chosen one are looked at */
+#define PAIRS_OF_MOST 64 /* Beyond this many machines, only the chosen one's links are checked. */
 
 static bool is_cut_from(const struct world *world, uint32_t machine)
 {

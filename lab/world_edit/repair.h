@@ -1,18 +1,17 @@
-/*
- * What is broken in a world and stays so until a command mends it.
- */
+/* Finds the faults in a world that persist until a command repairs them. */
 #ifndef LAB_WORLD_EDIT_REPAIR_H
 #define LAB_WORLD_EDIT_REPAIR_H
 
 #include "sim/sim.h"
 
 struct broken {
-    bool cut;                 /* a line between two machines */
-    const char *disk_verb;    /* "free-disk", "mend-disk"; NULL: all disks work */
-    char machine[NAME_BYTES]; /* of that disk */
+    bool cut;                 /* A network link between two machines is cut. */
+    const char *disk_verb;    /* "free-disk" or "mend-disk", or NULL if all disks work. */
+    char machine[NAME_BYTES]; /* The machine of that disk. */
 };
 
-/* Of several disks that of `chosen`, a part or a machine, comes first. */
+/* Fills in `broken`. If several disks are faulty, the disk of `chosen` (a component or a
+ * machine) takes precedence. */
 void broken_find(struct broken *broken, const struct world *world, const char *chosen);
 
 #endif

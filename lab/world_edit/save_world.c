@@ -1,4 +1,4 @@
-/* The file of a built world: its name, its head, and when it may replace another. */
+/* Chooses the file name and title of a saved world, and decides when saving may replace a file. */
 #include "lab/world_edit/save_world.h"
 
 #include <stdlib.h>
@@ -11,7 +11,7 @@
 
 #define SUFFIX      ".lab"
 #define FOLDER_MODE 0700
-#define STEM_MOST   (KEEP_NAME_BYTES - 12) /* leaves room for a number */
+#define STEM_MOST   (KEEP_NAME_BYTES - 12) /* Leaves room for a number. */
 
 static bool path_of(const char *name, char path[PLACE_BYTES])
 {
@@ -40,7 +40,7 @@ static void head_add(struct text *text, const char *format, const char *name)
     text_add_char(text, '\n');
 }
 
-/* The file holds exactly this name and recipe, so saving may replace it. */
+/* Returns true if the file contains exactly this title and text, so that saving may replace it. */
 static bool holds(const char *path, const char *name, const char *recipe)
 {
     size_t bytes;
@@ -94,7 +94,7 @@ static void folders_make(char *path)
 {
     for (char *slash = path; (slash = strchr(slash + 1, '/')) != NULL;) {
         *slash = 0;
-        mkdir(path, FOLDER_MODE); /* where it fails, the file says why */
+        mkdir(path, FOLDER_MODE); /* If this fails, opening the file reports why. */
         *slash = '/';
     }
 }

@@ -4,8 +4,9 @@
 
 #include "lab/world_edit/edit.h"
 
-/* Completes a finished plan.  A server or worker gets Spring's value for each backend that it
- * gains, unless a command has set that parameter, and loses the settings of a backend that goes. */
+/* Completes a finished plan. A server or worker gets Spring's value for each backend that it
+ * gains, unless a command has set that parameter, and loses the settings of a backend that is
+ * removed. */
 void spring_complete_plan(struct plan *plan);
 /* Turns open-in-view off in the servers of a database that is getting a read replica. */
 void spring_prepare_for_replica(struct plan *plan, uint32_t primary);

@@ -1,4 +1,4 @@
-/* Finding the part that an addition belongs to, and putting parts on new machines. */
+/* Finds the component that an addition attaches to, and plans new components on new machines. */
 #include "lab/world_edit/wiring.h"
 
 #include <stdio.h>
@@ -6,7 +6,7 @@
 
 #include "sim/route/process_routes.h"
 
-/* --- finding ---------------------------------------------------------------------------------- */
+/* --- Finding components ----------------------------------------------------------------------- */
 
 uint32_t asked_by(const struct world *world, uint32_t id)
 {
@@ -97,7 +97,7 @@ void members_add(struct text *list, const struct world *world, uint32_t member)
         }
 }
 
-/* --- making ----------------------------------------------------------------------------------- */
+/* --- Adding components ------------------------------------------------------------------------ */
 
 const char *put_part(struct plan *plan, const char *kind, const char *like, const char *on,
                      const char *settings)
@@ -116,7 +116,8 @@ const char *put_with(struct plan *plan, const char *kind, const char *like, cons
     return put_part(plan, kind, like, on, all);
 }
 
-/* What commands gave it, but for the keys of a list. */
+/* Appends the settings that commands have given the component, except for the keys listed in
+ * `except`. */
 static void written_add(struct text *text, const struct world *world, uint32_t id, const char *but)
 {
     const struct kind *kind = component_kind(world, id);

@@ -1,42 +1,46 @@
 /*
- * Who is wired to whom in a world, and the lines that put one more part into it.
+ * Finds out how the components of a world are connected, and plans the commands that add another
+ * component.
  */
 #ifndef LAB_WORLD_EDIT_WIRING_H
 #define LAB_WORLD_EDIT_WIRING_H
 
 #include "lab/world_edit/plan.h"
 
-#define FOLLOWED_MOST 8 /* steps from a part to what it asks; calls may go in a circle */
+#define FOLLOWED_MOST 8 /* Maximum hops along a call chain, since calls may form a cycle. */
 #define LIST_BYTES    (COMMAND_BYTES / 2)
 
-/* The first part that it asks, watches or takes from; 0: none. */
+/* Returns the first component that `id` calls, monitors or consumes from, or 0. */
 uint32_t asked_by(const struct world *world, uint32_t id);
 bool names_part(const struct world *world, uint32_t id, const char *name);
-/* The chosen part, or else one behind it, or one that asks it, or the first of the world. */
+/* Finds a component of this kind: the chosen one, or else one downstream of it, one that calls
+ * it, or the first in the world. */
 uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind);
 uint32_t balancer_before(const struct world *world, uint32_t server);
-/* Servers behind one balancer do the same work. */
+/* Returns true for the same server or for two servers behind one balancer, which do the same
+ * work. */
 bool is_peer(const struct world *world, uint32_t server, uint32_t other);
 bool is_clustered(const struct world *world, uint32_t id);
 /* Routes replace calls=, cache= and publish=, so a plan must not rely on those settings. */
 bool runs_routes(const struct world *world, uint32_t id);
 bool calls_nobody(const struct world *world, uint32_t id);
 bool is_alone_on_host(const struct world *world, uint32_t id);
-/* All brokers of a queue or a log, or all nodes of a Redis Cluster. */
+/* Lists all brokers of a RabbitMQ or Kafka cluster, or all nodes of a Redis Cluster. */
 void members_add(struct text *list, const struct world *world, uint32_t member);
-/* A part on a new machine; returns its name. */
+/* Adds a component on a new machine and returns its name. */
 const char *put_part(struct plan *plan, const char *kind, const char *like, const char *on,
                      const char *settings);
-/* The same with one setting that names other parts. */
+/* Like plan_new_component, with one setting that refers to other components. */
 const char *put_with(struct plan *plan, const char *kind, const char *like, const char *on,
                      const char *key, const char *list, const char *settings);
-/* One more like it, on a machine like its own.  `more` begins with a blank. */
+/* Adds a copy of a component on a copy of its machine, omitting the settings listed in `except`.
+ * `more` must begin with a space. */
 const char *put_like(struct plan *plan, uint32_t id, const char *but, const char *more);
 /* Replaces a Redis that turns into a cache with an empty one.  Otherwise a later crash would report
  * its earlier writes as lost.  It does nothing if other components still use that Redis. */
 void put_empty_again(struct plan *plan, uint32_t redis);
-/* The part asks another one from now on.  A client would keep its connections, and a restart would
- * be a fault with failed requests: so one like it takes its place. */
+/* Redirects a component to another target. A running client is replaced by a copy instead,
+ * because it would keep its connections, and a restart would be a fault with failed requests. */
 void put_towards(struct plan *plan, uint32_t id, const char *key, const char *to);
 
 #endif

@@ -1,4 +1,7 @@
-/* Folds the commands of a session into one line a part, in an order that builds. */
+/*
+ * Merges the commands of a session into one line per component, and writes the lines in dependency
+ * order.
+ */
 #include "lab/world_edit/world_writer.h"
 
 #include <stdio.h>
@@ -15,17 +18,17 @@ enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };
 
 struct entry {
     struct command command;
-    unsigned name;           /* the word that names it; 0: a line that makes no part */
-    unsigned pairs;          /* its first key=value */
-    const struct kind *kind; /* NULL: no part */
-    bool gone;               /* it is written only where another one cannot be made without it */
+    unsigned name;           /* Index of the name, or 0 if the line creates no component. */
+    unsigned pairs;          /* Index of the first key=value. */
+    const struct kind *kind; /* NULL if the line creates no component. */
+    bool gone; /* Removed, and written only if another entry cannot be created without it. */
     enum writing writing;
 };
 
 struct world_writer {
     struct entry *entries;
     uint32_t count, limit;
-    FILE *out, *late; /* late: what waits until all parts are there */
+    FILE *out, *late; /* `late` collects the settings that must wait until all components exist. */
 };
 
 static bool is(const struct command *command, const char *verbs_list)
@@ -48,7 +51,7 @@ static struct entry *entry_named(const struct world_writer *recipe, const char *
     return NULL;
 }
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Words and settings ----------------------------------------------------------------------- */
 
 static bool word_push(struct command *command, const char *word)
 {
@@ -73,7 +76,8 @@ static bool is_omitted(const struct kind *kind, int row, const char *pair)
     return row >= 0 && pair_unsets(&kind->parameters[row], pair);
 }
 
-/* Setting `pair` undoes what an earlier command gave this row: stack=tomcat sets maxThreads. */
+/* Returns true if setting `pair` overrides the parameter `earlier`. For example, stack=tomcat
+ * also sets maxThreads. */
 static bool overrides(const struct kind *kind, const char *pair, int earlier)
 {
     int row = parameter_of_pair(kind, pair);
@@ -94,7 +98,8 @@ static bool overrides(const struct kind *kind, const char *pair, int earlier)
     return false;
 }
 
-/* The pairs of a `set` go into the line that makes the part.  False: it has no room for them. */
+/* Merges the pairs of a `set` into the line that creates the component. Returns false if they do
+ * not fit. */
 static bool pairs_merge(struct entry *entry, const struct command *pairs)
 {
     struct command merged = {0};
@@ -114,7 +119,7 @@ static bool pairs_merge(struct entry *entry, const struct command *pairs)
         const char *initial = row >= 0 ? entry->kind->parameters[row].initial : NULL;
         if (is_omitted(entry->kind, row, pair))
             continue;
-        if (!value || value[1] || !initial || *initial) /* calls="" says nothing */
+        if (!value || value[1] || !initial || *initial) /* calls="" is the default. */
             fits = fits && word_push(&merged, pair);
     }
     if (fits)
@@ -122,7 +127,7 @@ static bool pairs_merge(struct entry *entry, const struct command *pairs)
     return fits;
 }
 
-/* --- folding ---------------------------------------------------------------------------------- */
+/* --- Merging commands ------------------------------------------------------------------------- */
 
 static struct entry *entry_new(struct world_writer *recipe, const struct command *command)
 {
@@ -137,7 +142,7 @@ static void part_fold(struct world_writer *recipe, const struct command *command
     bool added = is(command, "add"), alert = is(command, "alert");
     unsigned name = added ? 2 : 1;
     struct entry *entry = entry_named(recipe, command_word(command, name));
-    if (entry) /* the name was free again */
+    if (entry) /* The name is being reused. */
         entry->name = 0;
     entry = entry_new(recipe, command);
     entry->name = name;
@@ -148,8 +153,8 @@ static void part_fold(struct world_writer *recipe, const struct command *command
             entry->kind = catalog[k];
 }
 
-/* `set NAME key=value ...` or `set NAME.key=value ...`; false: it is about a link or the network.
- */
+/* Merges `set NAME key=value ...` or `set NAME.key=value ...`. Returns false if that is
+ * impossible, as for a link or the network. */
 static bool set_fold(struct world_writer *recipe, const struct command *command)
 {
     char name[NAME_BYTES];
@@ -165,7 +170,7 @@ static bool set_fold(struct world_writer *recipe, const struct command *command)
     return entry && strchr(command_word(&pairs, 0), '=') && pairs_merge(entry, &pairs);
 }
 
-/* A word, or a piece of one: a~b, cache.rate, a:. */
+/* Returns true if the name appears as a word or as part of one, such as a~b or cache.rate. */
 static bool mentions(const struct command *command, const char *name)
 {
     size_t bytes = strlen(name);
@@ -179,13 +184,13 @@ static bool mentions(const struct command *command, const char *name)
     return false;
 }
 
-/* Links and schedules that name it go with it. */
+/* Marks a component as removed, together with the links and scheduled commands that mention it. */
 static void remove_fold(struct world_writer *recipe, const struct command *command)
 {
     const char *name = command_word(command, 1);
     struct entry *part = entry_named(recipe, name);
     if (!part) {
-        entry_new(recipe, command); /* a link */
+        entry_new(recipe, command); /* This removes a link. */
         return;
     }
     part->gone = true;
@@ -209,7 +214,7 @@ static void fold(struct world_writer *recipe, const struct command *command)
         entry_new(recipe, command);
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 static void line_write(FILE *out, const struct command *command)
 {
@@ -220,14 +225,15 @@ static void line_write(FILE *out, const struct command *command)
 
 static void entry_write(struct world_writer *recipe, struct entry *entry);
 
-/* Writes the parts of a list first.  False: one of them waits for the part that asks.  A step of
- * a route never calls a client, so with `of_route` such a name is only one of its variables. */
+/* Writes the listed components first. Returns false if one of them depends on the entry being
+ * written. A route's step never calls a client, so with `of_route` such a name is only a
+ * variable. */
 static bool list_write(struct world_writer *recipe, const char *list, bool of_route)
 {
     char name[NAME_BYTES];
     bool there = true;
     while (text_list_next(&list, name, sizeof name)) {
-        name[strcspn(name, ":;\n")] = 0; /* a share of a mix, or the end of a step */
+        name[strcspn(name, ":;\n")] = 0; /* Strip the share in a mix, or the end of a step. */
         struct entry *named = entry_named(recipe, name);
         if (named && of_route && named->kind == catalog[KIND_CLIENT])
             continue;
@@ -250,7 +256,8 @@ static bool is_naming(const struct entry *entry, const char *pair)
     return false;
 }
 
-/* Writes the components that a route's steps name.  False: one of them is still waiting. */
+/* Writes the components that a route's steps name. Returns false if one of them cannot be
+ * written yet. */
 static bool targets_write(struct world_writer *recipe, struct entry *entry)
 {
     unsigned name = entry->name;
@@ -267,7 +274,8 @@ static void entry_write(struct world_writer *recipe, struct entry *entry)
     const struct command *command = &entry->command;
     if (entry->writing != UNWRITTEN || (is(command, "route,edit") && !targets_write(recipe, entry)))
         return;
-    struct command *line = calloc(1, sizeof *line); /* the calls go as deep as the world */
+    /* On the heap, because the recursion is as deep as the dependencies. */
+    struct command *line = calloc(1, sizeof *line);
     if (!line)
         abort();
     entry->writing = UNDER_WAY;
@@ -358,7 +366,7 @@ static void session_fold(struct world_writer *recipe, struct session *session, u
     input_history_release(&typed);
 }
 
-/* Frees its entries.  `session` may be NULL. */
+/* Returns the world text and frees the entries. `session` may be NULL. */
 static char *world_writer_text(struct world_writer *recipe, const struct session *session)
 {
     char *text = NULL, *late = NULL;
@@ -406,12 +414,12 @@ char *world_writer_fold(const char *script, const char *more)
     return world_writer_text(&recipe, NULL);
 }
 
-/* --- from the start again --------------------------------------------------------------------- */
+/* --- Replaying from the start ----------------------------------------------------------------- */
 
 bool world_writer_again(struct session *session, const struct input_history *typed,
                         const char *variant)
 {
-    bool same_key = false; /* as the last line that was done again */
+    bool same_key = false; /* Same keypress as the last replayed line. */
     uint32_t first = 0;
     for (uint32_t i = 0; i < typed->count; i++) {
         const struct input_history_line *line = &typed->lines[i];

@@ -99,7 +99,7 @@ static void *duplicate(const void *items, size_t count, size_t item_bytes)
     return count ? memcpy(xcalloc(count, item_bytes), items, count * item_bytes) : NULL;
 }
 
-/* The look from before a fault has no tracks, so its figures and settings are all that it owns. */
+/* A pre-fault snapshot has no tracks, so it owns only its figures and settings. */
 static void copy_before(struct look *to, const struct look *from)
 {
     look_release(to);

@@ -1,8 +1,8 @@
 /*
- * What the picture of a background run is drawn from.
+ * Records the data from which a background run's picture is drawn.
  *
- * Such a run has its own session, which is closed when the run has its result.  A recorder
- * follows that session as the model follows its own, and a snapshot keeps one instant of it.
+ * Such a run has its own session, which is closed when the run has its result. A recorder follows
+ * that session as the model follows its own, and a snapshot keeps one instant of it.
  */
 #ifndef LAB_APP_BACKGROUND_RECORDER_H
 #define LAB_APP_BACKGROUND_RECORDER_H
@@ -13,7 +13,7 @@
 
 struct trial_snapshot {
     struct look look;
-    struct look before; /* From right before the last fault, if `has_fault` is set. */
+    struct look before; /* The state just before the last fault, if `has_fault` is set. */
     bool has_fault;
     struct news news[NEWS_KEPT];
     uint32_t news_count;
@@ -23,8 +23,9 @@ struct trial_snapshot {
 
 /* The recorder of one variant. */
 struct recorder {
-    struct trial_snapshot live; /* Of its look, only the charts and tracks are kept up to date. */
-    uint64_t fault_ns;          /* When `live.before` was taken. */
+    /* In `live.look`, only the charts and tracks are kept up to date. */
+    struct trial_snapshot live;
+    uint64_t fault_ns; /* When `live.before` was taken. */
 };
 
 /* The recorder must be closed before the session is. */

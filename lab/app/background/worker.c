@@ -28,7 +28,7 @@ void trial_worker_start_recording(struct trial_worker *worker)
         if (worker->recorders[i] || worker->recordings[i].frozen)
             continue;
         worker->recorders[i] = recorder_open(worker->session, i, worker->records);
-        /* The first snapshot tells later ones where each component stood before a failover. */
+        /* Later snapshots use the first one to find each component's position before a failover. */
         trial_worker_take_snapshot(worker, i);
     }
 }

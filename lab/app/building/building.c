@@ -1,4 +1,4 @@
-/* Building in the open world: plans, undo, starting over, saving. */
+/* Edits the open world: applies plans, undoes them, starts over and saves. */
 #include "lab/app/building/building.h"
 
 #include <stdlib.h>
@@ -22,9 +22,9 @@ struct building *building_of(const struct model *model)
     return model_state(model, &type);
 }
 
-/* --- one key ---------------------------------------------------------------------------------- */
+/* --- Applying and undoing a plan -------------------------------------------------------------- */
 
-/* Takes the last key back, with its news. */
+/* Undoes the last key's commands and removes their events from the event list. */
 static bool take_back(struct model *model, struct text *what)
 {
     uint64_t before_ns = session_now(model->session);
@@ -48,8 +48,8 @@ static bool take_back(struct model *model, struct text *what)
     return done;
 }
 
-/* All of them where one row has room; else the one that makes or removes the part, and how many
- * more the prompt's earlier lines have. */
+/* Shows all of the plan's commands if they fit on one row. Otherwise, shows the command that
+ * adds or removes the component, and the number of others, which are in the prompt's history. */
 static void commands_say(struct model *model, const struct plan *plan, const char *prefix)
 {
     enum { LABEL_COLUMNS = 18 };
@@ -62,7 +62,7 @@ static void commands_say(struct model *model, const struct plan *plan, const cha
     change = change ? change : plan_find(plan, PLAN_REMOVE, NULL);
     if (change)
         plan_next(plan, &(size_t){change->at}, chief);
-    if (count > 1) /* --plain prints them all */
+    if (count > 1) /* --plain prints all of the commands. */
         snprintf(model->answer, sizeof model->answer, "%.*s",
                  (int)(plan->used < sizeof model->answer ? plan->used : sizeof model->answer) - 1,
                  plan->lines);
@@ -101,7 +101,7 @@ bool building_do(struct model *model, const struct plan *plan)
     commands_say(model, plan, prefix);
     if (look_part(&model->look, plan->chosen))
         memcpy(model->selected, plan->chosen, sizeof model->selected);
-    if (was_empty) /* there is something to watch now */
+    if (was_empty) /* The world now has something to watch. */
         drive_play(model, true);
     model_look(model);
     return true;
@@ -127,9 +127,9 @@ void building_undo(struct model *model)
     }
 }
 
-/* --- from the start --------------------------------------------------------------------------- */
+/* --- Starting over ---------------------------------------------------------------------------- */
 
-/* The parts as the file has them, or as they were saved. */
+/* Returns the script of the components as they are in the file, or as they were last saved. */
 static const char *kept_recipe(struct model *model)
 {
     if (!building_of(model)->kept)
@@ -137,7 +137,7 @@ static const char *kept_recipe(struct model *model)
     return building_of(model)->kept;
 }
 
-/* A new session of these parts; the branches are gone. */
+/* Opens a new session with these components, which discards the branches. */
 static void open_anew(struct model *model, const char *recipe)
 {
     char file[sizeof model->file], head[2 * COMMAND_BYTES] = "";
@@ -172,13 +172,13 @@ void building_start_over(struct model *model)
     bool built = has_built(&typed);
     char *recipe = built ? world_writer_write(model->session, twins_focus(model), true) : NULL;
     if (built)
-        kept_recipe(model); /* of a shared run: as far as it was seen */
+        kept_recipe(model); /* For a shared run, this covers the part that has been played. */
     memcpy(variant, session_variant(model->session, twins_focus(model))->name, sizeof variant);
     memcpy(selected, model->selected, sizeof selected);
     building_of(model)->moves = true;
     drive_rewind(model, 0);
     drive_part(model);
-    /* A shared run would build its own parts again later, beside these. */
+    /* A shared run would later add its own components again, in addition to these. */
     bool shared = session_next_action(model->session) != TIME_NEVER;
     model->drive.typing = true;
     bool again = !built || (!shared && world_writer_again(model->session, &typed, variant));
@@ -212,7 +212,7 @@ void building_find_parts(struct model *model)
     building_of(model)->moves = false;
 }
 
-/* --- keeping ---------------------------------------------------------------------------------- */
+/* --- Saving ----------------------------------------------------------------------------------- */
 
 bool building_is_unsaved(struct model *model)
 {
@@ -273,7 +273,7 @@ bool building_rescue(struct model *model)
     char name[KEEP_NAME_BYTES];
     if (!building_is_unsaved(model))
         return false;
-    keep_name(name, "unsaved", ""); /* never over what the person saved */
+    keep_name(name, "unsaved", ""); /* Never overwrite a file that the user saved. */
     save_recipe(model, name, true);
     return true;
 }

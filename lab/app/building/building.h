@@ -1,6 +1,6 @@
 /*
- * A world that is built while it runs: what one key does, taking it back, starting over with the
- * parts, and keeping them.
+ * Edits a world while it runs: applies a key's plan, undoes it, restarts with the same components,
+ * and saves them.
  */
 #ifndef LAB_APP_BUILDING_H
 #define LAB_APP_BUILDING_H
@@ -10,32 +10,36 @@
 #include "lab/world_edit/repair.h"
 #include "lab/world_edit/plan.h"
 
-/* Of a world that is built by keys. */
+/* The state of a world that is edited with keys. */
 struct building {
-    char *kept; /* its recipe in its file; NULL: not worked out yet */
+    char *kept; /* The world's script as it is in its file, or NULL if not computed yet. */
     struct broken broken;
-    char offered[LINE_BYTES]; /* the same line again makes its machine */
-    bool made;                /* and it did */
-    bool moves;               /* the clock is being put back */
-    bool leaves;              /* when it is saved */
+    /* A failed command that creates its missing machine if it is entered again. */
+    char offered[LINE_BYTES];
+    bool made;   /* The machine was created that way. */
+    bool moves;  /* The clock is being moved. */
+    bool leaves; /* Leave the world once it has been saved. */
 };
 
 struct building *building_of(const struct model *model);
 
-/* Carries its lines out, all or none, and shows them.  False with the reason in model->message. */
+/* Runs all of the plan's commands or none of them, and shows them. On failure, returns false
+ * with the reason in model->message. */
 bool building_do(struct model *model, const struct plan *plan);
 void building_undo(struct model *model);
-/* Back to 0 s.  What the person built and set stays; in a lesson nothing does. */
+/* Rewinds to 0 s. The user's components and settings are kept, except in a lesson. */
 void building_start_over(struct model *model);
-/* A shared run, or one that went back, may have its first parts still ahead: it goes there. */
+/* A shared or rewound run may have no components at 0 s. This advances it to its first ones. */
 void building_find_parts(struct model *model);
 
-/* Parts or settings are others than in the file, or than when they were saved last. */
+/* Returns true if the components or settings differ from the file or from the last save. */
 bool building_is_unsaved(struct model *model);
-void building_name(struct model *model, char name[KEEP_NAME_BYTES]); /* to save it as */
-/* Says in model->message where it is, or why not. */
+/* Suggests a name to save it under. */
+void building_name(struct model *model, char name[KEEP_NAME_BYTES]);
+/* Saves the world, and puts its location or the error in model->message. */
 bool building_save(struct model *model, const char *name);
-/* The program ends without a question.  True: the world was unsaved; model->message says more. */
+/* Autosaves the world when the program exits without asking. Returns true if the world was
+ * unsaved; model->message then has the details. */
 bool building_rescue(struct model *model);
 void building_release(struct model *model);
 

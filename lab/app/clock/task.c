@@ -1,4 +1,4 @@
-/* Long work in slices.  See task.h. */
+/* Runs long tasks in time slices. See task.h. */
 #include "lab/app/clock/task.h"
 
 #include "lab/app/clock/drive.h"

@@ -1,6 +1,6 @@
 /*
- * Long work in slices: the loop goes on drawing and reading keys, and Esc stops it.  Meanwhile the
- * world stands, and other keys are dropped or wait.
+ * Runs long tasks in time slices, so that the main loop keeps drawing and reading keys, and Esc can
+ * stop the task. The world is paused meanwhile, and other keys are dropped or queued.
  *
  *     static const struct long_task task = {.step = search_step, .end = search_end};
  *     task_begin(model, &task, search);
@@ -10,26 +10,26 @@
 
 #include "lab/app/model/actions.h"
 
-#define TASK_SLICE_NS (50 * MS_NS) /* of the wall's time, before the loop has its turn */
-#define TASK_EVENTS   2000         /* a few milliseconds */
+#define TASK_SLICE_NS (50 * MS_NS) /* Wall-clock time before control returns to the loop. */
+#define TASK_EVENTS   2000         /* This many events take a few milliseconds. */
 
 enum task_outcome {
     TASK_DONE,
-    TASK_STOPPED, /* by Esc */
-    TASK_DROPPED  /* the world is closed: there is only memory to free */
+    TASK_STOPPED, /* The user pressed Esc. */
+    TASK_DROPPED  /* The world was closed or another task began, so only memory must be freed. */
 };
 
 struct long_task {
-    /* Does about TASK_EVENTS events, and may tell how far it is.  True: more is to do. */
+    /* Processes about TASK_EVENTS events, and may report progress. Returns true if work remains. */
     bool (*step)(struct model *model, void *state);
-    /* Called once.  It frees the state, and may begin other work. */
+    /* Called once. It frees the state, and may start another task. */
     void (*end)(struct model *model, void *state, enum task_outcome how);
-    bool keeps_keys; /* keys typed meanwhile wait for its end; for short work */
+    bool keeps_keys; /* Queues typed keys until the task ends. This is meant for short tasks. */
 };
 
-/* Without a loop (model->slices) it is done at once. */
+/* Without a main loop (model->slices), the task runs to completion immediately. */
 void task_begin(struct model *model, const struct long_task *task, void *state);
-bool task_step(struct model *model); /* true: more is to do */
+bool task_step(struct model *model); /* Returns true if work remains. */
 void task_end(struct model *model, enum task_outcome how);
 
 static inline bool task_is_on(const struct model *model)

@@ -1,4 +1,7 @@
-/* The common alternatives to a line, the lines to add, and the faults to inject. */
+/*
+ * Builds the route editor's choices: common replacements for a line, lines to add, and faults to
+ * inject.
+ */
 #include <string.h>
 
 #include "lab/app/code/editor.h"
@@ -7,7 +10,7 @@
 #include "sim/route/print.h"
 #include "sim/sql/table.h"
 
-/* A choice is a changed copy of the line, which is printed back. */
+/* A choice is built by changing a copy of the line and printing that copy. */
 struct offer {
     struct code_choices *choices;
     const struct code_subject *subject;
@@ -36,7 +39,8 @@ void code_add_edit(struct text *to, const struct code_subject *subject, enum cod
     text_printf(to, mode == CODE_ADDING ? "\n" : " \"%s\"\n", text);
 }
 
-/* The last place is kept for typing, and a choice beyond it is written nowhere. */
+/* Adds a choice and returns the text for its commands. The last slot is reserved for typing a
+ * step, so choices that do not fit are discarded. */
 static struct text add_choice(struct offer *offer, const char *en, const char *ko)
 {
     struct code_choice *choice = &offer->choices->items[offer->choices->count];

@@ -1,4 +1,4 @@
-/* The keys that edit a route. */
+/* Handles the keys of the route editor. */
 #include "lab/app/code/editor.h"
 
 #include <string.h>
@@ -102,7 +102,8 @@ const char *code_editor_last_edit(const struct model *model)
     return is_edit ? model->last_command : "";
 }
 
-/* The steps of released parameters such as `calls=` become a route, with the tables they assume. */
+/* Converts the steps of shorthand parameters such as `calls=` to a real route, and adds the
+ * tables that they assume. */
 static bool write_out(struct model *model)
 {
     struct code_subject subject = code_subject(model);

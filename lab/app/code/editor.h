@@ -1,6 +1,6 @@
 /*
- * Editing a route by keys, in Fix and in the inspector.  Every key ends in commands of the
- * language, so the editor keeps no text of its own: it reads the route from its host's world.
+ * The keyboard route editor, used in Fix and in the inspector. Every edit runs as commands of the
+ * lab's language, so the editor keeps no text of its own and reads the route from its host's world.
  */
 #ifndef LAB_APP_CODE_EDITOR_H
 #define LAB_APP_CODE_EDITOR_H
@@ -9,14 +9,14 @@
 
 enum code_mode { CODE_BROWSING, CODE_MOVING, CODE_REPLACING, CODE_ADDING, CODE_BREAKING };
 
-/* The route that is edited by keys. */
+/* The state of the route editor. */
 struct code_editor {
     const struct code_host *host;
     uint32_t process; /* Only its routes are offered.  With 0, all routes that run are. */
     uint32_t route;   /* An index among those routes. */
     enum code_mode mode;
     uint32_t line;    /* The selected line, from 0. */
-    uint32_t cursor;  /* The new place of a line that moves, or the selected choice. */
+    uint32_t cursor;  /* The new position of the line being moved, or the selected choice. */
     bool written_out; /* The open edit has turned `calls=` into a route, which cancelling undoes. */
     char applied[LINE_BYTES]; /* The model's `last_command` after the latest edit by keys. */
 };
@@ -68,7 +68,8 @@ struct code_choices {
     uint32_t count;
     struct code_choice {
         const char *label[LANGUAGES];
-        char commands[640]; /* Each ends with a newline.  Without any, the line is typed. */
+        /* Each ends with a newline. If there are none, the user types the line. */
+        char commands[640];
     } items[CODE_CHOICES];
 };
 /* Lists what `e`, `a` or `f` offers on the selected line. */

@@ -1,4 +1,4 @@
-/* Offers a command to the screens, runs it in the session and shows its answer. */
+/* Offers a command to the screens, runs it in the session and shows its output. */
 #include "lab/app/commands/command.h"
 
 #include <stdio.h>
@@ -10,7 +10,7 @@
 #include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/session/language/script.h"
 
-/* The file's own twins belong to the lesson: a line that closes them is refused. */
+/* Variants that the file defines belong to the lesson, so a command that closes them is refused. */
 static bool twins_guards(struct model *model, const char *line)
 {
     bool closes = line_is_command(line, "keep") || line_is_command(line, "end") ||

@@ -4,8 +4,9 @@
 
 #include "lab/app/model/model.h"
 
-/* Carries a line out as if it were typed: guards the fault of an open question; the line becomes
- * the last command.  False with the reason in model->message. */
+/* Runs a line as if it were typed, and records it as the last command. Listeners may refuse it,
+ * for example to protect the fault of an open question. On failure, returns false with the
+ * reason in model->message. */
 bool model_command(struct model *model, const char *line);
 
 #endif

@@ -1,4 +1,6 @@
-/* The commands that were typed or that keys stood for, which Up brings back at the prompt. */
+/*
+ * The prompt's history, which the Up key recalls. It holds typed commands and those that keys ran.
+ */
 #ifndef LAB_APP_PROMPT_HISTORY_H
 #define LAB_APP_PROMPT_HISTORY_H
 
@@ -8,10 +10,10 @@
 
 struct prompt {
     char lines[HISTORY_LINES][LINE_BYTES];
-    uint32_t count, at; /* at == count: the new line */
+    uint32_t count, at; /* `at` equals `count` while a new line is being edited. */
 };
 
 struct prompt *prompt_of(const struct model *model);
-void prompt_keep(struct model *model, const char *line); /* for Up */
+void prompt_keep(struct model *model, const char *line); /* Appends a line to the history. */
 
 #endif

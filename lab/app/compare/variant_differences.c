@@ -1,4 +1,4 @@
-/* The measurements in which two variants differ, over all clients and hosts. */
+/* Compares two variants on measurements that are aggregated over all clients and hosts. */
 #include "lab/app/compare/variant_text.h"
 
 #include <stdio.h>
@@ -9,7 +9,7 @@
 
 enum how { SUM_OF_USERS, GREATEST_OF_USERS, SHARE_OF_USERS, SUM_OF_MACHINES, COUNT_OF_MACHINES };
 
-/* In this order, but what is farther apart comes first. */
+/* The measurements in display order, except that larger differences are listed first. */
 static const struct price {
     enum how how;
     const char *metric;
@@ -30,7 +30,7 @@ static bool counts(const struct part *part, enum how how)
     return how < SUM_OF_MACHINES ? part_is_user(part) : part->kind == KIND_MACHINE;
 }
 
-/* What one part has of it; false: nothing, or it is hidden. */
+/* Reads one component's metric. Returns false if it is unknown or hidden. */
 static bool of_part(const struct look *look, const struct part *part, const char *metric,
                     struct value *value)
 {
@@ -40,7 +40,8 @@ static bool of_part(const struct look *look, const struct part *part, const char
     return known;
 }
 
-/* Of all requests and messages that ended, to a tenth of a percent; 100 % is all of them. */
+/* Computes the success rate of all finished requests and messages. It is rounded down to 0.1%,
+ * so 100% means that none failed. */
 static bool share_answered(const struct look *look, struct value *value)
 {
     static const char *const ends[] = {"acked", "deliveries", "refused", "timed_out", "missed"};
@@ -94,7 +95,8 @@ static int64_t apart(const struct model *model, const struct part *part, const c
     return a < b ? b - a : a - b;
 }
 
-/* The clients that make the difference, where there are others: "batch". */
+/* Lists the clients that account for the difference, such as "batch". The list is left empty if
+ * all of them do. */
 static void who_add(const struct model *model, const char *metric, struct text *to)
 {
     const struct look *look = twins_look_of(model, 0);
@@ -117,8 +119,8 @@ static void who_add(const struct model *model, const char *metric, struct text *
         text_clear(to);
 }
 
-/* By more than a quarter, or from nothing: that is a price.  Of what is answered the rest counts.
- */
+/* A difference of more than 25%, or from zero, is large. For the success rate, the failure rates
+ * are compared. */
 static enum twins_apart how_apart(const struct price *price, const struct value values[2])
 {
     int64_t all = price->how == SHARE_OF_USERS ? (int64_t)(100 * PERCENT_ONE) : 0;
@@ -136,7 +138,8 @@ static bool price_item(const struct model *model, const struct price *price,
     for (unsigned side = 0; side < 2; side++)
         if (!of_side(twins_look_of(model, side), price, &values[side]))
             return false;
-    if (values[0].number == 0 && values[1].number == 0) /* What neither pays is no price. */
+    /* Omit a measurement that is 0 in both variants. */
+    if (values[0].number == 0 && values[1].number == 0)
         return false;
     for (unsigned side = 0; side < 2; side++) {
         struct text words = TEXT_CLEARED(item->words[side]);
@@ -151,7 +154,8 @@ static bool price_item(const struct model *model, const struct price *price,
     return true;
 }
 
-/* It would give an answer away: a disk on which nothing was written says what is kept. */
+/* Disk writes are omitted while any component hides its metrics, because a disk with no writes
+ * would reveal the answer about what is persisted. */
 static bool is_left_out(const struct model *model, const struct price *price)
 {
     const struct look *look = twins_look_of(model, 0);

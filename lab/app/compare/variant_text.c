@@ -14,20 +14,21 @@ const struct look *twins_look_of(const struct model *model, unsigned side)
     return &model->twins.looks[twins_variant(model, side)];
 }
 
-/* The main number of a comparison is either the fate of the writes or a metric. */
+/* The main number of a comparison is either the outcome of the writes or a metric. */
 struct twins_number {
     bool writes;
     struct metric_name metric;
 };
 
-/* What a question asks for; else what is watched first. */
+/* Returns the metric that the open question asks about, or else the first watched metric. */
 static const char *named_metric(const struct model *model)
 {
     const char *asked = model->guide ? model->guide->metric(model) : NULL;
     return asked ? asked : session_watched_name(model->session, 0);
 }
 
-/* Of a store, or of what a client was told: then it is the writes that one looks at. */
+/* Returns true for a store's metric or a client's write counter, in which case the comparison
+ * shows the writes. */
 static bool is_of_writes(const struct look *look, const struct metric_name *name)
 {
     const struct part *part = look_part_of(look, name->path);
@@ -46,7 +47,7 @@ static struct twins_number twins_number(const struct model *model)
     metric_name_parse(&number.metric, name ? name : "");
     number.writes = store && (!name || is_of_writes(look, &number.metric));
     const struct part *user = store || name ? NULL : look_user(look);
-    if (user) { /* what is felt */
+    if (user) { /* Fall back to the latency that users see. */
         char latency[sizeof number.metric.path];
         snprintf(latency, sizeof latency, "%s.latency_p99", user->name);
         metric_name_parse(&number.metric, latency);
@@ -91,7 +92,7 @@ static bool twins_number_words(const struct model *model, unsigned side, struct 
     return true;
 }
 
-/* --- in what they differ ---------------------------------------------------------------------- */
+/* --- Differences between the variants --------------------------------------------------------- */
 
 static void twins_change_add(struct text *to, const struct model *model)
 {

@@ -1,11 +1,15 @@
-/* Which parts are not well: from what they are, what they measure, and which lines are cut. */
+/*
+ * Determines which components are unhealthy from their state, their metrics and the network
+ * partitions.
+ */
 #include "lab/app/diagram/health.h"
 
 #include <string.h>
 
 #define SLOW_TIMES 10
 
-/* Half of all answers took at most the usual time: one of a hundred takes ten times that now. */
+/* A component is slow if it is saturated, or if its recent p99 latency is at least 10 times its
+ * overall median. */
 static bool is_slow(const struct look *look, const struct part *part)
 {
     if (part->hides)
@@ -39,7 +43,7 @@ static bool is_about(const struct look *look, const struct news *news, const str
     return false;
 }
 
-/* When the machines of both were parted. */
+/* Returns the time of the latest partition that involves either component or its machine, or 0. */
 static uint64_t cut_since(const struct model *model, const struct part *a, const struct part *b)
 {
     for (uint32_t i = model->news_count; i-- > 0;) {

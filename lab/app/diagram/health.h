@@ -1,6 +1,6 @@
 /*
- * Which parts are not well, and since when: the map marks them, its first row names them, Tab goes
- * to them.
+ * Finds the unhealthy components and when they became so. The map marks them, its first row names
+ * them, and Tab selects them.
  */
 #ifndef LAB_APP_HEALTH_H
 #define LAB_APP_HEALTH_H
@@ -9,24 +9,24 @@
 
 enum health {
     HEALTH_WELL,
-    HEALTH_SLOW, /* a client: ten times its usual answer; a service: at one of its limits */
-    HEALTH_DARK, /* a client that gets no answers */
-    HEALTH_CUT,  /* from a part that it calls, or that it copies */
+    HEALTH_SLOW, /* A client at 10 times its usual latency, or a service at one of its limits. */
+    HEALTH_DARK, /* A client that gets no responses. */
+    HEALTH_CUT,  /* Partitioned from a component that it calls or replicates. */
     HEALTH_PAUSED,
     HEALTH_DOWN,
-    HEALTH_POWER /* its machine has none */
+    HEALTH_POWER /* Its machine has no power. */
 };
 
 struct illness {
-    const struct part *part, *other; /* other: of HEALTH_CUT */
+    const struct part *part, *other; /* `other` is the unreachable component, for HEALTH_CUT. */
     enum health health;
-    uint64_t since_ns; /* 0: not known */
+    uint64_t since_ns; /* 0 if unknown. */
 };
 
 #define ILLNESSES_MAX 64
-/* All, the newest first; how many. */
+/* Lists all problems, newest first, and returns their number. */
 unsigned health_find(const struct model *model, struct illness illnesses[ILLNESSES_MAX]);
-/* Of a part by itself: never HEALTH_CUT. */
+/* Returns the health of a component on its own, which is never HEALTH_CUT. */
 enum health health_of(const struct look *look, const struct part *part);
 
 #endif

@@ -12,7 +12,8 @@ static bool is_ground(const struct part *part)
     return catalog[part->kind]->role == ROLE_GROUND;
 }
 
-/* Parts in the map's reading order, then machines and links, the targets of power and cut. */
+/* Lists the components in the map's reading order, followed by machines and links, which are the
+ * targets of power cuts and partitions. */
 static uint32_t order_take(const struct model *model, const struct part *order[LOOK_PARTS])
 {
     struct topology topology;

@@ -5,8 +5,11 @@
 #include "lab/app/model/model.h"
 
 void system_choose(struct model *model, const struct part *part);
-void system_begin(struct model *model);        /* the first that others ask: it can be broken */
-void system_next(struct model *model, int by); /* Tab: the next that is not well, else the next */
-void system_step(struct model *model, int by); /* Up and Down: over all, then machines and links */
+/* Selects the first service, because faults can be injected there. */
+void system_begin(struct model *model);
+/* Tab: selects the next unhealthy component, or else the next component. */
+void system_next(struct model *model, int by);
+/* Up and Down: steps through all components, then machines and links. */
+void system_step(struct model *model, int by);
 
 #endif

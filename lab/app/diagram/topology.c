@@ -1,3 +1,4 @@
+/* Assigns a lane and a tier to each component, based on the graph of calls and replication. */
 #include "lab/app/diagram/topology.h"
 
 #include <stdlib.h>
@@ -10,7 +11,7 @@ struct graph {
     int count, edge_count;
     struct edge {
         int from, to;
-        int length; /* in tiers */
+        int length; /* Measured in tiers. */
     } edges[LOOK_CALLS + 2 * LOOK_PARTS];
 };
 
@@ -22,7 +23,8 @@ static int index_of(const struct graph *graph, uint32_t id)
     return NONE;
 }
 
-/* What can take over automatically shares its primary's tier, so that a failover moves no box. */
+/* A replica that can be promoted automatically shares its primary's tier, so that a failover
+ * moves no box. */
 static bool fails_over(const struct look *look, const struct part *part)
 {
     for (uint32_t i = 0; i < look->part_count; i++)

@@ -1,6 +1,6 @@
 /*
- * Where each component stands in the diagram.  Components that calls or replication connect form a
- * lane, and a component's tier is the number of calls between it and a client.
+ * Computes each component's position in the diagram. Components connected by calls or replication
+ * form a lane, and a component's tier is the number of calls between it and a client.
  */
 #ifndef LAB_APP_TOPOLOGY_H
 #define LAB_APP_TOPOLOGY_H
@@ -10,8 +10,8 @@
 /* Ways to trade columns for rows. */
 enum topology_fold {
     FOLD_UNCONNECTED = 1, /* Sentinels and others without calls get a lane instead of a tier. */
-    FOLD_CLIENT = 2,      /* The only client stands above the only component that it calls. */
-    FOLD_REPLICAS = 4,    /* Replicas stand below their primary. */
+    FOLD_CLIENT = 2,      /* A single client is placed above the only component that it calls. */
+    FOLD_REPLICAS = 4,    /* Replicas are placed below their primary. */
     FOLD_ALL = 8          /* There is a single tier. */
 };
 
@@ -23,7 +23,7 @@ struct topology {
     int count, lanes, tiers;
 };
 
-/* `skipped` has an entry for each of the look's parts, and may be NULL. */
+/* `skipped` has an entry for each component of the snapshot, and may be NULL. */
 void topology_take(struct topology *topology, const struct look *look, unsigned folds,
                    const bool *skipped);
 

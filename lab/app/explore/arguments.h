@@ -1,4 +1,4 @@
-/* The words of a command or a link that opens Explore. */
+/* Parses the arguments of a command or a link that opens Explore. */
 #ifndef LAB_APP_EXPLORE_ARGUMENTS_H
 #define LAB_APP_EXPLORE_ARGUMENTS_H
 

@@ -130,8 +130,8 @@ int explore_find_next_int_in_list(const int *list, int count, int current)
     return EXPERIMENT_NONE;
 }
 
-/* The button walks through the first fault, the values and then the settings. A fault that is
- * marked `later` is a twist, so it is never the obvious next step. */
+/* The button steps through the first fault, the values and then the settings. A fault marked
+ * `later` is meant as a surprise, so it is never the suggested next step. */
 struct explore_step explore_get_next_step(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;

@@ -5,8 +5,9 @@
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/table.h"
 
-#define MARK_COLUMNS      3 /* " ● " */
-#define FIGURE_COLUMNS    7 /* A column is at least so wide, so that it stays as figures arrive. */
+#define MARK_COLUMNS 3 /* " ● " */
+/* The minimum column width, which keeps columns in place as figures arrive. */
+#define FIGURE_COLUMNS    7
 #define MIN_SCALE_COLUMNS 12
 #define MIN_AXIS_COLUMNS  18
 #define MAX_LABEL_COLUMNS 28 /* Beside a timeline, a longer label is shortened. */
@@ -210,7 +211,7 @@ static void build_table_view(struct table_view *view, const struct model *model,
     lay_out_figure_columns(view, canvas);
 }
 
-/* A repair that a row does not need is no news. */
+/* A skipped repair is not worth reporting, because the row did not need it. */
 static int find_latest_skipped_fault(const struct explore_row *row)
 {
     for (int i = explore_row_has_figures(row) ? row->plan.fault_count : 0; i-- > 0;)

@@ -52,7 +52,7 @@ static bool is_value_amended(const struct experiment *experiment,
     return false;
 }
 
-/* The real spelling of a value would distract from a tour, so it appears afterwards. */
+/* A value's real configuration syntax would distract from a tour, so it appears only afterwards. */
 static const char *get_config_syntax_of_selected_value(const struct explore *explore)
 {
     int tab = explore->position.tab;
@@ -106,7 +106,7 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
     }
     while (tabs.gap > 3 && measure_tabs_width(&tabs, 0, tabs.count) > area.columns)
         tabs.gap--;
-    /* Tabs that do not fit scroll, and an arrow stands for those on each side. */
+    /* Tabs that do not fit scroll, and an arrow on each side indicates the hidden ones. */
     int first = 0, end = tabs.count, column = area.column, right = area.column + area.columns;
     while (end - first > 1 &&
            measure_tabs_width(&tabs, first, end) + 2 * (first > 0) + 2 * (end < tabs.count) >
@@ -142,7 +142,8 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
     if (real && ui_width(real) < right - column) {
         ui_right(canvas, area.row, right - 1, STYLE_CODE, real);
     } else if (real && area.rows > 1 && ui_width(real) + 3 <= area.columns) {
-        /* A long spelling interrupts the rule instead, and the selected tab keeps its color. */
+        /* A long configuration line interrupts the rule instead, and the selected tab keeps its
+         * color. */
         ui_printf(canvas, area.row + 1, right - ui_width(real) - 2, 0, STYLE_CODE, " %s ", real);
     }
 }

@@ -35,13 +35,13 @@ struct explore_host {
 struct explore_position {
     struct experiment_plan plan;
     int tab;           /* The selected control, or EXPERIMENT_NONE while a tour has shown none. */
-    int stop;          /* Of the tour, or EXPERIMENT_NONE. */
+    int stop;          /* The tour's stop, or EXPERIMENT_NONE. */
     int scene_number;  /* The scene to which the main button has led, from 1, or 0. */
     uint64_t clock_ns; /* The time at which the position was left, for a return to it. */
 
     /* Only the stepper has these. The edits outlast the choice of another row. */
     char order[ORDER_BYTES];
-    bool has_won; /* The stop's challenge. */
+    bool has_won; /* The learner has won the stop's challenge. */
     bool uses_edits;
     char edits[RACE_EDITS_BYTES];
     uint8_t edited_values[EXPERIMENT_CONTROLS]; /* The values on which the edits were made. */
@@ -74,7 +74,7 @@ struct explore {
     bool is_preview; /* Only the picture is shown, so no rows are computed. */
     bool is_suspended;
     struct tradeoffs_view tradeoffs;
-    /* While `experiment` is an included one, this keeps the place in its parent. */
+    /* While `experiment` is an included one, this keeps the position in its parent. */
     struct {
         struct explore_position position;
         const struct experiment_tour *tour;
@@ -102,7 +102,7 @@ struct explore_options {
     const struct explore_position *position; /* NULL: the defaults, or the tour's first stop. */
 };
 
-/* Takes over the experiment. The caller shows a screen with SHOWS_EXPERIMENT. */
+/* Takes ownership of the experiment. The caller shows a screen with SHOWS_EXPERIMENT. */
 void explore_open(struct model *model, struct experiment *experiment,
                   const struct explore_options *options);
 void explore_close(struct model *model);
@@ -202,7 +202,7 @@ void explore_move_clock(struct explore *explore, uint64_t time_ns);
 void explore_seek(struct model *model, uint64_t time_ns); /* For struct screen. */
 void explore_step_clock(struct model *model, int by);
 void explore_toggle_pause(struct model *model);
-/* Returns whether the stop's text tells of no result, and so need not wait for its moment. */
+/* Returns whether the stop's text describes no result, and so need not wait for its moment. */
 bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop);
 bool explore_awaits_result(const struct explore *explore);
 
@@ -240,7 +240,8 @@ void explore_append_skipped_faults(struct text *to, const struct experiment *exp
 
 #define EXPLORE_BUTTONS (EXPERIMENT_ACTIONS + 2)
 
-bool explore_is_action_available(const struct explore *explore, int action); /* Now. */
+/* Whether the action is available now. */
+bool explore_is_action_available(const struct explore *explore, int action);
 void explore_append_action_label(struct text *to, const struct explore *explore, int action,
                                  enum language language);
 /* Lists the buttons besides the main one, or else those of one component. */

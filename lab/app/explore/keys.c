@@ -1,4 +1,4 @@
-/* The keys, buttons and clicks of Explore. */
+/* Handles the keys, buttons and clicks of Explore. */
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/stepper/stepper.h"

@@ -1,4 +1,4 @@
-/* What the files that draw Explore share. */
+/* Layout types and drawing functions shared by the files that draw Explore. */
 #ifndef LAB_APP_EXPLORE_LAYOUT_H
 #define LAB_APP_EXPLORE_LAYOUT_H
 

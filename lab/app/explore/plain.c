@@ -1,4 +1,6 @@
-/* Explore as text: the table for --compare and screen readers, and the dialogue of --plain. */
+/*
+ * Prints Explore as text: the table for --compare and screen readers, and the dialogue of --plain.
+ */
 #include <stdio.h>
 
 #include "lab/app/explore/layout.h"
@@ -334,7 +336,7 @@ static void add_fault_at_end_of_run(struct model *model, int action)
                 "이 실행에는 장애를 더 넣을 수 없습니다. R을 입력해 처음부터 시작하세요."));
 }
 
-/* What a lesson hides cannot be typed either. */
+/* Settings and faults that a lesson hides cannot be typed either. */
 static bool uses_hidden_setting_or_fault(const struct explore *explore,
                                          const struct explore_position *position)
 {

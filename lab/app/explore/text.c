@@ -1,4 +1,4 @@
-/* The labels and figures of Explore, all taken from the rows. */
+/* Formats the labels and figures of Explore, all of which come from the rows. */
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"

@@ -1,4 +1,4 @@
-/* Keeps the figures of the moment before a fault. */
+/* Keeps a snapshot of the metrics from the moment before a fault. */
 #include "lab/app/history/pre_fault_snapshot.h"
 
 #include "lab/app/model/model.h"
@@ -15,7 +15,7 @@ void pre_fault_take(struct model *model, int variant, struct world *world)
     struct pre_fault *before = pre_fault_of(model);
     unsigned side = variant >= 0 && (uint32_t)variant == twins_variant(model, 1);
     if (variant >= 0 && !side && (uint32_t)variant != twins_variant(model, 0))
-        return; /* a world that no screen shows */
+        return; /* No screen shows this variant. */
     uint64_t last_ns = before->since_ns[side];
     if (last_ns && world->now_ns >= last_ns - 1 &&
         world->now_ns - (last_ns - 1) < PRE_FAULT_BURST_NS)

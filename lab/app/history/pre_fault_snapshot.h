@@ -1,6 +1,6 @@
 /*
- * A copy of the figures from just before the last fault.  A dead process reports 0, so the screen
- * takes from here what it held.
+ * Keeps a snapshot of the metrics from just before the last fault. A dead process reports 0, so the
+ * screen reads its earlier values from here.
  */
 #ifndef LAB_APP_BEFORE_H
 #define LAB_APP_BEFORE_H
@@ -12,19 +12,22 @@
 #define PRE_FAULT_BURST_NS SECOND_NS
 
 struct pre_fault {
-    struct look looks[PRE_FAULT_SIDES]; /* of the world, or of the two that are compared */
-    uint64_t since_ns[PRE_FAULT_SIDES]; /* time of the fault + 1; 0: no fault yet */
+    /* One for the world, or one for each of the two compared variants. */
+    struct look looks[PRE_FAULT_SIDES];
+    /* The time of the fault + 1, or 0 if there has been no fault. */
+    uint64_t since_ns[PRE_FAULT_SIDES];
 };
 
 struct model;
 
 struct pre_fault *pre_fault_of(const struct model *model);
 
-/* A fault happens in this world now. */
+/* Call this when a fault is about to affect the world. */
 void pre_fault_take(struct model *model, int variant, struct world *world);
-void pre_fault_back(struct pre_fault *before, uint64_t now_ns); /* faults after that are undone */
+/* Forgets faults after `now_ns`, for a rewind. */
+void pre_fault_back(struct pre_fault *before, uint64_t now_ns);
 void pre_fault_release(struct pre_fault *before);
-/* NULL: nothing broke there yet. */
+/* Returns the snapshot, or NULL if that side has had no fault. */
 const struct look *pre_fault_fault(const struct pre_fault *before, unsigned side);
 
 #endif

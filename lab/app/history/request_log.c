@@ -6,7 +6,8 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/model/variants.h"
 
-#define EXPIRY_GAP_NS (250 * MS_NS) /* Requests that are further apart do not date an expiry. */
+/* An expiry cannot be dated between requests that are further apart than this. */
+#define EXPIRY_GAP_NS (250 * MS_NS)
 
 static enum request_result result_of_record(const struct record *record)
 {

@@ -1,8 +1,8 @@
 /*
- * When the HTTP requests of a world's clients ended, and how.  The log is made from the trace.
+ * Logs when and how the clients' HTTP requests ended, based on the trace.
  *
- * A screen that needs it listens while the world runs.  After a rewind or a jump, the log is made
- * again from a replay.
+ * A screen that needs the log receives the trace records while the world runs. After a rewind or a
+ * jump, the log is rebuilt from a replay.
  */
 #ifndef LAB_APP_HISTORY_REQUEST_LOG_H
 #define LAB_APP_HISTORY_REQUEST_LOG_H
@@ -51,7 +51,7 @@ struct request_log {
     struct metric_ref keys, expired_keys; /* Their component is 0 without a Redis. */
     int64_t expired;
     uint64_t last_ns;
-    uint64_t records, digest; /* Of the world at the last record. */
+    uint64_t records, digest; /* The world's record count and digest at the last record. */
     bool has_gap;             /* It has missed a record. */
 };
 
@@ -67,7 +67,7 @@ struct model;
 /* Passes a record of the model's session to the log of its variant, if a screen needs the logs. */
 void request_logs_add(struct model *model, int variant, struct world *world,
                       const struct record *record);
-/* Replays each variant whose log does not end where its world stands. */
+/* Replays each variant whose log does not end at its world's current state. */
 void request_logs_update(struct model *model);
 /* Returns NULL if no screen needs the logs. */
 const struct request_log *request_log_of(const struct model *model, uint32_t variant);

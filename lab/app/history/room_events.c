@@ -1,4 +1,4 @@
-/* What the records of a world say about the messages of a room. */
+/* Follows the messages of a chat room through the world's trace records. */
 #include <string.h>
 
 #include "lab/app/history/rooms.h"
@@ -88,7 +88,7 @@ static bool is_of(const struct room *room, const struct world *world, uint64_t c
            heard_host(world, (uint32_t)client) == room->client;
 }
 
-/* Has this part the message, to give it on? */
+/* Returns true if this component has received the message and so can forward it. */
 static bool holds(const struct room_message *message, uint64_t id)
 {
     for (uint32_t i = 0; i < message->hop_count; i++)
@@ -105,7 +105,7 @@ static void hop_add(struct room_message *message, const struct record *record, u
             .from = (uint32_t)from, .to = (uint32_t)to, .time_ns = record->time_ns};
 }
 
-/* On its way from the first server to the bus. */
+/* Records the message's hops from the first server to the message bus. */
 static void hear_way(struct room_message *message, const struct world *world,
                      const struct record *record)
 {
@@ -114,7 +114,7 @@ static void hear_way(struct room_message *message, const struct world *world,
         if (message->passed_on && !message->ended && !message->bus && holds(message, record->who))
             hop_add(message, record, record->who, record->b);
         break;
-    case TRACE_REQUEST_GOT: /* by way of a balancer */
+    case TRACE_REQUEST_GOT: /* The request came through a balancer. */
         if (holds(message, record->b) && record->b != message->by && !message->bus)
             hop_add(message, record, record->b, record->who);
         break;
@@ -145,7 +145,8 @@ static void hear_dropped(struct room *room, uint32_t i, const struct record *rec
         reader->dropped = true;
 }
 
-/* The server that reads it writes it to the room, or gives it on and waits for the bus. */
+/* A server has received the message. It either writes the message to the room, or forwards it
+ * and waits for the message bus. */
 static void hear_got(struct room *room, const struct world *world, uint32_t i,
                      const struct record *record)
 {
@@ -161,7 +162,7 @@ static void hear_got(struct room *room, const struct world *world, uint32_t i,
         server->got_ns = record->time_ns;
 }
 
-/* Readers without the message may have waited for this part to go on. */
+/* Readers that lack the message may have been waiting for this component to resume. */
 static void hear_resumed(struct room *room, const struct record *record)
 {
     for (uint32_t i = 0; i < room->count; i++) {

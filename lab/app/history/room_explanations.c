@@ -2,7 +2,7 @@
 #include "lab/app/history/rooms.h"
 #include "sim/client/room_view.h"
 
-#define SEATS_NAMED 5u /* of more their number is said */
+#define SEATS_NAMED 5u /* A larger group of users is shown as a count. */
 #define LATE_NS     (20 * MS_NS)
 #define LATE_TIMES  5
 
@@ -74,7 +74,7 @@ enum reason {
     LATE
 };
 
-/* %s stands for a component. */
+/* %s is a component's name. */
 static const char *const sentences[][LANGUAGES] = {
     [NOT_READ] = {"No server read the message.", "어느 서버도 메시지를 읽지 못했습니다."},
     [NO_BUS_AT] = {"Server %s has no message bus to reach the other servers.",
@@ -141,7 +141,7 @@ static struct cause never_had(const struct room_message *message, const struct r
     return (struct cause){server->bus != BUS_NONE ? LOST_BUS : NOT_SUBSCRIBED, server->id};
 }
 
-/* Of one that has not got it yet. */
+/* Finds the cause for a reader that has not received the message yet. */
 static struct cause waits_for(const struct world *world, const struct room *room,
                               const struct room_message *message, const struct room_reader *reader,
                               uint32_t seat)
@@ -187,7 +187,7 @@ static struct cause cause_of(const struct world *world, const struct room *room,
 
 /* --- sentences -------------------------------------------------------------------------------- */
 
-/* Those of the room to whom the same happened. */
+/* The room's members that share a cause. */
 struct group {
     struct cause cause;
     uint32_t count;

@@ -1,4 +1,4 @@
-/* What a typed line means, wherever it is typed. */
+/* Interprets and runs a typed line, wherever it was typed. */
 #include "lab/app/input/command_response.h"
 
 #include <stdio.h>
@@ -68,7 +68,7 @@ static bool press_digit(struct model *model, const char *line, struct app_answer
     return model->last_command[0] || (!model->message[0] && !model->asking);
 }
 
-/* `&` alone says in what the twins differ, or how to make them. */
+/* `&` alone shows how the variants differ, or how to create them. */
 static bool say_twins(struct model *model)
 {
     if (!twins_exist(model)) {
@@ -86,7 +86,7 @@ static bool say_twins(struct model *model)
     return true;
 }
 
-/* `& COMMAND`: A stays as it is, B does this. */
+/* `& COMMAND` runs the command in variant B and leaves A unchanged. */
 static bool fork_world(struct model *model, const char *command)
 {
     char line[LINE_BYTES + 16];
@@ -95,7 +95,7 @@ static bool fork_world(struct model *model, const char *command)
     bool done = forked ? model_command(model, line) : twins_fork(model, line);
     if (done)
         guide_changed(model, line);
-    model->wrong = 0; /* it counts in a line that was not typed */
+    model->wrong = 0; /* The error column refers to a line that the user did not type. */
     return done;
 }
 
@@ -108,7 +108,7 @@ static void answer_show(struct model *model)
         model_tell(model, "%.*s", (int)first, model->answer);
 }
 
-/* What the shell has to say stands around the answer. */
+/* Wraps the command's output in the shell's own messages. */
 static void answer_frame(struct model *model, struct shell *shell)
 {
     char words[sizeof model->answer];
@@ -123,11 +123,12 @@ static void answer_frame(struct model *model, struct shell *shell)
     answer_show(model);
 }
 
-/* A line of the language, or one of a shell. */
+/* Runs one lab command or shell command. */
 static bool command_do(struct model *model, const char *line)
 {
     struct session *session = model->session;
-    struct shell shell = *session_shell(session); /* the command may open another session */
+    /* Copied, because the command may open another session. */
+    struct shell shell = *session_shell(session);
     shell.chains = true;
     shell.waits = false;
     shell_read(&shell, session_variant(session, 0)->world, line, model->language);
@@ -143,7 +144,7 @@ static bool command_do(struct model *model, const char *line)
         if (model->session)
             session_pipe(model->session, false);
         if (!done && strncmp(shell.line, line, strlen(shell.line)) != 0)
-            model->wrong = 0; /* it counts in a line that was not typed */
+            model->wrong = 0; /* The error column refers to a line that the user did not type. */
         if (!done)
             return false;
         guide_changed(model, shell.line);
@@ -163,7 +164,7 @@ static void line_add(struct text *text, const char *words)
     text_add(text, text->used && text->at[text->used - 1] != '\n' ? "\n" : "");
 }
 
-/* Commands with ; && || between them.  Their answers are shown as one. */
+/* Runs commands joined by `;`, `&&` or `||`, and shows their output together. */
 static bool chain_do(struct model *model, const char *line)
 {
     static const char *const later[LANGUAGES] = {
@@ -172,13 +173,13 @@ static bool chain_do(struct model *model, const char *line)
     char next[COMMAND_BYTES], words[sizeof model->answer];
     struct text all = TEXT(words);
     struct session *session = model->session;
-    if (!session_host(session)[0]) /* the cd of an ssh lasts for its line */
+    if (!session_host(session)[0]) /* A `cd` in a one-off ssh command lasts only for that line. */
         session_shell(session)->directory[0] = 0;
     bool done = command_do(model, line);
     if (model->session == session && !done)
         session_shell(session)->failed = true;
     if (!done || model->session != session || !session_shell(session)->rest[0])
-        return done; /* a line that is wrong at its start stays at the prompt */
+        return done; /* A line whose first command fails stays at the prompt. */
     line_add(&all, model->answer[0] ? model->answer : model->message);
     while (model->session == session && shell_next(session_shell(session), &TEXT(next))) {
         if (session_run_end(session) != TIME_NEVER) {

@@ -1,6 +1,6 @@
 /*
- * The one answer to a typed line.  The prompt of the screen, --plain and `serve --plain` only show
- * it.
+ * Interprets a typed line. The screen's prompt, --plain and `serve --plain` all use this, and only
+ * display the result.
  */
 #ifndef LAB_APP_ANSWER_H
 #define LAB_APP_ANSWER_H
@@ -8,24 +8,26 @@
 #include "lab/app/model/model.h"
 
 enum meaning {
-    MEANS_OTHER,    /* no word of the lab itself */
-    MEANS_LEAVE,    /* q, quit, exit: the caller leaves what it shows */
-    MEANS_HOME,     /* the caller leaves the world for the list of lessons */
-    MEANS_HELP,     /* the caller lists what can be done */
-    MEANS_LANGUAGE, /* it was changed */
-    MEANS_DONE,     /* model->answer or model->message may say more */
-    MEANS_REFUSED   /* model->message says why */
+    MEANS_OTHER,    /* Not one of the lab's own keywords. */
+    MEANS_LEAVE,    /* q, quit or exit: the caller closes what it shows. */
+    MEANS_HOME,     /* The caller leaves the world for the list of lessons. */
+    MEANS_HELP,     /* The caller lists the available commands. */
+    MEANS_LANGUAGE, /* The language was switched. */
+    MEANS_DONE,     /* model->answer or model->message may have output. */
+    MEANS_REFUSED   /* model->message has the reason. */
 };
 
 struct app_answer {
     enum meaning meaning;
-    char command[LINE_BYTES]; /* that was done: of a digit, the line that it stands for */
+    /* The command that ran. For a digit, this is the command of that shortcut. */
+    char command[LINE_BYTES];
 };
 
-/* The words that mean the same at every question.  Only the language is changed here. */
+/* Recognizes the keywords that work at every prompt. Of these, it only carries out the language
+ * switch. */
 enum meaning app_answer_word(struct model *model, const char *line);
-/* Asks in this order: these words; a digit, as the key does on the open screen; `& COMMAND`; any
- * command.  The line has no blanks at its ends, and the model has a world. */
+/* Tries, in this order: those keywords, a digit (which acts like that key on the open screen),
+ * `& COMMAND`, and any other command. The line must be trimmed, and the model must have a world. */
 void app_answer(struct model *model, const char *line, struct app_answer *answer);
 
 #endif

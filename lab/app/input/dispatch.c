@@ -1,4 +1,4 @@
-/* Which keys work now, and which row takes a key. */
+/* Collects the active key bindings and dispatches keys to them. */
 #include "lab/app/input/dispatch.h"
 
 #include "lab/app/clock/task.h"
@@ -37,7 +37,7 @@ void actions_take(struct actions *actions, const struct model *model)
              KEYS_SCREEN);
 }
 
-/* Up, Down and the pages, where all is seen already. */
+/* Returns true for a scrolling key on a screen whose content is already fully visible. */
 static bool has_nothing_to_scroll(const struct model *model, const struct action *action,
                                   uint32_t scroll_most)
 {

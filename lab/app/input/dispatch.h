@@ -1,4 +1,4 @@
-/* Collects the keys that work on the open screen, and carries one out. */
+/* Collects the key bindings of the open screen, and dispatches a key to them. */
 #ifndef LAB_APP_DISPATCH_H
 #define LAB_APP_DISPATCH_H
 
@@ -10,11 +10,13 @@ struct actions {
     unsigned count;
 };
 
-/* The keys that work now: of the open field, else of the screen and what others offer on it. */
+/* Collects the active bindings: those of the open field, or else those of the screen and those
+ * that other screens offer on it. */
 void actions_take(struct actions *actions, const struct model *model);
-/* Of them those that the key line and the help list, on a screen that scrolls so far. */
+/* Collects only the bindings that the key line and the help list. `scroll_most` is how far the
+ * screen can scroll. */
 void actions_listed(struct actions *actions, const struct model *model, uint32_t scroll_most);
-/* Does what the first row for this key says; false: no row does anything with it. */
+/* Runs the first binding that handles the key. Returns false if none does. */
 bool actions_press(struct model *model, const struct key *key);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * Keys that several screens have.  A screen's table takes a set in with {.also = clock_keys}.
+ * Key bindings that several screens share. A screen's table includes a set with {.also =
+ * clock_keys}.
  */
 #ifndef LAB_APP_KEYS_H
 #define LAB_APP_KEYS_H
@@ -15,21 +16,21 @@ extern const struct action panel_keys[];    /* The digits run the rows of the sc
 extern const struct action home_tab_keys[]; /* s, c, d, g and Esc, for a screen with home_header. */
 
 extern const struct action page_keys[];   /* PgUp, PgDn, Home, End */
-extern const struct action escape_keys[]; /* back to the screen below */
+extern const struct action escape_keys[]; /* Returns to the screen below. */
 /* Up, Down, the pages, Home and End as one entry of the key line: "↑↓ select" or "↑↓ scroll". */
 extern const struct action select_keys[], scroll_keys[];
 /* Language, search, prompt, help and quit. Every screen gets them after its own. */
 extern const struct action global_keys[];
-/* They come after all others. */
+/* These come after a field's own keys. */
 extern const struct action keys_of_any_field[];
 
 void keys_play(struct model *model);
 void keys_restart(struct model *model);
 void keys_slow(struct model *model);
-void keys_inside(struct model *model); /* opens the screen of the selected part */
+void keys_inside(struct model *model); /* Opens the screen of the selected component. */
 void keys_help(struct model *model);
-void keys_language(struct model *model); /* the other one, which is kept */
-void keys_home(struct model *model);     /* unless a screen has to ask something first */
+void keys_language(struct model *model); /* Switches to the other language and remembers it. */
+void keys_home(struct model *model); /* Goes home, unless a screen has to ask something first. */
 void keys_quit(struct model *model);
 void keys_leave_field(struct model *model);
 bool keys_can_go_back(const struct model *model);

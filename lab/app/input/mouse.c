@@ -1,4 +1,4 @@
-/* A click on a key, a row or a part, and the wheel. */
+/* Handles clicks on keys, rows and components, and the mouse wheel. */
 #include "lab/app/input/mouse.h"
 
 #include <stdlib.h>
@@ -89,8 +89,8 @@ static void open_row(struct model *model, int steps)
         press(model, (struct key){.code = KEY_CODE_ENTER});
 }
 
-/* By its name, wherever that stands: also a machine in a frame, or one of several in a row.  Else
- * by its box. */
+/* Finds the clicked component, first by the name under the pointer, which also finds a machine's
+ * frame or one of several components in a row, and otherwise by its box. */
 static const struct part *part_at(const struct model *model, const struct canvas *seen,
                                   const struct key *key)
 {
@@ -104,7 +104,8 @@ static const struct part *part_at(const struct model *model, const struct canvas
     return part;
 }
 
-/* Where keys choose a part.  The chosen one opens, by the key that does so here. */
+/* Selects a component on screens where keys can select one. A click on the selected component
+ * presses the key that opens it. */
 static void click_part(struct model *model, const struct actions *actions, const struct part *part)
 {
     const struct action *opens = NULL;
@@ -152,8 +153,9 @@ static void click(struct model *model, const struct actions *actions, const stru
         click_page(model, actions, spot, part_at(model, seen, key));
 }
 
-/* Up and Down, without a word at the end of a list.  In a line that is being typed they would bring
- * earlier lines: there the wheel goes the way of the pages. */
+/* The wheel acts like Up and Down, but shows no message at the end of a list. While a line is
+ * being typed, those keys would recall the history, so the wheel uses the bindings of the page
+ * keys. */
 static void wheel(struct model *model, const struct actions *actions, bool up)
 {
     const struct key arrow = {.code = up ? KEY_CODE_UP : KEY_CODE_DOWN};

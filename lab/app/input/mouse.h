@@ -1,11 +1,11 @@
-/* The mouse does what a key does: the canvas that was seen says which. */
+/* Translates mouse events into key actions, using the last drawn canvas to find their targets. */
 #ifndef LAB_APP_MOUSE_H
 #define LAB_APP_MOUSE_H
 
 #include "lab/app/model/model.h"
 #include "lab/tui/canvas/canvas.h"
 
-/* What is not the mouse goes to update_key. */
+/* Handles a mouse event, and passes any other input to update_key. */
 void mouse_or_key(struct model *model, const struct canvas *seen, const struct key *key);
 
 #endif

@@ -1,4 +1,7 @@
-/* Pasted commands wait in a queue, because any of them may run the clock. See paste.h. */
+/*
+ * Queues pasted commands and runs them one at a time, because any of them may advance the clock.
+ * See paste.h.
+ */
 #include "lab/app/input/paste.h"
 
 #include <string.h>

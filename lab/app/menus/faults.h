@@ -1,4 +1,4 @@
-/* The commands behind the fault keys, which act on the selected component. */
+/* Maps the fault keys to commands that act on the selected component. */
 #ifndef LAB_APP_FAULTS_H
 #define LAB_APP_FAULTS_H
 

@@ -1,4 +1,6 @@
-/* What all menus share: their rows, the selected row's plan, and what that plan costs. */
+/*
+ * Implements what all menus share: their rows, the selected row's plan, and the cost of that plan.
+ */
 #include "lab/app/menus/menu.h"
 
 #include <stddef.h>
@@ -96,7 +98,7 @@ void menu_choose(struct model *model)
 {
     struct menu *menu = menu_of(model);
     const struct menu_row row = menu->rows[menu->cursor]; /* A child menu overwrites the rows. */
-    menu_plan(model, &row);                               /* The system has run on meanwhile. */
+    menu_plan(model, &row); /* Plan again, because the system has kept running in the meantime. */
     if (!menu->plan.refusal && !(menu->choose && menu->choose(model, menu, &row)))
         menu_apply(model);
 }

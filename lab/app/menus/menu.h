@@ -34,7 +34,7 @@ struct menu_design {
 
 struct menu_row {
     const char *group; /* The heading on the left.  It may be NULL. */
-    char digit;        /* 0: the row has none. */
+    char digit;        /* 0 if the row has no digit. */
     char label[100];
     char note[160];           /* Beside the label. */
     const char *about;        /* Below the list while the row is selected.  It may be NULL. */

@@ -8,7 +8,8 @@
 #include "lab/world_edit/design.h"
 #include "lab/world_edit/wiring.h"
 
-/* "Add web-3".  The name is that of the component that gets selected, or else of the first one. */
+/* Labels the button, as in "Add web-3". The name is that of the component that will be selected,
+ * or else of the first one. */
 static void label_button(struct menu *menu, enum language language)
 {
     const struct plan_change *added = plan_main_addition(&menu->plan);
@@ -74,7 +75,7 @@ static struct menu_row *append_addition(struct model *model, int what)
                        addition.summary[language], what);
 }
 
-/* A server that the brief gives belongs to a third party, so a design cannot scale it. */
+/* A server that the brief provides belongs to a third party, so a design cannot scale it. */
 static bool scales_given_server(const struct world *world, const struct menu *menu, int what)
 {
     uint32_t server = nearest_of(world, component_find(world, menu->component), KIND_SERVER);

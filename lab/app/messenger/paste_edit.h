@@ -1,4 +1,4 @@
-/* The corrections that the user makes in the preview of a pasted chat. */
+/* Applies the corrections that the user makes in the preview of a pasted chat. */
 #ifndef LAB_APP_MESSENGER_PASTE_EDIT_H
 #define LAB_APP_MESSENGER_PASTE_EDIT_H
 
@@ -10,6 +10,6 @@ void paste_edit_combine(const struct model *model, struct paste_preview *step);
 bool paste_edit_key(struct paste_preview *step, const struct key *key);
 /* Selects the first unclear line, or else the first one that is used. */
 void paste_edit_select_first(struct paste_preview *step);
-bool paste_edit_can_join(const struct paste_preview *step); /* Of the selected line. */
+bool paste_edit_can_join(const struct paste_preview *step); /* Refers to the selected line. */
 
 #endif

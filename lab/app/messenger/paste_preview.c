@@ -1,4 +1,7 @@
-/* Gives each pasted line to its person, asks for names that are new, and remembers both. */
+/*
+ * Assigns each pasted line to a participant, asks about unknown names, and remembers both the names
+ * and the lines.
+ */
 #include "lab/app/messenger/paste_preview.h"
 
 #include <stdio.h>
@@ -16,20 +19,23 @@
 enum { NOBODY = -1, IGNORED = -2, UNKNOWN = -3 };
 
 struct alias {
-    char chat[CHAT_NAME_BYTES], person[CHAT_NAME_BYTES]; /* person "": ignored */
+    /* An empty `person` means that the name is ignored. */
+    char chat[CHAT_NAME_BYTES], person[CHAT_NAME_BYTES];
     bool forgotten;
 };
 
 struct chats {
     struct paste_preview step;
-    char why[CHAT_LINES][CHAT_TEXT_BYTES]; /* a line is left out whoever wrote it; "" it is not */
+    /* Why a line is skipped regardless of its author, or "". */
+    char why[CHAT_LINES][CHAT_TEXT_BYTES];
     bool understood[CHAT_LINES];
     struct alias aliases[ALIASES_MOST];
     uint32_t alias_count;
     bool aliases_loaded;
-    uint64_t marks[MARKS_KEPT]; /* of lines with a time that were taken; the oldest give way */
+    /* A ring of the fingerprints of accepted lines that have a timestamp. */
+    uint64_t marks[MARKS_KEPT];
     uint32_t mark_count;
-    uint64_t before[CHAT_LINES]; /* all lines of the paste that was taken last */
+    uint64_t before[CHAT_LINES]; /* The fingerprints of all lines in the last accepted paste. */
     uint32_t before_count;
 };
 
@@ -126,7 +132,8 @@ static bool has_room(const struct model *model, const struct paste_preview *step
     return open && step->people_count < CHAT_PEOPLE;
 }
 
-/* A new name goes to somebody who has none yet, or joins. */
+/* Finds the participant with this name. A new name is given to an unnamed participant, or else
+ * joins as a new one. */
 static int person_of(const struct model *model, const char *name)
 {
     struct chats *chats = chats_of(model);
@@ -216,7 +223,7 @@ static bool has_answered(const struct paste_preview *step, uint32_t person)
     return false;
 }
 
-/* Answers without a writer go to those who have not answered, in order. */
+/* Assigns answers without an author to the participants who have not answered, in order. */
 static void sort_bare(const struct model *model, struct paste_preview *step)
 {
     uint32_t seat = 0;
@@ -262,8 +269,9 @@ static void sort(const struct model *model)
     paste_edit_combine(model, step);
 }
 
-/* Without times the same words may be a new answer.  So lines count as old only where the paste
- * begins with the end of the one before, and goes on. */
+/* Returns the number of leading lines that were already pasted. Without timestamps, identical
+ * text may be a new answer, so lines count as repeated only if the paste starts with the end of
+ * the previous one and continues beyond it. */
 static uint32_t lines_again(const struct chats *chats)
 {
     const struct chat *chat = &chats->step.chat;
@@ -286,7 +294,7 @@ static bool was_taken(const struct chats *chats, const struct chat_line *line)
     return false;
 }
 
-/* What is left out whoever wrote it. */
+/* Marks the lines that are skipped regardless of their author. */
 static void sift(const struct model *model, struct chats *chats)
 {
     const struct chat_reader *reader = chats->step.reader;
@@ -306,9 +314,9 @@ static void sift(const struct model *model, struct chats *chats)
     }
 }
 
-/* --- the step --------------------------------------------------------------------------------- */
+/* --- The preview ------------------------------------------------------------------------------ */
 
-/* Moves the lines that are taken to `to`, which has room for all lines; how many. */
+/* Copies the accepted lines to `to`, which has room for all lines, and returns their number. */
 static uint32_t gather(const struct paste_preview *step, struct chat_said *to)
 {
     uint32_t count = 0;
@@ -362,12 +370,14 @@ static void show(struct model *model)
         take(model, false);
 }
 
-/* Text for the field: one line, or lines where only one person could have written them. */
+/* Returns true if the paste is plain text for the field: one line, or lines that only one person
+ * could have written. */
 static bool is_plain(const struct model *model, struct chats *chats)
 {
     const struct paste_preview *step = &chats->step;
     const struct chat_line *first = &step->chat.lines[0];
-    if (step->chat.count == 1 && first->name[0] && !first->timed) /* "Result: it is lost" */
+    /* This may be prose with a colon, as in "Result: it is lost". */
+    if (step->chat.count == 1 && first->name[0] && !first->timed)
         return step->people_count && step->people[0][0] && !has_room(model, step) &&
                !alias_of(chats, first->name) && person_alike(step, first->name, 2) == NOBODY &&
                person_alike(step, first->name, 1) == NOBODY;
@@ -419,7 +429,8 @@ bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
     return true;
 }
 
-/* 0 ignores the name, a digit is one of the people, Enter the likely one. */
+/* Handles the answer about an unknown name: 0 ignores it, another digit picks a participant, and
+ * Enter picks the likely one. */
 static void answer_name(struct model *model, const struct key *key)
 {
     const struct paste_preview *step = paste_preview_of(model);

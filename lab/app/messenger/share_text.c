@@ -58,7 +58,7 @@ void share_text_link(struct model *model, const char *words, const char *address
 {
     struct text answer = answer_begin(model, LINK, words);
     const char *copied = answer.at + answer.used;
-    /* The others get only what is copied, so the instructions belong to it. */
+    /* Recipients get only the copied text, so it must include the instructions. */
     if (link_is_page_local())
         text_add(&answer,
                  tr(model->language,

@@ -1,28 +1,34 @@
-/* What the lab hands over to a chat: a link, or a line with the user's name. */
+/* Shows and copies text to share in a chat: a link, or a line with the user's name. */
 #ifndef LAB_APP_FOR_CHAT_H
 #define LAB_APP_FOR_CHAT_H
 
 #include "lab/app/model/model.h"
 #include "lab/session/share/result_line.h"
 
-#define SHARE_TEXT_SCREEN "line" /* the name of a screen that shows such a line by itself */
+#define SHARE_TEXT_SCREEN "line" /* The name of the screen that shows only such a line. */
 
-/* Shows and copies the link of an address without its `#`; with no page, the command for it. */
+/* Shows and copies the link for an address, which is given without its `#`. If there is no web
+ * page, it uses a command instead. */
 void share_text_link(struct model *model, const char *words, const char *address);
 /* Appends that link or command, and returns true if it is a URL. */
 bool share_text_append_link(struct text *to, const char *address);
-void share_text_line(struct model *model, const char *words, const char *line); /* the same */
+/* Shows and copies a line. */
+void share_text_line(struct model *model, const char *words, const char *line);
 void share_text_markdown(struct model *model, const char *table); /* Shows and copies a table. */
 /* Shows the notes, and copies the settings among them unless there are none. */
 void share_text_settings(struct model *model, const char *settings, const char *notes);
-const char *share_text_copied(const struct model *model); /* what is said after host_copy */
-/* Text to be copied is on the screen: the terminal keeps the mouse. */
+/* Returns the message to show after host_copy. */
+const char *share_text_copied(const struct model *model);
+/* Returns true if text to copy is on the screen, in which case the mouse is left to the
+ * terminal. */
 bool share_text_is_shown(const struct model *model);
-const char *share_text_link_shown(const struct model *model); /* within the answer; NULL: none */
+/* Returns the link's position in the model's answer, or NULL if no link is shown. */
+const char *share_text_link_shown(const struct model *model);
 
-/* Puts the name that was given last into the model's field. */
+/* Fills the model's field with the name that was entered last. */
 void share_text_name_offer(struct model *model);
-/* Takes the field's words for the name, and remembers it.  False with a message: it is empty. */
+/* Reads the name from the field and remembers it. Returns false with a message if it is empty or
+ * too long. */
 bool share_text_name_take(struct model *model, char name[LINE_NAME_BYTES]);
 
 #endif

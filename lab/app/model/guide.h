@@ -1,6 +1,6 @@
 /*
- * A guide leads the clock of the open world and guards its questions: a lesson is one.  The model
- * has none in the sandbox.
+ * A guide, such as a lesson, controls the open world's clock and protects the answers to its
+ * questions. The sandbox has no guide.
  */
 #ifndef LAB_APP_GUIDE_H
 #define LAB_APP_GUIDE_H
@@ -11,33 +11,42 @@ struct canvas;
 struct stage;
 
 enum guided_run {
-    GUIDED_NOT,   /* people move the clock */
-    GUIDED_AHEAD, /* a run is under way, and its fault has not come yet */
-    GUIDED_BEGUN  /* from the fault on */
+    GUIDED_NOT,   /* The user controls the clock. */
+    GUIDED_AHEAD, /* A run is in progress, and its fault has not happened yet. */
+    GUIDED_BEGUN  /* The run's fault has happened. */
 };
 
 struct guide {
     enum guided_run (*run)(const struct model *model);
-    uint64_t (*due_ns)(const struct model *model); /* `turn` has to be called then at the latest */
-    uint64_t (*fault_ns)(const struct model *model); /* of the run that is watched; 0: none is */
-    bool (*turn)(struct model *model);               /* does what is due; true: something was */
-    void (*idle)(struct model *model);               /* nothing will ever happen again */
-    bool (*halts)(struct model *model);              /* the clock is at the fault of a question */
-    void (*halted)(struct model *model);             /* and stands: the question is asked */
+    /* Returns the latest time at which `turn` must be called. */
+    uint64_t (*due_ns)(const struct model *model);
+    /* Returns the time of the fault in the run being watched, or 0 if there is none. */
+    uint64_t (*fault_ns)(const struct model *model);
+    /* Performs any step that is due, and returns true if there was one. */
+    bool (*turn)(struct model *model);
+    void (*idle)(struct model *model); /* Called when no more events will ever happen. */
+    /* Returns true if the clock has reached a question's fault. */
+    bool (*halts)(struct model *model);
+    /* Called once the clock has stopped there, to ask the question. */
+    void (*halted)(struct model *model);
 
-    bool (*forks)(struct model *model,
-                  const char *line); /* before twins are made; false: not now */
-    void (*changed)(struct model *model, const char *line); /* a person gave this command */
+    /* Called before variants are created. Returns false to refuse. */
+    bool (*forks)(struct model *model, const char *line);
+    /* Called after the user has run this command. */
+    void (*changed)(struct model *model, const char *line);
 
-    bool (*asks)(const struct model *model);          /* a guess is open */
-    const char *(*metric)(const struct model *model); /* that answers it; NULL none */
+    bool (*asks)(const struct model *model); /* Returns true while a guess is open. */
+    /* Returns the metric that answers the question, or NULL. */
+    const char *(*metric)(const struct model *model);
     const struct metric_name *(*explains)(
-        const struct model *model);                 /* the same while it is explained */
-    const char *(*unit)(const struct model *model); /* of what users send; NULL any */
-    /* In --plain: a line for the guide itself, at any question; `letters`: single letters are no
-     * answer there.  True: it was answered. */
+        const struct model *model); /* Returns that metric while it is being explained. */
+    /* Returns the word for what the clients send, or NULL for the default. */
+    const char *(*unit)(const struct model *model);
+    /* In --plain, offers the guide a line that was typed at any question. `letters` is true if
+     * single letters are not answers there. Returns true if the guide handled the line. */
     bool (*answers)(struct model *model, const char *line, bool letters);
-    void (*take_stage)(struct stage *stage, const struct model *model); /* with its own picture */
+    /* Fills in the stage with the guide's own picture. */
+    void (*take_stage)(struct stage *stage, const struct model *model);
     void (*keep_moving)(struct model *model); /* Prepares the lesson for home's card. */
 };
 

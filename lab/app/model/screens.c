@@ -1,4 +1,4 @@
-/* Finding a screen in the table, and what Up and Down move on most of them. */
+/* Looks up screens in the table, and implements the default scrolling for Up and Down. */
 #include "lab/app/model/screens.h"
 
 #include <string.h>

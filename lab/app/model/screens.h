@@ -1,8 +1,9 @@
 /*
- * What a screen is: its drawing, its keys, and what it does when the world changes.  Each folder of
- * lab/screens has its own; the model gets the table of all (lab/screens.c), and names none.
+ * Defines a screen: its drawing, its keys, and how it reacts when the world changes. Each folder of
+ * lab/screens defines its own screens. The model receives the table of all screens (lab/screens.c)
+ * and refers to none directly.
  *
- * A field that is open on a screen is described the same way: it has keys, but draws nothing.
+ * An input field on a screen uses the same struct. It has keys but draws nothing.
  */
 #ifndef LAB_APP_SCREENS_H
 #define LAB_APP_SCREENS_H
@@ -12,55 +13,61 @@
 struct canvas;
 struct chat_reader;
 
-/* What a screen shows.  Other screens offer their keys by it (`on` of struct action). */
+/* What a screen shows. Other screens use these flags to decide where to offer their keys (`on`
+ * in struct action). */
 enum {
-    SHOWS_WORLD = 1 << 0,   /* the whole world: a file opens here */
-    SHOWS_PARTS = 1 << 1,   /* parts that call each other */
-    SHOWS_CLOCK = 1 << 2,   /* a world that runs */
-    SHOWS_DETAIL = 1 << 3,  /* the inside of something; Esc leads back */
-    SHOWS_LESSONS = 1 << 4, /* the list of lessons */
-    SHOWS_WORK = 1 << 5,    /* anything but a menu */
-    SHOWS_SHELL = 1 << 8,   /* a field that is always open: letters over an answer go into it, and
-                               Ctrl-C is its key */
-    SHOWS_PHONE = 1 << 11,  /* It also works from 40x28. */
+    SHOWS_WORLD = 1 << 0,   /* The whole world. A file opens on this screen. */
+    SHOWS_PARTS = 1 << 1,   /* Components that call each other. */
+    SHOWS_CLOCK = 1 << 2,   /* A running world. */
+    SHOWS_DETAIL = 1 << 3,  /* The details of something. Esc goes back. */
+    SHOWS_LESSONS = 1 << 4, /* The list of lessons. */
+    SHOWS_WORK = 1 << 5,    /* Any screen except a menu. */
+    /* An always-open field that gets Ctrl-C, and letters typed over an answer. */
+    SHOWS_SHELL = 1 << 8,
+    SHOWS_PHONE = 1 << 11,      /* It also works from 40x28. */
     SHOWS_EXPERIMENT = 1 << 12, /* Explore, which has its own runs instead of the model's. */
-    SHOWS_ALONE = 1 << 9 /* in a frame of any size: only its own keys, and no key line; a click is
-                            its first key */
+    /* An embedded frame of any size. It has only its own keys and no key line, and a click
+     * presses its first key. */
+    SHOWS_ALONE = 1 << 9
 };
 
-/* What a screen needs to be recorded while it is open. */
+/* What must be recorded while a screen is open. */
 enum { RECORDS_WIRE = 1 << 0, RECORDS_ROOM = 1 << 1, RECORDS_REQUESTS = 1 << 2 };
 
-enum way_back { TO_THE_SHELL, TO_HOME, TO_BELOW }; /* where `q` leads */
+enum way_back { TO_THE_SHELL, TO_HOME, TO_BELOW }; /* Where `q` leads. */
 
-/* What a line of --plain led to. */
+/* The outcome of a line in --plain. */
 enum plain_way {
-    PLAIN_LINE, /* the caller reads it */
-    PLAIN_BACK, /* a step back */
-    PLAIN_HOME, /* to the list of lessons */
-    PLAIN_OVER  /* quit, or the end of the input */
+    PLAIN_LINE, /* The caller handles the line. */
+    PLAIN_BACK, /* Go back one step. */
+    PLAIN_HOME, /* Go to the list of lessons. */
+    PLAIN_OVER  /* The user quit, or the input ended. */
 };
 
 /* These are called for every screen of the table, open or not.  Each may be NULL. */
 struct listener {
-    void (*left)(struct model *model);     /* on the way home */
-    bool (*holds)(struct model *model);    /* before that: true, it asks something first */
-    void (*closed)(struct model *model);   /* the world is closed */
+    void (*left)(struct model *model); /* Called when the user returns home. */
+    /* Called before that. Returns true to stay and ask a question first. */
+    bool (*holds)(struct model *model);
+    void (*closed)(struct model *model);   /* The world was closed. */
     void (*released)(struct model *model); /* The program ends. */
-    void (*looked)(struct model *model);   /* the figures were taken anew */
+    void (*looked)(struct model *model);   /* A new snapshot was taken. */
     void (*went_back)(struct model *model);
     void (*language)(struct model *model);
     void (*restored)(struct model *model); /* The stored progress was opened. */
-    /* A command: true refuses it for now; true carries it out in place of the session; it was. */
+    /* For each command: `guards` returns true to refuse it, `takes` returns true if it ran the
+     * command instead of the session, and `did` is called after the session has run it. */
     bool (*guards)(struct model *model, const char *line);
     bool (*takes)(struct model *model, const char *line);
     void (*did)(struct model *model, const char *line);
-    /* A clock besides the world's: it wants frames; wall time went by; one slice of work, true
-     * while more is due. */
+    /* For a clock other than the world's: `moves` returns true if it needs frames, `time`
+     * receives the elapsed wall time, and `work` does one slice of work and returns true while
+     * more is due. */
     bool (*moves)(const struct model *model);
     void (*time)(struct model *model, uint64_t elapsed_ns);
     bool (*work)(struct model *model);
-    /* It wants a tick each second; the tick, which also comes before each key and frame. */
+    /* `ticks` returns true to request a tick every second. `tick` is also called before each key
+     * and frame. */
     bool (*ticks)(const struct model *model);
     void (*tick)(struct model *model);
 };
@@ -68,69 +75,77 @@ struct listener {
 #define PANEL_MAX     8
 #define MENU_ROWS_MAX 16
 
-/* A command that a digit stands for. */
+/* A command that a digit key runs. */
 struct panel_row {
     char words[96];        /* "cut the power" */
     char line[LINE_BYTES]; /* "power-cut redis-1" */
 };
 
 struct screen {
-    const char *name; /* other screens open it by this name */
-    size_t bytes;     /* of what its folder keeps (screen_state); 0: nothing */
+    const char *name; /* Other screens open it by this name. */
+    size_t bytes;     /* The size of its state (screen_state), or 0 if it has none. */
     unsigned shows;
     enum way_back back;
     void (*draw)(const struct model *model, struct canvas *canvas);
 
-    const struct action *keys;                 /* the first row is what is meant to be done next */
-    const struct action *offers;               /* keys on other screens that lead here */
-    void (*step)(struct model *model, int by); /* what Up, Down, PgUp and PgDn move */
-    bool (*scrolls)(int by);                   /* such a step only scrolls; NULL: none does */
-    /* Called after a click has selected a row. NULL: the click presses Enter. */
+    const struct action *keys;                 /* The first row is the suggested next action. */
+    const struct action *offers;               /* Keys on other screens that lead to this one. */
+    void (*step)(struct model *model, int by); /* Handles Up, Down, PgUp and PgDn. */
+    bool (*scrolls)(int by); /* Returns true if such a step only scrolls. If NULL, none does. */
+    /* Called after a click has selected a row. If NULL, the click presses Enter. */
     void (*row_clicked)(struct model *model);
     /* Called for a click on a SPOT_ITEM. May be NULL. */
     void (*item_clicked)(struct model *model, int32_t item);
     /* Called for a click on the timeline, and at most once per frame during a drag. May be NULL. */
     void (*seek)(struct model *model, uint64_t time_ns);
-    /* What the digits do; NULL or no row: the faults of the selected part. */
+    /* Lists what the digits do. If it is NULL or lists no rows, they inject faults into the
+     * selected component. */
     unsigned (*panel)(const struct model *model, struct panel_row rows[PANEL_MAX]);
-    /* The rows of a phone's menu, of which only the label and words count. NULL: those of home. */
+    /* Lists the rows of a phone's menu, of which only the label and words are used. If NULL,
+     * home's rows are used. */
     unsigned (*list_menu)(const struct model *model, struct action rows[MENU_ROWS_MAX]);
-    void (*again)(struct model *model); /* the key 9; NULL: back to 0 s */
+    void (*again)(struct model *model); /* Handles the key 9. If NULL, the run restarts at 0 s. */
 
-    /* Opens it; `which` counts what it can show: a lesson of the list, a write. */
+    /* Opens the screen. `which` selects what it shows, such as a lesson of the list or a write. */
     void (*open)(struct model *model, uint64_t which);
-    bool (*enters)(struct model *model, const struct part *part); /* false: not for this part */
-    void (*clicks)(struct model *model, const struct part *part); /* NULL: it is chosen */
+    /* Opens the screen for a component. Returns false if it cannot show that component. */
+    bool (*enters)(struct model *model, const struct part *part);
+    /* Handles a click on a component. If NULL, the click selects it. */
+    void (*clicks)(struct model *model, const struct part *part);
     unsigned (*records)(const struct model *model);
-    bool (*compares)(const struct model *model); /* it shows twins side by side */
+    /* Returns true if it shows variants side by side. */
+    bool (*compares)(const struct model *model);
     const struct listener *listener;
-    const struct chat_reader *chat; /* reads a pasted chat (paste_preview.h); also of a field */
+    /* Reads a pasted chat (paste_preview.h). A field may have one too. */
+    const struct chat_reader *chat;
 
-    /* In --plain: asks and answers until another screen is open; or only prints what it shows. */
+    /* In --plain, `lines` runs a dialogue until another screen opens, whereas `tell` only prints
+     * what the screen shows. */
     enum plain_way (*lines)(struct model *model);
     void (*tell)(const struct model *model, struct text *to);
-    /* What the page's screen reader gets of a screen that is a dialogue in --plain. */
+    /* Describes a screen that is a dialogue in --plain, for the web page's screen reader. */
     void (*describe)(const struct model *model, struct text *to);
 
-    /* Of a field. */
+    /* The remaining members apply only to fields. */
     enum { FIELD_ON_SCREEN, FIELD_IN_ANSWER_LINE, FIELD_IN_PROMPT, FIELD_WITHOUT_TEXT } stands;
-    const char *label[LANGUAGES];                /* in the prompt; NULL: it is the `:` */
-    struct field *(*field)(struct model *model); /* NULL: the model's */
-    /* A key that is no action; NULL: it goes into the field. */
+    const char *label[LANGUAGES]; /* Shown in the prompt. If NULL, the prompt is `:`. */
+    struct field *(*field)(struct model *model); /* If NULL, the model's field is used. */
+    /* Handles a key that has no action. If NULL, the key goes into the field. */
     void (*type)(struct model *model, struct field *field, const struct key *key);
 };
 
-/* What it keeps: zeroed at the start, there as long as the model.  It is in the table. */
+/* Returns the screen's state, which starts zeroed and lives as long as the model. The screen
+ * must be in the table. */
 void *screen_state(const struct model *model, const struct screen *screen);
-/* NULL: the table has none. */
+/* Returns NULL if the table has no such screen. */
 const struct screen *screen_named(const struct model *model, const char *name);
 const struct screen *screen_that_shows(const struct model *model, unsigned shows);
 void screen_enter(struct model *model, const char *name, uint64_t which);
-bool screen_records(const struct model *model, unsigned what); /* the open one */
+bool screen_records(const struct model *model, unsigned what); /* Refers to the open screen. */
 
-/* The next listener of the table, from *at on (0 at first); NULL at the end. */
+/* Returns the table's next listener, or NULL at the end. Start with *at = 0. */
 const struct listener *listener_next(const struct model *model, unsigned *at);
-/* Calls this function of all that have it. */
+/* Calls this function on every listener that has it. */
 #define TELL_LISTENERS(model, function, ...)                                                       \
     do {                                                                                           \
         const struct listener *to;                                                                 \
@@ -139,9 +154,9 @@ const struct listener *listener_next(const struct model *model, unsigned *at);
                 to->function(__VA_ARGS__);                                                         \
     } while (0)
 
-/* So many rows further, within 0..last. */
+/* Returns at + by, clamped to 0..last. */
 uint32_t step_within(uint32_t at, int by, uint32_t last);
 void scroll_step(struct model *model, int by);
-void screen_step(struct model *model, int by); /* `step` of the open screen */
+void screen_step(struct model *model, int by); /* Calls the open screen's `step`. */
 
 #endif

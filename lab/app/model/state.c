@@ -10,7 +10,7 @@
 #define KEEPER_SLOTS 127
 
 struct keeper {
-    const void *owner; /* NULL marks a free slot. */
+    const void *owner; /* NULL if the entry is free. */
     void *state;
 };
 
@@ -23,7 +23,7 @@ static void *find_or_create_state(const struct model *model, const void *owner, 
         if (keeper->owner == owner)
             return keeper->state;
     }
-    abort(); /* The program has more owners than KEEPER_SLOTS. */
+    abort(); /* The program has more owners than MODEL_STATE_SLOTS. */
 }
 
 void *model_state(const struct model *model, const struct state_type *type)

@@ -1,6 +1,6 @@
 /*
- * What a single screen or job keeps for as long as the model lives.  Its owner declares the type
- * and an accessor, so the model does not need to know either:
+ * Stores the state of a single screen or job for the lifetime of the model. The owner declares the
+ * type and an accessor, so the model does not need to know either:
  *
  *     struct home *home_of(const struct model *model)
  *     {

@@ -25,7 +25,7 @@ uint32_t twins_variant(const struct model *model, unsigned side)
     return session_pair(model->session, pair) ? pair[side] : 0;
 }
 
-/* Whose a metric is that names one ("b:cache.keys"); else it is the first one's. */
+/* Returns the variant that a metric names, as in "b:cache.keys", or else the first one. */
 static uint32_t variant_of(const struct model *model, const struct metric_name *name)
 {
     for (uint32_t i = 0; name->variants[0] && i < session_variants(model->session); i++)
@@ -46,7 +46,7 @@ static bool edits_b(const struct model *model)
            !session_fork_of_file(model->session);
 }
 
-/* What is explained is the world of the number that was asked for. */
+/* During an explanation, the focus is the variant whose metric the question asked about. */
 uint32_t twins_focus(const struct model *model)
 {
     const struct metric_name *explained = model->guide ? model->guide->explains(model) : NULL;

@@ -1,9 +1,4 @@
-/*
- * What each fault cost, as opposed to the running totals of the status bar.
- *
- * The results are derived from the fault events and the status history on every call, so they
- * follow undo, rewind and branches without any state of their own.
- */
+/* Computes what each fault cost, as opposed to the running totals of the status bar. */
 #ifndef LAB_APP_NUMBERS_FAULT_RESULTS_H
 #define LAB_APP_NUMBERS_FAULT_RESULTS_H
 

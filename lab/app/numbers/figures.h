@@ -1,16 +1,15 @@
-/*
- * Figures as words: numbers, units and people as the lab says them, on a screen or as lines.
- */
+/* Formats numbers, units and metric descriptions, for screens and for text output. */
 #ifndef LAB_APP_FIGURES_H
 #define LAB_APP_FIGURES_H
 
 #include "lab/app/model/model.h"
 
 void figures_add_count(struct text *to, int64_t number);
-/* Of a value as it is shown: the bytes before its unit; all of them when it is no number. */
+/* Returns the length of a formatted value without its unit, or its full length if it is not a
+ * number. */
 size_t figures_digits(const char *shown);
 void figures_add_value(struct text *to, const struct model *model, const struct value *value);
-/* One of two that are compared: both have the same unit. */
+/* Appends one of two compared values, using the same unit for both. */
 void figures_add_beside(struct text *to, const struct model *model, const struct value *value,
                         const struct value *other);
 /* Rounds a time to three digits, as the status bar does.  A whole run's percentile comes from a
@@ -22,24 +21,24 @@ void figures_add_rounded_size(struct text *to, int64_t bytes); /* "55.4 MB" */
 /* A size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
 void figures_add_binary_size(struct text *to, int64_t bytes);
 void figures_add(struct text *to, const struct model *model, const struct figure *figure);
-/* A figure over time (metric_history.h): "200/s", "69.9 KB/s". */
+/* Appends a value of a time series (metric_history.h): "200/s", "69.9 KB/s". */
 struct track;
 void figures_add_track(struct text *to, const struct model *model, const struct track *track,
                        int64_t number);
-/* A parameter of it stands as it does when nothing is set. */
+/* Returns true if the component's parameter has its default value. */
 bool figures_is_default(const struct model *model, const struct part *part, unsigned parameter);
-/* It stands as another one sets it (stack=tomcat). */
+/* Returns true if the parameter has the value that another one presets (stack=tomcat). */
 bool figures_is_implied(const struct world *world, const struct part *part, unsigned parameter);
 
-/* What the clients send: "orders" when a question of the lesson says so, else "writes" or
- * "requests". */
+/* Returns the word for what the clients send: "orders" if a lesson's question says so, or else
+ * "writes" or "requests". */
 const char *figures_unit(const struct model *model);
-/* A client that stands for users writes, or there is no such client. */
+/* Returns true if a client that represents users writes, or if there is no such client. */
 bool figures_users_write(const struct look *look);
 
 int64_t acked_by_all(const struct look *look);
-/* What a metric of these figures is in the words of its table; of them the bytes before a remark in
- * brackets. */
+/* The first returns a metric's description from its table. The second returns the length of a
+ * description without its remark in parentheses. */
 const char *metric_words_in(const struct model *model, const struct look *look, const char *name);
 int metric_words_short(const char *words);
 

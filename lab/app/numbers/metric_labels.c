@@ -97,7 +97,7 @@ static const char *find_metric_label_text(const char *name, enum language langua
     return NULL;
 }
 
-/* The snapshot has no part for a route or the like, so its metrics are found by their name. */
+/* The snapshot has no entry for a route or the like, so its metrics are found by their name. */
 static const struct metric *find_rule_metric_by_name(const char *name)
 {
     for (unsigned id = KIND_WORLD; id < KIND_COUNT; id++) {

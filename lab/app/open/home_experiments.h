@@ -12,8 +12,8 @@ struct home_experiments {
     struct experiment *items[EXPERIMENTS_BUILT_IN_MAX];
     /* Their indexes on the ordered shelf, which also counts the unreadable ones. */
     uint8_t built_in_indexes[EXPERIMENTS_BUILT_IN_MAX];
-    uint32_t count;                           /* Of those that home shows, which come first. */
-    uint32_t searchable_count;                /* Of all items. */
+    uint32_t count;                           /* The number that home shows. They come first. */
+    uint32_t searchable_count;                /* The number of all items. */
     struct experiment *of_first_lesson;       /* May be NULL. */
     const struct experiment_tour *first_tour; /* May be NULL. */
 };

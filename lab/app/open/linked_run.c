@@ -1,4 +1,4 @@
-/* Opens the run of a link, and goes to where it was shared. */
+/* Opens a link's run, and replays it up to the time at which it was shared. */
 #include "lab/app/open/linked_run.h"
 
 #include <stdlib.h>

@@ -1,15 +1,17 @@
-/* The run that a link holds. */
+/* Opens and shares runs that are encoded in links. */
 #ifndef LAB_APP_LINKED_H
 #define LAB_APP_LINKED_H
 
 #include "lab/app/model/model.h"
 #include "lab/base/paths/address.h"
 
-/* The run of an address, from its beginning.  False with the reason in the message. */
+/* Opens an address's run at its beginning. On failure, returns false with the reason in the
+ * message. */
 bool linked_run_open(struct model *model, const struct address *address);
-/* Shows it, and goes to where it was shared: long work. */
+/* Shows the run, and starts a long task that replays it up to the time at which it was shared. */
 void linked_run_follow(struct model *model);
-/* Where the link of `share` begins in the model's answer, up to the line's end; NULL: none does. */
+/* Returns the start of the `share` link in the model's answer, or NULL if there is none. The
+ * link extends to the end of the line. */
 const char *linked_run_in_answer(const struct model *model);
 /* Shows a link to the open run, and copies it to the clipboard. */
 void linked_run_copy(struct model *model);

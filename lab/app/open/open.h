@@ -4,11 +4,11 @@
 
 #include "lab/app/model/screens.h"
 
-/* Lessons are read here.  The model owns its session, lessons and look. */
+/* Also loads the lessons. The model owns its session, lessons and snapshot. */
 void model_init(struct model *model, const struct screen *const *screens, enum language language);
 void model_release(struct model *model);
 
-/* Opens a world file; false with the reason in model->message. */
+/* Opens a world file. On failure, returns false with the reason in model->message. */
 bool model_open_file(struct model *model, const char *path);
 bool model_open_script(struct model *model, const char *path, const char *script, size_t bytes);
 /* Starts the clock of a system that has just opened. A shared run and --plain stay paused. */

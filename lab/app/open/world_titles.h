@@ -1,4 +1,7 @@
-/* A world's title is that of its `world` line, and a line `# ko: ...` gives the Korean one. */
+/*
+ * Reads a world's titles. The English one comes from its `world` line, and the Korean one from a
+ * line `# ko: ...`.
+ */
 #ifndef LAB_APP_OPEN_WORLD_TITLES_H
 #define LAB_APP_OPEN_WORLD_TITLES_H
 

@@ -152,7 +152,7 @@ void alert_history_draw(struct stage *stage, unsigned side, struct canvas *canva
         if (owners[i])
             ui_parts_add(canvas, (struct rect){top + i * pitch, area.column, 1, area.columns}, NULL,
                          owners[i]->name);
-    /* Without the boxes above it, a row in which nothing happens needs a word. */
+    /* Without the boxes above it, a row in which nothing happens needs a label. */
     if (look->waits.alert.view.state == ALERT_INACTIVE)
         shape_write_text_if_area_blank(canvas, top + pitch,
                                        convert_time_to_history_column(&axis, look->now_ns) + 2,

@@ -19,8 +19,9 @@ struct monitoring {
     const struct news *last, *previous; /* Notifications; NULL if there is none. */
 };
 
-/* The target is the first process that is down, else the one in the rule, else the clients'.
- * Several rules may name different ones, so then it is the server. */
+/* The target is the first process that is down, or else the one in the rule, or else the one
+ * that the client calls. Several rules may name different ones, so in that case it is the
+ * server. */
 static bool read_monitoring(const struct stage *stage, unsigned side, struct monitoring *monitoring)
 {
     const struct look *look = stage->looks[side];
@@ -278,7 +279,7 @@ static void draw_waits(struct stage *stage, unsigned side, struct canvas *canvas
 {
     struct monitoring monitoring;
     uint64_t start_ns[DELAYS + 1];
-    /* That the delays follow each other is part of the answer. */
+    /* The sequence of the delays would reveal part of the answer. */
     if (stage->open || !read_monitoring(stage, side, &monitoring) ||
         stage_is_dead(stage, side, monitoring.monitor)) {
         draw_resolved(stage, side, canvas);

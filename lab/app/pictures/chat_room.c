@@ -23,7 +23,7 @@ static const struct {
 struct members {
     enum phone_state phones[USER_VIEW_SEATS];
     int count, in_state[PHONE_STATES];
-    bool hidden; /* Then it has no phones. */
+    bool hidden; /* A hidden group has no phones. */
 };
 
 static struct members members_on(const struct room_sight *room, const struct part *server,
@@ -80,7 +80,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
                            .extra_rows = 5};
     const char *count = in_state[PHONE_MISSED] ? stage_print(stage, UI_BAD_BOLD("%d"), received)
                                                : stage_print(stage, UI_STRONG("%d"), received);
-    if (members->hidden) { /* How the room is spread over the servers is the mechanism. */
+    if (members->hidden) { /* The room's distribution over the servers would reveal the answer. */
         node.box.lines[0] = UI_HIDDEN;
         node.extra_rows = 0;
     } else if (in_state[PHONE_IDLE] || !members->count) {

@@ -50,7 +50,8 @@ static void describe_checks(struct stage *stage, unsigned side, const struct bac
                     : target->silent ? SAY("timed out", "응답 없이 실패")
                                      : SAY("refused at once", "즉시 거절됨");
     box->short_lines[1] = unanswered ? SAY(UI_WARN("no response"), UI_WARN("응답 없음")) : "";
-    if (stage->open) /* That a check must time out first is the mechanism. */
+    /* The timeout meter would reveal the answer, which is that a check must time out first. */
+    if (stage->open)
         return;
     box->meter = (struct ui_meter){.label = SAY("timeout", "타임아웃"),
                                    .value = timeout_text(stage, interval_ns),
@@ -59,7 +60,7 @@ static void describe_checks(struct stage *stage, unsigned side, const struct bac
                                    .style = STYLE_WARN};
 }
 
-/* The meter is the oldest connection attempt on its way to the connect timeout. */
+/* The meter shows how close the oldest connection attempt is to the connect timeout. */
 static void describe_requests(struct stage *stage, unsigned side, const struct backends *backends,
                               struct ui_box *box)
 {

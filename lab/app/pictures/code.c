@@ -91,7 +91,7 @@ static void fill_boxes(const struct stage *stage, struct code_box boxes[2], uint
         }
 }
 
-/* The width at which no line is cut, with so many columns for requests if they are shown. */
+/* Returns the width at which no line is cut, including `request_columns` if requests are shown. */
 static int box_columns(const struct stage *stage, const struct code_box *box, int request_columns)
 {
     return is_still(stage) ? code_still_columns(stage, box)
@@ -345,7 +345,8 @@ static void name_code(const struct stage *stage, const struct canvas *canvas, st
     }
 }
 
-/* Fix has few words to spare, so it shows data only if a goal counts it or a cache holds a copy. */
+/* Fix has little room for text, so it shows data only if a goal counts it or a cache holds a
+ * copy. */
 static bool shows_data(const struct stage *stage)
 {
     const struct look_code *code = &stage->looks[0]->code;

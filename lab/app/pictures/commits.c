@@ -6,7 +6,7 @@
 #include "lab/app/pictures/database.h"
 #include "lab/course/lesson/lesson.h"
 
-/* The grids of dots have room for the orders of so many seconds. */
+/* The grids of dots have room for this many seconds of orders. */
 enum { REPLICA_SECONDS = 75 };
 enum {
     MARKED_BOX_COLUMNS = 23, /* "COMMIT returns here" fits, and 2 more columns pad it. */
@@ -87,7 +87,7 @@ static bool read_replication(const struct stage *stage, unsigned side, struct re
     pair->unreplicated = look_number(look, pair->client, "acked_lost");
     if (!pair->unreplicated)
         pair->unreplicated = look_number(look, pair->primary, "at_risk_disk");
-    /* After earlier losses or a rebuild, only the replica's own rows tell what it lacks. */
+    /* After earlier losses or a rebuild, only the replica's own row count shows what it lacks. */
     int64_t lacking = pair->acked - look_number(look, pair->replica, "rows");
     if (stage->exploring && pair->replica->up &&
         (lacking < pair->unreplicated || stage_is_cut(stage, side, pair->primary, pair->replica)))
@@ -380,8 +380,8 @@ static struct ui_node primary_node(struct stage *stage, unsigned side,
                        (struct ui_dot_group){0});
         return node;
     }
-    node.box.lines[0] =
-        UI_HIDDEN; /* That an order can be missing from the replica is the answer. */
+    /* The count would reveal the answer, which is that an order can be missing from the replica. */
+    node.box.lines[0] = UI_HIDDEN;
     if (!stage->open) {
         node.box.lines[0] =
             stage_amount(stage, STYLE_WARN, only_here, "%s not replicated", "%s건 미복제");

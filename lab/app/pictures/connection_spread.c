@@ -47,7 +47,7 @@ static void users_draw(struct stage *stage, struct canvas *canvas, const struct 
                 true});
 }
 
-/* The load balancer cannot stand between more than two servers, so it is left out. */
+/* The load balancer cannot be drawn between more than two servers, so it is left out. */
 static void servers_draw(struct stage *stage, unsigned side, struct canvas *canvas,
                          const struct endpoints *ends, const struct part **servers, int count)
 {
@@ -61,7 +61,7 @@ static void servers_draw(struct stage *stage, unsigned side, struct canvas *canv
         users_draw(stage, canvas, ends, servers[i], &nodes[i]);
 }
 
-/* The load balancer stands between two servers, so that each has a wire of its own. */
+/* The load balancer is drawn between two servers, so that each has a wire of its own. */
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct part *servers[MAX_CHAT_SERVERS];
@@ -81,7 +81,8 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
                                                    SAY("load balancer", "로드 밸런서")),
                                .columns = 24},
                               server_node(stage, side, &ends, servers[1])};
-    /* Users notice a closed connection later than their server, so only the rest adds up. */
+    /* Users notice a closed connection later than their server does, so the offline count is
+     * computed as the remainder. */
     int64_t rest = ends.look->crowd.came - look_number(ends.look, servers[0], "connections") -
                    look_number(ends.look, servers[1], "connections");
     bool hidden = metric_is_hidden(ends.look, servers[0], "connections") ||

@@ -189,7 +189,8 @@ static void draw_groups(struct stage *stage, unsigned side, struct canvas *canva
         {.wire = chain_wire(stage, side, NULL, is_reading),
          .box = {.title = chain_tr(stage, "consumer groups", "컨슈머 그룹"), .name = "worker"},
          .columns = 44}};
-    /* Whether Kafka keeps what a group has read is the mechanism. */
+    /* The count is hidden during a question, because it would reveal that Kafka keeps records
+     * after they are read. */
     nodes[0].box.lines[0] = stage_amount(stage, stage->open ? STYLE_YOU : STYLE_STRONG, records,
                                          "%s stored", "%s건 보관");
     if (!stage->open)

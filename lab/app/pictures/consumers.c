@@ -89,7 +89,7 @@ static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side
     struct ui_box *box = &node.box;
     node.wire = chain_client_wire(stage, side);
     box->dots = (struct ui_dots){.capacity = all->scale, .unit = SAY(" orders", "건")};
-    if (stage->open) { /* Where the messages wait is the mechanism. */
+    if (stage->open) { /* Where the messages wait would reveal the answer. */
         int64_t queued = all->ready + all->unacked;
         box->lines[0] = stage_amount(stage, STYLE_STRONG, queued, "%s queued", "%s건 대기");
         box->dots.groups[0] = (struct ui_dot_group){queued, STYLE_FLOW};
@@ -174,7 +174,7 @@ static void draw_consumer_row(struct stage *stage, struct canvas *canvas, struct
                               .capacity = is_small ? prefetch : all->scale});
 }
 
-/* A box without rows stands for a worker that needs a repair, or else for the first one. */
+/* A box without rows represents a worker that needs a repair, or else the first one. */
 static const struct part *find_representative_worker(const struct consumers *all)
 {
     for (int i = 0; i < all->count; i++)

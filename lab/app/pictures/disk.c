@@ -15,7 +15,9 @@ struct scene {
     unsigned side;
     enum language language;
     const struct look *look;
-    const struct look *at_fault; /* A dead process reports nothing.  `look` if none has happened. */
+    /* The snapshot before the fault, because a dead process reports nothing. It equals `look` if
+     * there was no fault. */
+    const struct look *at_fault;
     const struct part *client, *redis;
     struct writes writes;
 };
@@ -213,7 +215,7 @@ static void draw_memory(const struct scene *scene, struct canvas *canvas)
     redis_draw_row(canvas, nodes + !has_client, has_client + 1 + has_disk);
 }
 
-/* --- the way of a write through the AOF ------------------------------------------------------- */
+/* --- The path of a write through the AOF ------------------------------------------------------ */
 
 enum { BUFFER, PAGE_CACHE, DISK, LAYERS };
 

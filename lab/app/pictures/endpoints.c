@@ -1,4 +1,4 @@
-/* What the pictures of clients, servers and their connections have in common. */
+/* Helpers shared by the pictures of clients, servers and their connections. */
 #include "lab/app/pictures/endpoints.h"
 
 #include <string.h>

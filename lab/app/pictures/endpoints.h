@@ -1,4 +1,4 @@
-/* What the pictures of clients, servers and their connections have in common. */
+/* Helpers shared by the pictures of clients, servers and their connections. */
 #ifndef LAB_APP_PICTURES_ENDPOINTS_H
 #define LAB_APP_PICTURES_ENDPOINTS_H
 

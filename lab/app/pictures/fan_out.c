@@ -15,7 +15,7 @@ enum {
     FAN_MIN_COLUMNS = 78, /* A narrower picture goes from top to bottom. */
     FAN_WIDE_COLUMNS = 100,
     FAN_MIN_DOTS = 100,
-    FAN_MIN_LANES = 4, /* So many fit side by side, if they cannot have a row each. */
+    FAN_MIN_LANES = 4, /* This many fit side by side, if they cannot have a row each. */
     FAN_MAX_LANES = 6,
     FAN_LANE_COLUMNS = 19, /* A lane's text, beside its dots. */
     FAN_SHORT_LANE_COLUMNS = 11
@@ -208,7 +208,7 @@ static struct ui_box make_consumers_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
     struct ui_box box = {.title = SAY("consumers", "컨슈머"), .name = "consumers"};
-    if (stage->open) /* That posts can wait inside a consumer is the mechanism. */
+    if (stage->open) /* Showing that posts can wait inside a consumer would reveal the answer. */
         return box;
     box.lines[0] =
         stage_amount(stage, STYLE_WARN, fan->waiting, "%s posts waiting", "글 %s건 대기");
@@ -263,7 +263,7 @@ static void drop_excess_consumer_lanes(struct fan_picture *fan, int max)
     fan->lane_count = ui_min(fan->lane_count, max);
 }
 
-/* Each consumer has a row. Without so many rows, the consumers share the first one. */
+/* Each consumer has a row. If there are too few rows, the consumers share the first one. */
 static void draw_consumer_lanes(const struct fan_picture *fan, struct rect area)
 {
     bool has_rows = area.rows >= fan->lane_count;

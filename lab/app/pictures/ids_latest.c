@@ -42,7 +42,7 @@ static const char *get_id_counter_state(const struct stage *stage, unsigned side
     return stage_state(stage, side, look_part_id(look, look->ids.counter));
 }
 
-/* Why would turn boxes into rows without their IDs, so it gets none. */
+/* The Why step would turn boxes into rows without their IDs, so it gets no boxes. */
 static bool should_draw_boxes_around_id_generators(const struct stage *stage, unsigned side,
                                                    const struct canvas *canvas)
 {

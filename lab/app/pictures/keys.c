@@ -63,7 +63,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         const char *slot = redis_number(stage, STYLE_STRONG, mset.slots[i]);
         nodes[0].box.lines[i] = LOCALIZED(stage, UI_CODE("%-10s") " → slot %s",
                                           UI_CODE("%-10s") " → 슬롯 %s", mset.keys[i], slot);
-        if (stage->open) /* That each key has a slot of its own is the mechanism. */
+        if (stage->open) /* Showing that each key has its own slot would reveal the answer. */
             nodes[0].box.lines[i] = stage_print(stage, UI_CODE("%s"), mset.keys[i]);
         keys = stage_print(stage, "%s%s" UI_CODE("%s"), keys, i ? " " : "", mset.keys[i]);
         slots = stage_print(stage, "%s  %s", slots, slot);

@@ -84,7 +84,7 @@ static const char *hidden_words(struct map *map, struct map_node **nodes, int co
         more, stage_print(map->stage, "+%d", hidden));
 }
 
-/* What a component says if it has only one row. */
+/* Returns the summary of a component that has only one row. */
 static const char *summary_of(struct map *map, const struct map_node *node, int columns)
 {
     const struct ui_box *box = &node->box;
@@ -207,7 +207,7 @@ void map_show(struct stage *stage, struct canvas *canvas, struct rect area,
         map_paint(map, &part);
         ui_part_end(&part, canvas, area);
     }
-    if (!canvas->parts) /* A record of the parts still needs their words. */
+    if (!canvas->parts) /* Recorded picture parts still point to the stage's strings. */
         stage_rewind(stage, used);
 }
 

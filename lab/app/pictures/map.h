@@ -1,4 +1,6 @@
-/* The system diagram, which shows any system as columns of components from its clients on. */
+/*
+ * The system diagram, which shows any system as columns of components, starting with its clients.
+ */
 #ifndef LAB_APP_PICTURES_MAP_H
 #define LAB_APP_PICTURES_MAP_H
 
@@ -9,8 +11,8 @@
 struct map_marks {
     const char *const *names;
     unsigned count;
-    uint64_t marked; /* one bit for each name */
-    int cursor;      /* the index of the selected name, or -1 */
+    uint64_t marked; /* One bit for each name. */
+    int cursor;      /* The index of the selected name, or -1. */
 };
 
 /* How much the user may know about a component. */

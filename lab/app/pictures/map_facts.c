@@ -1,4 +1,4 @@
-/* What each component's box says: its few most telling numbers. */
+/* Fills each component's box with its few most informative numbers. */
 #include "lab/app/pictures/map_layout.h"
 
 #include <stdlib.h>
@@ -104,7 +104,7 @@ static void client_add(const struct map_box *box)
                                   tr(box->language, "#/s (%s sent)", "성공 #/s (유입 %s)"),
                                   stage_count(box->stage, sent)),
                       tr(box->language, "#/s OK", "성공 #/s"));
-    else if (clients == 1 && 10 * llabs(served - sent) <= sent) /* as in the status bar */
+    else if (clients == 1 && 10 * llabs(served - sent) <= sent) /* This matches the status bar. */
         map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, stage_count(box->stage, served), "#/s",
                       NULL);
     else if (clients == 1 && sent > 0)
@@ -121,7 +121,7 @@ static void client_waits_add(const struct map_box *box)
     if (box->part->stays || box->part->hides || 5 * waiting <= sent ||
         number_of(box, "waits") <= 500 * (int64_t)MS_NS)
         return;
-    /* This tells why servers can complete more requests than succeed for the client. */
+    /* This explains why servers can complete more requests than succeed for the client. */
     int64_t timeouts = box->look->status.hidden[STATUS_FAILURES] ? 0 : rate_of(box, "timed_out");
     /* The timeouts of earlier requests can exceed what is sent now, and would not add up then. */
     if (timeouts > 0 && 50 * llabs(number_of(box, "throughput") + timeouts - sent) <= sent)

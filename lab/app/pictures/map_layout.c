@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-enum { MIN_WIRE = 3, MAX_LINES = 3, WITHOUT_CLIENTS = 16 /* beside enum topology_fold */ };
+enum { MIN_WIRE = 3, MAX_LINES = 3, WITHOUT_CLIENTS = 16 /* extends enum topology_fold */ };
 
 struct map_node *map_node_of(struct map *map, uint32_t id)
 {
@@ -59,7 +59,7 @@ static int groups_take(struct map *map, unsigned folds)
     return all - map->count;
 }
 
-/* Hands out one unit at a time, so that all entries approach their wishes evenly. */
+/* Hands out one unit at a time, so that all entries approach their preferred sizes evenly. */
 static void grow(int *sizes, const int *wishes, int count, int *spare)
 {
     for (int before = -1; *spare > 0 && *spare != before;) {
@@ -72,7 +72,7 @@ static void grow(int *sizes, const int *wishes, int count, int *spare)
 
 /* --- columns ---------------------------------------------------------------------------------- */
 
-/* Returns the percentage of the wished columns that there are, or 0 if the tiers do not fit. */
+/* Returns the available percentage of the preferred width, or 0 if the tiers do not fit. */
 static int columns_share(struct map *map, int columns)
 {
     int sizes[2 * LOOK_PARTS] = {0}, wishes[2 * LOOK_PARTS] = {0}; /* Boxes are even, wires odd. */
@@ -117,8 +117,8 @@ static int columns_share(struct map *map, int columns)
 
 /* --- rows ------------------------------------------------------------------------------------- */
 
-/* Sets each lane's wish to `each` rows per component of its longest tier plus `extra`, and returns
- * the sum. */
+/* Sets each lane's preferred height to `each` rows per component of its longest tier plus
+ * `extra`, and returns the sum. */
 static int lanes_wish(const struct map *map, int each, int extra, int *wishes)
 {
     int sum = 0;
@@ -254,7 +254,7 @@ static int rows_share(struct map *map, int max_rows, bool place)
     return detail / map->count;
 }
 
-/* --- the choice ------------------------------------------------------------------------------- */
+/* --- Choosing an arrangement ------------------------------------------------------------------ */
 
 /* Returns a score, which is 0 for an arrangement that does not fit. */
 static int arrange(struct map *map, unsigned folds, int columns, int max_rows, bool place)

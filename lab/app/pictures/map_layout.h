@@ -1,4 +1,4 @@
-/* What the files of the system diagram share. */
+/* Types and functions shared by the files of the system diagram. */
 #ifndef LAB_APP_PICTURES_MAP_LAYOUT_H
 #define LAB_APP_PICTURES_MAP_LAYOUT_H
 

@@ -1,4 +1,4 @@
-/* The lines of a box, and those that come straight from a metric. */
+/* Adds lines to a component's box, including those that come directly from a metric. */
 #include "lab/app/pictures/map_layout.h"
 
 #include <string.h>
@@ -55,9 +55,9 @@ void map_line_add(const struct map_box *box, enum style style, const char *value
 /* --- facts that come straight from a metric --------------------------------------------------- */
 
 #define ANY_KIND KIND_COUNT
-#define SQL      KIND_POSTGRES /* It stands for MySQL and MariaDB too. */
+#define SQL      KIND_POSTGRES /* This also covers MySQL and MariaDB. */
 
-/* A fact appears from the value `min` on.  Warnings come before a box's other lines. */
+/* A fact appears once its value reaches `min`. Warnings come before a box's other lines. */
 static const struct fact_row {
     enum kind_id kind;
     const char *metric; /* With a leading /, it is a counter's growth per second. */

@@ -1,4 +1,7 @@
-/* The diagram's components: the name, the kind, the cost and the marks of each. */
+/*
+ * Builds the diagram's nodes: the name, the kind, the marks and the layout priority of each
+ * component.
+ */
 #include "lab/app/pictures/map_layout.h"
 
 #include <string.h>
@@ -45,7 +48,8 @@ static const char *kind_label(const struct map_box *box)
                                        : catalog[box->part->kind]->name;
 }
 
-/* Whether requests pass through it now.  If that is hidden or not counted, they may. */
+/* Whether requests pass through the component now. If that is hidden or not counted, it is
+ * assumed that they do. */
 static bool is_active(const struct map_box *box, unsigned side)
 {
     const struct over_time *rows = catalog[box->part->kind]->over_time;
@@ -54,7 +58,7 @@ static bool is_active(const struct map_box *box, unsigned side)
         return true;
     if (box->part->kind == KIND_CLIENT)
         return stage_asks(box->stage, side, box->part);
-    /* These do not count what uses an open connection. */
+    /* These kinds do not count traffic on connections that are already open. */
     if (box->part->kind == KIND_BALANCER || box->part->kind == KIND_ENDPOINT)
         return box->look->status.response != STATUS_IDLE;
     if (sql_is_database(box->part->kind))

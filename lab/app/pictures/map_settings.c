@@ -1,4 +1,4 @@
-/* The one setting that a component's box shows in the sandbox. */
+/* Chooses the one setting that a component's box shows in the sandbox. */
 #include "lab/app/pictures/map_layout.h"
 
 #include <assert.h>
@@ -57,7 +57,7 @@ void map_add_main_setting(const struct map_box *box)
     else if (part->kind == KIND_CLIENT && !look_setting(box->look, part, "keepalive"))
         map_line_add(box, STYLE_CODE, NULL, tr(box->language, "no keep-alive", "keep-alive 끔"),
                      NULL);
-    /* The limit is only worth its words once the server has come near it. */
+    /* The limit is worth showing only once the server has come near it. */
     else if (part->kind == KIND_SERVER &&
              (uint64_t)look_number(box->look, part, "connections") > max_connections / 2)
         map_line_add(box, STYLE_CODE, stage_count(box->stage, (int64_t)max_connections),

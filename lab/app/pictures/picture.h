@@ -1,6 +1,7 @@
 /*
- * The pictures of the live screen: a file each, and a row of lab/course/lesson/views.def, by which
- * a lesson names it.  A picture draws one world; of two cases each gets a half of the screen.
+ * Declares the pictures of the live screen. Each is listed in lab/course/lesson/views.def under the
+ * name that lessons use. A picture draws one world, and when two cases are compared, each gets half
+ * of the screen.
  */
 #ifndef LAB_APP_PICTURES_PICTURE_H
 #define LAB_APP_PICTURES_PICTURE_H

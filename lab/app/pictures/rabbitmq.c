@@ -5,7 +5,7 @@
 
 enum { MIN_CAPACITY = 5000, MIN_DOTTED = 20 };
 
-/* A dot stands for dozens of messages, so a handful in transit gets none. */
+/* A dot represents dozens of messages, so a handful in transit gets none. */
 static int64_t dotted(int64_t messages)
 {
     return messages < MIN_DOTTED ? 0 : messages;
@@ -136,7 +136,7 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
         storage.lost = 0;
     }
     if (stage->open) {
-        /* That some messages are not on disk yet is the mechanism. */
+        /* Showing that some messages are not on disk yet would reveal the answer. */
         queue->lines[0] =
             stage_amount(stage, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
         queue->dots.groups[0] = (struct ui_dot_group){dotted(broker.queued), STYLE_FLOW};

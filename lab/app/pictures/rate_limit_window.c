@@ -26,7 +26,7 @@ struct window_plot {
     int axis_row, below_row; /* They are equal if there is no room for the axis. */
 };
 
-/* What the bins of a column hold, as a rate, because columns differ in their number of bins. */
+/* The counts in a column's bins, as rates, because columns differ in their number of bins. */
 struct window_column {
     uint64_t per_second[REQUEST_RESULTS], passed, stopped;
 };
@@ -285,7 +285,8 @@ static bool window_counts_each(const struct window_plot *plot)
 {
     const struct request_log *log = plot->log;
     bool counts_each = plot->stage->exploring && log->expiry_count > plot->first_expiry;
-    /* Only the totals tell a rejection from a timeout, or from a request that was not sent. */
+    /* Only the totals distinguish a rejection from a timeout, or from a request that was not
+     * sent. */
     for (int i = plot->first_expiry; i <= log->expiry_count; i++)
         counts_each =
             counts_each && !log->windows[i][RESULT_FAILED] && !log->windows[i][RESULT_UNSENT];

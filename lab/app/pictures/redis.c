@@ -1,4 +1,6 @@
-/* What the pictures of Redis share, and `view: copies`, which picks one of them. */
+/*
+ * Helpers shared by the pictures of Redis, and `view: copies`, which picks one of those pictures.
+ */
 #include "lab/app/pictures/redis.h"
 
 #include <string.h>

@@ -1,4 +1,7 @@
-/* What the pictures of Redis share: the client's box, the servers' roles, and styled numbers. */
+/*
+ * Helpers shared by the pictures of Redis: the client's box, the servers' roles, and styled
+ * numbers.
+ */
 #ifndef LAB_APP_PICTURES_REDIS_H
 #define LAB_APP_PICTURES_REDIS_H
 

@@ -55,7 +55,7 @@ static struct requests requests_read(const struct ladder_side *capture)
     return requests;
 }
 
-/* The whole track stands for two round trips, in every case that is compared. */
+/* The whole track represents two round trips, in every case that is compared. */
 static int track_cells(const struct requests *requests, int track, uint64_t time_ns)
 {
     uint64_t span_ns = 2 * requests->round_trip_ns;
@@ -67,7 +67,7 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
                          uint64_t now_ns)
 {
     const struct request *request = &requests->ring[index % MAX_REQUESTS];
-    /* The capture can be ahead of the snapshot, whose time this is. */
+    /* The capture can be ahead of the snapshot, from which `now_ns` comes. */
     now_ns = now_ns > request->start_ns ? now_ns : request->start_ns;
     uint64_t end_ns = request->end_ns ? request->end_ns : now_ns;
     int column = canvas->columns < ENDPOINTS_MIN_COLUMNS ? 0 : LABEL_COLUMNS;

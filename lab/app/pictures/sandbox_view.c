@@ -16,7 +16,7 @@ enum { KEPT_PICTURE_ROWS = 13 };
 struct sandbox_view {
     struct kept_picture kept; /* Its picture is NULL if there is only the diagram. */
     bool shows_diagram;
-    uint32_t part_count; /* At the last look. */
+    uint32_t part_count; /* The count at the last snapshot. */
 };
 
 static struct sandbox_view *get_sandbox_view(const struct model *model)
@@ -54,7 +54,7 @@ void sandbox_update_view_after_edit(struct model *model)
     uint32_t count = 0;
     for (uint32_t i = 0; i < model->look.part_count; i++)
         count += catalog[model->look.parts[i].kind]->role != ROLE_GROUND;
-    /* A picture has no place for a new component. */
+    /* A picture has no room for a new component. */
     view->shows_diagram |= count > view->part_count;
     view->part_count = count;
     spof_marks_restart_search_if_edited(model);

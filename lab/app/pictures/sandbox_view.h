@@ -1,6 +1,6 @@
 /*
- * How the sandbox draws its system: as the picture of the lesson or the experiment that it came
- * from, or as the diagram, which can mark the single points of failure.
+ * Draws the sandbox's system, either as the picture of the lesson or experiment that it came from,
+ * or as the diagram, which can mark the single points of failure.
  */
 #ifndef LAB_APP_PICTURES_SANDBOX_VIEW_H
 #define LAB_APP_PICTURES_SANDBOX_VIEW_H

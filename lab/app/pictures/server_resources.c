@@ -111,7 +111,8 @@ static int meters_collect(struct stage *stage, const struct system *system, int 
         bool loops = resource->wall == WALL_THREADS && look->walls.loops;
         if (loops && !look_setting(look, system->server, "external_blocks"))
             use.used = 0;
-        hidden = hidden || (loops && stage->open); /* Its limit would give the few loops away. */
+        /* The limit would reveal how few event loops there are. */
+        hidden = hidden || (loops && stage->open);
         bool exhausted = (double)use.used >= 0.95 * (double)use.limit;
         if (resource->wall == WALL_THREADS && !system->has_requests && !exhausted && !hidden)
             continue;
@@ -203,7 +204,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     return node;
 }
 
-/* Every user is "connecting" for a moment, which is no waiting. */
+/* Every user is "connecting" for a moment, which does not count as waiting. */
 static int64_t users_waiting(const struct system *system)
 {
     bool stuck = look_number(system->look, system->users, "waits") > (int64_t)SECOND_NS / 10;
@@ -236,7 +237,8 @@ static struct ui_node connecting_users(struct stage *stage, const struct system 
                                                         "%s timed out", "타임아웃 %s명");
         node.box.short_lines[1 + stuck] = PRINT("%s failed", "실패 %s명", failed);
     }
-    if (stage->open) { /* A crowd has one user even before it starts to arrive. */
+    /* A WebSocket client reports one user even before its users start to arrive. */
+    if (stage->open) {
         int64_t came = look->crowd.came > 1 ? (int64_t)look->crowd.came : 0;
         node.box.lines[1] = PRINT("%s arrived", "도착 %s명", stage_count(stage, came));
     } else if (tall && !stage->bare) {
@@ -323,7 +325,8 @@ static int requests_chain(struct stage *stage, unsigned side, const struct syste
     const char *count = metric_text(stage, look, system->server, "queued", STYLE_WARN);
     nodes[1].box.lines[0] =
         metric_amount(stage, look, system->server, "queued", STYLE_WARN, "%s waiting", "대기 %s건");
-    nodes[1].hidden = stage->open; /* That requests wait in a queue is the mechanism. */
+    /* Showing that requests wait in a queue would reveal the answer. */
+    nodes[1].hidden = stage->open;
     bool hidden = metric_is_hidden(look, system->server, "queued");
     nodes[1].box.short_lines[0] = PRINT("%s", "%s건", count);
     /* The queue holds one message per WebSocket, so it stops growing before the backlog does. */

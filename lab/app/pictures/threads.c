@@ -109,7 +109,7 @@ static void draw_lanes(struct stage *stage, unsigned side, struct canvas *canvas
     if (errors_at && (!full_at || errors_at < full_at)) /* Only a full queue rejects requests. */
         full_at = errors_at;
     mark_limit(stage, &nodes[0].box, errors_at, chain_tr(stage, "since %d s", "%d초부터"));
-    /* A full queue has one free place from each departure until the next arrival. */
+    /* A full queue has one free slot between each departure and the next arrival. */
     bool is_full = full_at && nodes[1].box.dots.is_limit &&
                    look_number(look, server, "queued") + 1 >= nodes[1].box.dots.capacity;
     if (is_full)
@@ -233,7 +233,7 @@ static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas
         nodes[1].box.dots.capacity = 0;
     if (canvas->rows < 7) /* There is no room for a dot per thread. */
         nodes[2].box.dots.capacity = 0;
-    nodes[1].hidden = stage->open; /* The backlog of abandoned requests is the mechanism. */
+    nodes[1].hidden = stage->open; /* The backlog of abandoned requests would reveal the answer. */
     nodes[2].drop_order = 1;
     if (!stage->bare && !look_number(look, server, "queued"))
         nodes[1].drop_order =

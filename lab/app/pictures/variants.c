@@ -11,7 +11,7 @@
 
 struct variant_card {
     struct ui_box box;
-    const char *label, *value; /* Of the meter. */
+    const char *label, *value; /* The meter's label and value. */
     int64_t amount;
     uint64_t protocol; /* What the title names, so two cards with the same one need other titles. */
     bool hidden;
@@ -30,7 +30,7 @@ static int cards_collect(struct stage *stage, card_function *card_of, struct var
         if (!endpoints_find(variants > 1 ? &model->twins.looks[i] : stage->looks[0], &ends))
             continue;
         cards[count] = card_of(stage, &ends);
-        if (stage->open) /* How each variant uses its connections is the mechanism. */
+        if (stage->open) /* How each variant uses its connections would reveal the answer. */
             cards[count].box =
                 (struct ui_box){.title = cards[count].box.title, .name = cards[count].box.name};
         cards[count++].box.component =

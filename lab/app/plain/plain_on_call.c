@@ -1,4 +1,4 @@
-/* A call as lines: the phone, the prompt, and what is said. */
+/* Plays an on-call incident as lines of text: the page, the prompt, and the incident's messages. */
 #include "lab/course/incident/play/group.h"
 #include "lab/app/plain/plain_on_call.h"
 
@@ -15,8 +15,8 @@
 struct telling {
     struct oncall *oncall;
     enum language language;
-    uint32_t said;     /* so much of the call was printed */
-    char figures[400]; /* of the graphs, as they were printed last */
+    uint32_t said;     /* The number of the incident's messages that have been printed. */
+    char figures[400]; /* The graphs' values as they were last printed. */
 };
 
 bool plain_on_call_read(const char *prompt, char *line, size_t bytes)
@@ -31,7 +31,7 @@ void plain_on_call_part(const struct oncall *oncall, enum incident_part part)
     printf("%s", words);
 }
 
-/* --- the world as the monitor has it ---------------------------------------------------------- */
+/* --- Graphs and alerts ------------------------------------------------------------------------ */
 
 static void clock_say(uint64_t time_ns)
 {
@@ -53,7 +53,7 @@ static void figures_add(struct telling *telling, struct text *to)
     }
 }
 
-/* Once more only when a scrape brought something else. */
+/* Prints the graphs' values if `always` is set or a scrape has changed them. */
 static void figures_say(struct telling *telling, bool always)
 {
     char figures[sizeof telling->figures];
@@ -73,7 +73,7 @@ static void alerts_say(const struct telling *telling)
     printf("%s", words);
 }
 
-/* --- the phone -------------------------------------------------------------------------------- */
+/* --- The page --------------------------------------------------------------------------------- */
 
 static void prices_say(const struct telling *telling)
 {
@@ -110,7 +110,7 @@ static void roles_say(const struct telling *telling)
                oncall_role_words(telling->oncall, (enum oncall_role)role));
 }
 
-/* False: it was left. */
+/* Prints the page and waits for its acknowledgment. Returns false if the user quit. */
 static bool phone(struct telling *telling)
 {
     char line[LINE_BYTES];
@@ -122,7 +122,7 @@ static bool phone(struct telling *telling)
         return false;
     oncall_answer(telling->oncall);
     if (line[0] && oncall_line_is(telling->oncall, "you", line) == ONCALL_LINE_COMMAND) {
-        oncall_type(telling->oncall, line); /* it was typed in place of Enter */
+        oncall_type(telling->oncall, line); /* The user typed a command instead of just Enter. */
         oncall_settle(telling->oncall);
     }
     return true;
@@ -135,7 +135,7 @@ static void said_say(struct telling *telling)
     for (; telling->said < oncall_said_count(telling->oncall); telling->said++) {
         const struct oncall_said said = oncall_said(telling->oncall, telling->said);
         if (said.kind == ONCALL_TYPED || said.kind == ONCALL_NOTE || said.kind == ONCALL_PAGED)
-            continue; /* it stands there, or the phone says it */
+            continue; /* These are already on the screen, or are printed with the page. */
         if (said.kind == ONCALL_ANSWER || said.kind == ONCALL_REFUSED) {
             printf("%s\n", said.words);
             continue;
@@ -155,12 +155,13 @@ static bool prompt(struct telling *telling)
     char line[LINE_BYTES];
     struct oncall *oncall = telling->oncall;
     if (oncall_asks(oncall) == ONCALL_ASKS_BET)
-        figures_say(telling, true); /* their numbers are the answer */
+        figures_say(telling, true); /* The user answers with a graph's number. */
     bool command = oncall_asks(oncall) == ONCALL_ASKS_COMMAND;
     line[0] = 0;
     if (!plain_on_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
                             sizeof line) &&
-        !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0)) /* that one only logs out */
+        /* On a remote host, `exit` only logs out. */
+        !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0))
         return false;
     if (command && is(line, "page", "호출")) {
         page_say(telling);
@@ -181,7 +182,7 @@ static bool prompt(struct telling *telling)
     return true;
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- The main loop ---------------------------------------------------------------------------- */
 
 static int trouble(const struct telling *telling)
 {

@@ -1,24 +1,27 @@
-/* The on-call mode as lines: for a reader, a pipe, a script. */
+/* The line-based on-call mode, for screen readers, pipes and scripts. */
 #ifndef LAB_APP_PLAIN_PLAIN_ON_CALL_H
 #define LAB_APP_PLAIN_PLAIN_ON_CALL_H
 
 #include "lab/course/incident/play/retro.h"
 
-/* Who plays: the language, where nights are kept (NULL: nowhere) and the program's clock. */
+/* The player's language, the store for results (NULL if they are not saved), and the wall clock. */
 struct plain_player {
     enum language language;
     struct progress *progress;
     uint64_t (*wall_ms)(void);
 };
 
-/* Plays the call on standard input and output.  The world's clock follows what the commands cost,
- * and `wait`: the same lines give the same bytes.  The exit status. */
+/* Plays the incident on standard input and output, and returns the exit status. The world's
+ * clock advances only by the time that commands take and by `wait`, so the same input produces
+ * the same output. */
 int plain_call(struct oncall *oncall, const struct plain_player *player);
 
-/* Inside: reads a line after a prompt; false at the end of the input, or `quit`. */
+/* For internal use. Prints a prompt and reads a line. Returns false at the end of the input or
+ * on `quit`. */
 bool plain_on_call_read(const char *prompt, char *line, size_t bytes);
 void plain_on_call_part(const struct oncall *oncall, enum incident_part part);
-/* The questions, the ways, the cause.  True: the same night again. */
+/* Runs the retrospective: the questions, the alternative responses and the root cause. Returns
+ * true if the player retries the same incident. */
 bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,
                          uint64_t started_ms);
 

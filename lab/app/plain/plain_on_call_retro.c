@@ -1,4 +1,4 @@
-/* The retrospective of a call as lines. */
+/* Runs the retrospective of an on-call incident as lines of text. */
 #include "lab/app/plain/plain_on_call.h"
 
 #include <stdio.h>
@@ -10,7 +10,8 @@
 #define MOMENTS_MOST 256
 #define WAYS_MOST    32
 
-/* All of them; or only what was blank before the questions. */
+/* Prints the timeline. With `faults`, it prints only the faults, which were hidden before the
+ * questions. */
 static void moments_say(struct oncall *oncall, enum language language, bool faults)
 {
     static struct oncall_moment moments[MOMENTS_MOST];
@@ -28,7 +29,7 @@ static void moments_say(struct oncall *oncall, enum language language, bool faul
     }
 }
 
-/* False: it was left. */
+/* Returns false if the user quit. */
 static bool questions_ask(struct oncall *oncall, enum language language)
 {
     char line[LINE_BYTES];

@@ -1,4 +1,4 @@
-/* Reading a line, and the words that mean the same wherever one is typed. */
+/* Reads a line in --plain, and handles the keywords that work at every prompt. */
 #include <stdio.h>
 #include <string.h>
 
@@ -12,7 +12,7 @@ void plain_say(const struct model *model, const struct words *word)
     printf("%s\n", model_say(model, word));
 }
 
-/* --- what can be typed ------------------------------------------------------------------------ */
+/* --- Help ------------------------------------------------------------------------------------- */
 
 #define EVERYWHERE (~(unsigned)PLAIN_MOVES_CLOCK)
 
@@ -123,6 +123,6 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
             break;
     }
     if (commands && (is(line, "space", "스페이스") || is(line, "Space", "")))
-        line[0] = 0; /* lessons say Space where Enter goes on here */
+        line[0] = 0; /* Lessons say "press Space" to continue, which is Enter here. */
     return PLAIN_LINE;
 }

@@ -9,9 +9,10 @@
 #include "lab/app/search/corpus.h"
 
 /* These were tuned on tests/search/questions.tsv. */
-#define PROSE_SHARE          0.4
-#define ANSWER_SHARE         0.2
-#define MISSING_ANSWER_SHARE 0.7 /* Of the prose's score, for a lesson without an answer. */
+#define PROSE_SHARE  0.4
+#define ANSWER_SHARE 0.2
+/* The share of the prose's score that a lesson without an answer gets. */
+#define MISSING_ANSWER_SHARE 0.7
 #define ANSWER_BASE          0.55
 #define ANSWER_MAX           1.1
 #define SCENE_BASE           0.2

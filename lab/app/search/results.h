@@ -24,7 +24,7 @@ struct found_row {
     uint32_t lesson;         /* Its index in home.lessons. */
     uint32_t experiment;     /* Its index among home's experiments. */
     int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
-    int question;            /* Of an answer. */
+    int question;            /* For an answer, the index of its question. */
     const struct words *tag; /* "setting", "metric" and so on. */
     bool is_subject;         /* The lesson is about the query, and does not only mention it. */
     bool setting;

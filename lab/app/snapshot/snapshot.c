@@ -39,7 +39,8 @@ void model_look(struct model *model)
         }
     }
     twins_look(model);
-    if ((model->screen->shows & SHOWS_ALONE) && !model->guide) /* no key acts on a part */
+    /* No key acts on a component here. */
+    if ((model->screen->shows & SHOWS_ALONE) && !model->guide)
         model->selected[0] = 0;
     else if (!look_part(&model->look, model->selected))
         system_begin(model);

@@ -1,4 +1,7 @@
-/* What each of the twins is called: the settings that differ, else what was done to it alone. */
+/*
+ * Builds each variant's label from the settings that differ and the other commands that only it
+ * ran.
+ */
 #include <string.h>
 
 #include "lab/app/model/variants.h"
@@ -21,7 +24,7 @@ struct settings {
     unsigned said_count;
 };
 
-/* stack=tomcat says it already. */
+/* Returns true if a preset such as stack=tomcat already implies this setting. */
 static bool is_implied(const struct settings *settings, const struct difference *difference)
 {
     const struct part *part = look_part(settings->look, difference->owner);
@@ -37,7 +40,8 @@ static bool is_said(const struct settings *settings, const char *key, const char
     return false;
 }
 
-/* appendonly yes, as redis.conf says it; what several parts have in common is said once. */
+/* Appends a setting as redis.conf spells it: "appendonly yes". A setting that several components
+ * share appears once. */
 static void setting_add(void *user, const struct difference *difference)
 {
     struct settings *settings = user;

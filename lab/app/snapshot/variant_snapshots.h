@@ -4,9 +4,11 @@
 
 #include "lab/app/model/model.h"
 
-void twins_follow(struct model *model); /* the world was forked, or is one again */
-void twins_look(struct model *model);   /* takes the figures of both */
-void twins_differs_take(struct model *model, struct world *const worlds[2]); /* of twins_look */
+/* Updates the charts after the world was forked or became a single world again. */
+void twins_follow(struct model *model);
+void twins_look(struct model *model); /* Takes a snapshot of each variant. */
+/* Builds the labels of A and B. Called when the snapshots are taken. */
+void twins_differs_take(struct model *model, struct world *const worlds[2]);
 void twins_sample(struct model *model);
 void twins_closed(struct model *model, uint32_t variant);
 

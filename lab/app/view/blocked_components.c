@@ -1,4 +1,4 @@
-/* Spreads what is dead to all who need it. */
+/* Propagates failures to the components that depend on the failed ones. */
 #include "lab/app/view/blocked_components.h"
 
 #include "lab/app/diagram/health.h"
@@ -9,7 +9,8 @@ static uint16_t place_of(const struct look *look, uint32_t id)
     return part ? (uint16_t)(part - look->parts) : LOOK_PARTS;
 }
 
-/* Where requests would go now decides; where none of these is known, any that could answer. */
+/* A dependency is met if a target that requests currently go to is healthy. If no such target is
+ * known, any healthy one is enough. */
 static bool is_met(const struct needs *needs, uint32_t need)
 {
     const struct look *look = needs->look;
@@ -26,7 +27,7 @@ static bool is_met(const struct needs *needs, uint32_t need)
     return any_used ? used_well : any_well;
 }
 
-/* The first call for a need that is not met; -1 none. */
+/* Returns the first call of a dependency that is not met, or -1. */
 static int unmet(const struct needs *needs, uint32_t part)
 {
     for (uint32_t i = 0; i < needs->look->call_count; i++)

@@ -1,6 +1,6 @@
 /*
- * Who cannot do its work, because something that it needs is dead or cut off: from what the parts
- * say that they need, along the whole chain.
+ * Finds the components that cannot work because a dependency is down or partitioned. It follows the
+ * dependencies that components declare, transitively.
  */
 #ifndef LAB_APP_VIEW_BLOCKED_COMPONENTS_H
 #define LAB_APP_VIEW_BLOCKED_COMPONENTS_H
@@ -9,13 +9,15 @@
 
 struct needs {
     const struct look *look;
-    bool broken[LOOK_PARTS]; /* dead itself, or without what it needs */
-    /* Of each call: the place of the part that needs the other one.  LOOK_PARTS: it is none. */
+    bool broken[LOOK_PARTS]; /* The component is down or lacks a dependency. */
+    /* For each call, the indexes of the dependent component (`by`) and of its dependency (`of`).
+     * `by` is LOOK_PARTS if the call is not a dependency. */
     uint16_t by[LOOK_CALLS], of[LOOK_CALLS];
 };
 void needs_take(struct needs *needs, const struct look *look);
 
-/* What it lacks, where that is dead or cut off from it; NULL: that lacks something in its turn. */
+/* Returns the component's missing dependency if that one is itself down or partitioned from it.
+ * Returns NULL if nothing is missing, or if the dependency only lacks one of its own. */
 const struct part *needs_missing(const struct needs *needs, const struct part *part);
 
 #endif

@@ -1,4 +1,4 @@
-/* A picture with callouts.  They stand below its boxes, or between its rows if it is a list. */
+/* Draws a picture with callouts, which go below its boxes, or between its rows if it is a list. */
 #include <string.h>
 
 #include "lab/app/model/variants.h"
@@ -195,7 +195,7 @@ static int columns_needed(const struct plan *plan, const struct pointer *pointer
     return TEXT_INDENT + columns;
 }
 
-/* Each number stands under its arrow, unless that leaves a sentence too few columns. */
+/* Each number goes under its arrow, unless that leaves a sentence too few columns. */
 static void columns_assign(struct plan *plan)
 {
     struct pointer *first = plan->pointers, *last = &plan->pointers[plan->count - 1];
@@ -275,7 +275,7 @@ static int below_draw(struct plan *plan, struct canvas *canvas)
 
 /* --- Callouts between rows -------------------------------------------------------------------- */
 
-/* The picture's own rows open below each part. */
+/* Splits the picture below each target part, and inserts that part's callout there. */
 static int between_draw(struct plan *plan, struct canvas *canvas)
 {
     int row = 0, copied = plan->sketch.top;
@@ -443,7 +443,8 @@ static struct callout_layout plan_run(struct stage *stage, const struct canvas *
 {
     static struct plan plan; /* It is too large for the web page's stack. */
     char saved[offsetof(struct stage, amounts)];
-    memcpy(saved, stage, sizeof saved); /* The choice of cases and the words are undone below. */
+    /* The choice of cases and the stage's new strings are undone below. */
+    memcpy(saved, stage, sizeof saved);
     plan = (struct plan){
         .stage = stage, .like = like, .area = area, .count = ui_min(count, PICTURE_MAX_CALLOUTS)};
     for (int i = 0; i < plan.count; i++)

@@ -118,7 +118,8 @@ static const char *busiest_name(const struct look *look)
     return count == 1 ? hosted->name : busiest ? busiest->name : NULL;
 }
 
-/* Sets `saturated` if the busiest resource has been so for a second, which a burst has not. */
+/* Sets `saturated` if the busiest resource has been saturated for a second, which excludes short
+ * bursts. */
 static const char *capacity_words(struct stage *stage, const struct look *look, bool *saturated)
 {
     const struct system_status *status = &look->status;
@@ -227,7 +228,8 @@ struct system_caption caption_of_system(struct stage *stage, unsigned side, int 
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         settled = settled &&
                   ((part->up && !part->paused) || look->now_ns - part->stopped_ns >= SECOND_NS);
-    /* A resource with room to spare is no news, and the status bar already names it. */
+    /* A resource with spare capacity is not worth mentioning, and the status bar already names
+     * it. */
     if (look->status.values[STATUS_CAPACITY] < 80)
         capacity = NULL;
     const char *lead = fault;

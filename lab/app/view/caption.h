@@ -1,5 +1,7 @@
-/* What is happening in a running system, in two sentences.  They state only what the simulation
- * knows, and nothing that an open guess hides. */
+/*
+ * Describes what is happening in a running system in two sentences. They state only what the
+ * simulation knows, and nothing that an open guess hides.
+ */
 #ifndef LAB_APP_VIEW_CAPTION_H
 #define LAB_APP_VIEW_CAPTION_H
 

@@ -1,4 +1,7 @@
-/* The overlay that shows what was read from each line of a pasted chat, before it is used. */
+/*
+ * Draws the overlay that previews how each line of a pasted chat was parsed, before the lines are
+ * used.
+ */
 #include <stdio.h>
 
 #include "lab/app/messenger/paste_edit.h"
@@ -9,7 +12,7 @@
 #define OVERLAY_COLUMNS  78
 #define MAX_NAME_COLUMNS 14
 
-/* The widths of the table's columns. The reason for skipping a line uses the last two. */
+/* The widths of the table's columns. For a skipped line, the reason spans the last two columns. */
 struct table {
     int line, who, reading;
     int spacing; /* Blank rows between two lines. */
@@ -49,7 +52,7 @@ static struct table measure(const struct model *model, int columns)
     return table;
 }
 
-/* Text that fits into one row is right-aligned. Returns the number of rows. */
+/* Draws the parsed value, right-aligned if it fits in one row. Returns the number of rows used. */
 static int draw_reading(struct canvas *canvas, int row, int columns, enum style style,
                         const char *text)
 {
@@ -60,7 +63,7 @@ static int draw_reading(struct canvas *canvas, int row, int columns, enum style 
     return 1;
 }
 
-/* Returns the line's height. */
+/* Returns the number of rows used. */
 static int draw_line(const struct model *model, struct canvas *canvas, const struct table *table,
                      int row, uint32_t index)
 {
@@ -87,7 +90,7 @@ static int draw_line(const struct model *model, struct canvas *canvas, const str
                                      said->unclear ? STYLE_WARN : STYLE_MUTED, said->shown));
 }
 
-/* The height of all lines, and where the selected one is. */
+/* The total height of the lines, and the position and height of the selected line. */
 struct extent {
     int rows, selected_row, selected_rows;
 };
@@ -123,7 +126,7 @@ static struct extent measure_lines(const struct model *model, const struct canva
     return extent;
 }
 
-/* Offers what can be done with the selected line, or shows the field in which it is corrected. */
+/* Draws the actions for the selected line, or the text field while the line is being corrected. */
 static void draw_line_tools(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct paste_preview *step = paste_preview_of(model);
@@ -178,7 +181,8 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
                  total);
 }
 
-/* Asks who an unknown name is. The buttons take a second row if they need it. */
+/* Asks the user which participant an unknown name belongs to. The buttons wrap to a second row
+ * if necessary. */
 static void draw_name_question(const struct model *model, struct canvas *canvas, struct rect area)
 {
     static const char *const digits[CHAT_PEOPLE] = {"1", "2", "3", "4"};

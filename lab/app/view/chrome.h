@@ -1,4 +1,7 @@
-/* What is drawn over every screen. */
+/*
+ * Draws the elements that all screens share: the footer, the prompt, the help, the menu and command
+ * output.
+ */
 #ifndef LAB_APP_VIEW_CHROME_H
 #define LAB_APP_VIEW_CHROME_H
 
@@ -6,23 +9,26 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/view/page.h"
 
-/* On fewer columns, the sandbox's key line leaves Tab to the fault bar. */
+/* Below this width, the sandbox's key line omits Tab, because the fault bar shows it. */
 #define CHROME_NARROW_COLUMNS 100
 
 /* Draws the message, the prompt and the key line. */
 void chrome_foot(const struct model *model, struct canvas *canvas);
 void chrome_prompt(const struct model *model, struct canvas *canvas, int row, int column);
 
-/* `scroll_most` is that of the screen underneath, because it decides which keys work. */
+/* `scroll_most` is the maximum scroll offset of the screen underneath, which determines the
+ * available keys. */
 void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scroll_most);
 void chrome_menu(const struct model *model, struct canvas *canvas);
-/* Returns false, and draws nothing, if the answer needs the screen's whole width. */
+/* Draws a command's output as an overlay. Returns false without drawing if the output needs the
+ * full screen width. */
 bool chrome_answer(const struct model *model, struct canvas *canvas);
 void chrome_wide_answer(const struct model *model, struct canvas *canvas);
 
-/* Returns the keys that work now, each once. A key that several rows take keeps the first. */
+/* Collects the keys that are currently available. If several actions use the same key, only the
+ * first is kept. */
 void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most);
-/* Returns the key as people read it: "↑↓", "←", "Del". */
+/* Returns the key's display name, such as "↑↓", "←" or "Del". */
 const char *chrome_key_name(const struct action *action);
 /* Draws "KEY words" as a button without a fill, and returns the column after it. */
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,

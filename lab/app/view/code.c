@@ -12,7 +12,7 @@ enum {
     MEAN_COLUMNS = 9,
     COUNT_COLUMNS = 5,    /* A count alone, with the gap before it. */
     WORDS_COLUMNS = 23,   /* A count, a dot and the reason. */
-    REQUEST_COLUMNS = 40, /* More would only push the mean time away. */
+    REQUEST_COLUMNS = 40, /* A wider column would only move the mean time further from its line. */
     REASON_COLUMNS = 11,
     MAX_DOTS = 8,
     MAX_NOUNS = 8
@@ -72,12 +72,14 @@ const char *code_footer(struct stage *stage, const struct code_box *box)
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* The widths of the columns; 0 for one that is left out. */
+/* Column widths. An omitted column has width 0. */
 struct layout {
     int padding, number, lanes, mark, text, spring, requests, mean;
-    int count, dots; /* Within the requests: the width of a count, and the dots that fit. */
-    int least;       /* The requests of one case need this width, even if lines then wrap. */
-    int rows;        /* The number of visible rows. */
+    /* Within the requests column: the width of a count, and the number of dots that fit. */
+    int count, dots;
+    /* The minimum width of one case's requests, even if lines have to wrap to provide it. */
+    int least;
+    int rows; /* The number of visible rows. */
     uint32_t per_dot;
 };
 
@@ -128,7 +130,8 @@ static void scale_dots(struct layout *layout, const struct code_box *box)
         }
 }
 
-/* The text and the counts come first, and then the numbers, the reasons, the time and Spring. */
+/* Allocates width in order of priority: the text and the counts, then line numbers, wait
+ * reasons, mean times and the Spring column. */
 static struct layout lay_out(const struct code_box *box, bool large, int columns)
 {
     struct layout layout = measure(box);
@@ -197,8 +200,8 @@ const char *code_anomaly_text(struct stage *stage, const struct code_line *line,
                                                  : stage_print(stage, "%s %s", number, noun);
 }
 
-/* The count needs its noun more than the line needs its requests, and it may reach left as far as
- * `free_from`.  Returns whether the noun fits. */
+/* Draws a line's anomaly count. Its noun takes priority over the request count, and the text may
+ * extend left as far as `free_from`. Returns whether the noun fits. */
 static bool anomalies_draw(struct stage *stage, struct canvas *canvas, int row, int free_from,
                            int column, const struct layout *layout, const struct code_line *line,
                            bool is_repeated)
@@ -243,7 +246,7 @@ static void requests_draw(struct stage *stage, struct canvas *canvas, int row, i
     unsigned reason = RUN_WAIT_NONE;
     for (unsigned i = 1; i < RUN_WAITS_COUNT; i++)
         reason = line->view.waiting[i] > line->view.waiting[reason] ? i : reason;
-    /* Beside a queue, the few requests that run are counted separately. */
+    /* If most requests are waiting, the running requests are counted separately. */
     uint32_t running = reason ? line->view.waiting[RUN_WAIT_NONE] : 0;
     uint32_t requests = line->view.requests - running,
              dots = (requests + layout->per_dot - 1) / layout->per_dot;
@@ -274,7 +277,7 @@ static void mean_draw(const struct stage *stage, struct canvas *canvas, int row,
                  view->requests > view->waiting[RUN_WAIT_NONE] ? STYLE_WARN : STYLE_MUTED, time);
 }
 
-/* Keeps the list of the nouns that the legend has to give, in the order of the rows. */
+/* Maintains the list of anomaly nouns that the legend must explain, in row order. */
 static void note_noun(const char *nouns[MAX_NOUNS], const char *noun, bool shown)
 {
     int i = 0;
@@ -392,7 +395,8 @@ static bool shared_facts_draw(struct stage *stage, struct canvas *canvas, struct
     return true;
 }
 
-/* Labels each case's columns from `from` on, where `foot` is the end of the footer. */
+/* Labels each case's columns, starting at column `from`. `foot` is the column where the footer
+ * ends. */
 static void cases_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                        const struct code_box *box, const struct layout *layout, int from, int foot,
                        bool named)

@@ -1,4 +1,7 @@
-/* The code view: routes as numbered lines with their brackets, and the requests on each line. */
+/*
+ * The code view, which shows routes as numbered lines with transaction and lock brackets, and the
+ * requests at each line.
+ */
 #ifndef LAB_APP_VIEW_CODE_H
 #define LAB_APP_VIEW_CODE_H
 
@@ -6,19 +9,22 @@
 #include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/controls.h"
 
-#define CODE_INDENT_COLUMNS 2 /* Of the continuation of a wrapped line. */
+#define CODE_INDENT_COLUMNS 2 /* The indentation of a wrapped line's continuation. */
 
-/* A box with one or more routes below each other.  Compared cases share their equal lines. */
+/* A box that lists one or more routes. When two cases are compared, identical lines share a row. */
 struct code_box {
     unsigned sides;
-    bool unnumbered;            /* The rows have no line numbers. */
-    bool omits_means;           /* The rows have no mean times. */
-    int count, first, selected; /* `first` is the top row, and `selected` is a row + 1, or 0. */
+    bool unnumbered;  /* The rows have no line numbers. */
+    bool omits_means; /* The rows have no mean times. */
+    /* `first` is the top visible row. `selected` is the selected row + 1, or 0 for no selection. */
+    int count, first, selected;
     struct code_row {
         const struct code_listing *listing;
         const struct code_line *lines[STAGE_SIDES]; /* Both are NULL in a route's heading. */
         int number;
-        int from, bytes; /* The part of a wrapped line that this row shows; else both are 0. */
+        /* The byte range of a wrapped line that this row shows. Both are 0 if the line is not
+         * wrapped. */
+        int from, bytes;
     } rows[CODE_LISTINGS * (2 * CODE_LINES + 1)];
     const char *footer; /* At the bottom left. */
     /* At the bottom right, or below each case's column.  The first text that fits is shown. */
@@ -31,16 +37,17 @@ static inline const struct code_line *code_row_line(const struct code_row *row)
     return row->lines[0] ? row->lines[0] : row->lines[1];
 }
 
-/* Returns NULL if no such route runs. */
+/* Returns NULL if no running route has this name. */
 const struct code_listing *code_listing_named(const struct look *look, const char *name);
 /* Appends a route.  `other` is the same route in the second case; either may be NULL. */
 void code_box_add(struct code_box *box, const struct code_listing *listing,
                   const struct code_listing *other);
-/* Continues the lines that are too long for a box of this width in further rows. */
+/* Wraps the lines that are too long for a box of this width into additional rows. */
 void code_box_wrap(struct code_box *box, int columns);
-/* The same for lines of at most `width` columns. */
+/* Wraps the lines so that their text is at most `width` columns wide. */
 void code_box_wrap_at(struct code_box *box, int width);
-/* The width at which no line is cut and each case has `request_columns` for its requests. */
+/* Returns the box width at which no line is truncated and each case has `request_columns` for
+ * its requests. */
 int code_box_columns(const struct code_box *box, int request_columns);
 void code_box_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                    const struct code_box *box);
@@ -51,38 +58,41 @@ const char *code_column_name(const struct model *model,
                              const char *(*label)(const struct model *, const char *),
                              const struct route_command *command);
 
-/* "shop: issue" */
+/* Returns the title of a listing, such as "shop: issue". */
 const char *code_title(struct stage *stage, const struct code_listing *listing);
-/* The processes that are down and the requests that wait for a thread, or "". */
+/* Returns the footer text, which lists the processes that are down or counts the requests
+ * waiting for a thread. Returns "" if there are none. */
 const char *code_footer(struct stage *stage, const struct code_box *box);
 
-/* Names a line's anomalies, where `number` is the count as shown: "100 → 0 lost updates". */
+/* Describes a line's anomalies, as in "100 → 0 lost updates". `number` is the formatted count. */
 const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
                               const char *number);
-/* Whether a row counts duplicate events, and a later one of the `visible` rows has the same count
- * of duplicates.  If the first count has no room for its noun, the second one is enough. */
+/* Returns whether the row counts duplicate events and a later row among the `visible` rows has
+ * the same number of duplicate rows. In that case, the first count can be omitted if its noun
+ * does not fit. */
 bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible);
-/* "↓ 3 more", or the lines above if there are none `below`. */
+/* Returns a scroll hint such as "↓ 3 more". It counts the lines above if there are none `below`. */
 const char *code_hidden_lines(struct stage *stage, const struct code_box *box, int below);
-/* Writes on a border between two columns, as far left or right as it can.  Returns its far end. */
+/* Draws a label on a border between columns `from` and `to`, aligned left or right. Returns the
+ * column at which the remaining free space begins or ends. */
 int code_border_label(struct canvas *canvas, int row, int from, int to, bool right,
                       enum style style, const char *text);
 /* Draws the rule that starts another route, on a row inside a box. */
 void code_heading_draw(struct stage *stage, struct canvas *canvas, struct rect line,
                        const struct code_listing *listing);
 
-/* --- Without requests (code_listing.c) ----------------------------------------------------------
- */
+/* --- Static listings, without requests (code_listing.c) --------------------------------------- */
 
-/* These are the form for Guess if `stage->open` is set, and otherwise the one for Fix. */
+/* These functions use the layout of the Guess step if `stage->open` is set, and the layout of
+ * the Fix step otherwise. */
 int code_still_columns(const struct stage *stage, const struct code_box *box);
 void code_still_wrap(const struct stage *stage, struct code_box *box, int columns);
 void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                      const struct code_box *box);
 /* Whether the line is new, or has moved, since `stage->baseline`. */
 bool code_row_is_changed(const struct stage *stage, const struct code_row *row);
-/* Rewrites a listing that `is_synchronized_method` as its author would have written it, which does
- * not show whether the unlock or the commit comes first. */
+/* Rewrites a listing that has `is_synchronized_method` set as a Java method. This form does not
+ * reveal whether the unlock or the commit comes first. */
 void code_listing_as_method(struct code_listing *method, const struct code_listing *listing);
 
 /* --- The editor (code_editor.c) --------------------------------------------------------------- */

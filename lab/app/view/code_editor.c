@@ -147,7 +147,7 @@ static const char *route_position(struct stage *stage, const struct code_subject
                              subject->index + 1, subject->route_count);
 }
 
-/* The rows that the lines from `first` up to `end` take when they wrap beside their margin. */
+/* Returns the number of rows that the lines from `first` up to `end` occupy after wrapping. */
 static int wrapped_rows(const struct code_listing *listing, int first, int end, int columns)
 {
     int rows = 0, margin = 4 + (int)listing->lanes + (listing->lanes > 0);

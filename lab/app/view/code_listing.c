@@ -1,5 +1,7 @@
-/* Draws code without its requests: with Spring's names for a guess, and with the changed lines, the
- * locks and the anomalies in Fix. */
+/*
+ * Draws code without live requests. The Guess step adds the Spring equivalents, and the Fix step
+ * marks changed lines, locks and anomalies.
+ */
 #include <string.h>
 
 #include "lab/app/view/code.h"
@@ -9,10 +11,10 @@ enum {
     STILL_PADDING = 2,
     STILL_NUMBER_COLUMNS = 3,
     STILL_SPRING_COLUMNS = 16,
-    STILL_NOTE_COLUMN = 40 /* A note starts here at the earliest, so that it rarely moves. */
+    STILL_NOTE_COLUMN = 40 /* The minimum start column of a note, which keeps most notes aligned. */
 };
 
-/* The widths of the columns; 0 for one that is left out. */
+/* Column widths. An omitted column has width 0. */
 struct still_layout {
     int padding, number, lanes, lock, mark, text, spring;
 };
@@ -56,9 +58,10 @@ bool code_row_is_changed(const struct stage *stage, const struct code_row *row)
                1;
 }
 
-/* Returns the line that shows what became of an anomaly of "No change": one that still has it, or
- * else the same step, a step of the same type, or the last one.  If several lines still have it,
- * the most similar one wins.  Overlaps disappear with their lock, so the result may be NULL. */
+/* Returns the line that corresponds to `old`, a line with an anomaly in the "No change" run. In
+ * order of preference, this is a line that still has the anomaly, the same step, a step of the
+ * same type, or the last line. If several lines still have the anomaly, the most similar one
+ * wins. Lock overlaps disappear when the lock is removed, so the result may be NULL. */
 static const struct code_line *heir_of(const struct code_listing *listing,
                                        const struct code_line *old)
 {
@@ -103,7 +106,8 @@ static const char *note_of(struct stage *stage, const struct code_row *row)
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* Code that never asked for a lock is about something else, although its writes lock rows. */
+/* The lock bar is hidden if neither version of the code requests a lock explicitly. Its writes
+ * still lock rows, but locking is not the topic. */
 static bool shows_lock(const struct stage *stage, const struct code_row *row)
 {
     const struct code_listing *before = baseline_listing(stage, row->listing);
@@ -111,7 +115,8 @@ static bool shows_lock(const struct stage *stage, const struct code_row *row)
            (row->listing->asks_for_lock || (before && before->asks_for_lock));
 }
 
-/* Fix marks locks with a bar, so it keeps only the brackets of transactions. */
+/* Fills in a row's brackets and returns the number of lanes used. The Fix step marks locks with
+ * a bar, so it keeps only the transaction brackets. */
 static int margin_of(const struct stage *stage, const struct code_row *row,
                      struct code_line *margin)
 {
@@ -161,7 +166,8 @@ static struct still_layout still_measure(const struct stage *stage, const struct
     return layout;
 }
 
-/* A narrow box loses its padding, then the Spring column and the numbers, and then lines wrap. */
+/* If the box is too narrow, this drops the padding, then the Spring column, then the line
+ * numbers. After that, lines wrap. */
 static struct still_layout still_lay_out(const struct stage *stage, const struct code_box *box,
                                          int columns)
 {
@@ -237,7 +243,7 @@ static void still_top_draw(struct stage *stage, struct canvas *canvas, struct re
                           tr(stage->model->language, "in Spring", "Spring에서는"));
 }
 
-/* The labels of the bottom border come in the order of their importance. */
+/* Draws the labels of the bottom border in order of importance. */
 static void still_bottom_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                               const struct code_box *box, const struct still_layout *layout,
                               const char *note)
@@ -258,7 +264,8 @@ static void still_bottom_draw(struct stage *stage, struct canvas *canvas, struct
                                  stage_print(stage, UI_STRONG("-") " %s  " UI_STRONG("+") " %s",
                                              stage->cases[0], stage->cases[1]),
                                  stage_print(stage, UI_STRONG("+") " %s", stage->cases[1])));
-    bool asks_for_lock = false; /* If no route does, the bar marks the row lock of a write. */
+    /* If no route requests a lock explicitly, the bar marks the row lock of a write. */
+    bool asks_for_lock = false;
     for (int i = 0; i < box->count; i++)
         asks_for_lock |= box->rows[i].listing->asks_for_lock;
     if (layout->lock)
@@ -292,7 +299,7 @@ void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect are
     still_bottom_draw(stage, canvas, area, box, &layout, note);
 }
 
-/* --- The method as it is written -------------------------------------------------------------- */
+/* --- Formatting a listing as a Java method ---------------------------------------------------- */
 
 void code_listing_as_method(struct code_listing *method, const struct code_listing *listing)
 {

@@ -1,11 +1,11 @@
-/* A command's answer as a page of its own, for tables and links that an overlay would break. */
+/* Draws a command's output as a full page, for tables and links that do not fit in an overlay. */
 #include "lab/app/view/chrome.h"
 
 #include <string.h>
 
 #include "lab/app/open/linked_run.h"
 
-/* A link takes whole rows without a margin, so that selecting it copies no blanks. */
+/* A link uses whole rows without a margin, so that selecting it does not copy any spaces. */
 static void draw_link(struct canvas *canvas, struct rect area, int row, const char *link)
 {
     for (int left = (int)strcspn(link, "\n"); left > 0; left -= canvas->columns, row++) {

@@ -1,4 +1,4 @@
-/* A picture that is compared with the same picture of "No change". */
+/* Draws a picture with its amounts compared against the same picture from the "No change" run. */
 #include <string.h>
 
 #include "lab/app/view/offscreen_picture.h"
@@ -13,7 +13,8 @@ static bool same_name(const char *a, const char *b)
     return a && b ? strcmp(a, b) == 0 : a == b;
 }
 
-/* A role, such as "master", may have moved to another component. */
+/* Finds the box in `sketch` that corresponds to `box`. It falls back to matching by name alone,
+ * because a role such as "master" may have moved to another component. */
 static const struct ui_part *counterpart(const struct offscreen *sketch, const struct ui_box *box)
 {
     const struct ui_part *by_role = NULL;
@@ -41,7 +42,8 @@ static const char **line_find(const struct stage *stage, struct ui_box *box,
     return NULL;
 }
 
-/* Makes room for a line, unless the one that is there says nothing but zero. */
+/* Returns the line at `index` after shifting the existing lines down. A line that is empty or
+ * shows an unhighlighted zero is overwritten instead. */
 static const char **line_insert(const struct stage *stage, struct ui_box *box, int index)
 {
     size_t moved = (size_t)(UI_BOX_LINES - 1 - index) * sizeof *box->lines;
@@ -55,7 +57,8 @@ static const char **line_insert(const struct stage *stage, struct ui_box *box, i
     return &box->lines[index];
 }
 
-/* A picture leaves out an amount that is zero, so the line may have to be added. */
+/* Rewrites a box's amount as "before → after". Pictures omit amounts that are zero, so the line
+ * may have to be added. */
 static void amount_compare(struct stage *stage, struct ui_box *box, const struct amount *before,
                            int index, int columns)
 {
@@ -67,7 +70,7 @@ static void amount_compare(struct stage *stage, struct ui_box *box, const struct
         box->legend = line ? NULL : box->legend;
         line = line_insert(stage, box, index);
     }
-    /* Less harm is still harm, so only none at all is green. */
+    /* Only zero is green, because a reduced amount is still harmful. */
     enum style style = !after.value                  ? STYLE_GOOD
                        : after.value < before->value ? STYLE_WARN
                                                      : STYLE_BAD;
@@ -77,7 +80,7 @@ static void amount_compare(struct stage *stage, struct ui_box *box, const struct
     if (after.value == before->value)
         change = stage_print(stage, UI_STYLED("%s"), UI_LETTER(before->style | STYLE_BOLD),
                              stage_count(stage, after.value));
-    /* The box keeps its width, so the noun goes if there is no room for it. */
+    /* The box keeps its width, so the noun is dropped if it does not fit. */
     const char *whole = stage_print(stage, after.format, change);
     after.text = ui_width(whole) <= columns ? whole : change;
     stage_amount_add(stage, &after);
@@ -120,7 +123,8 @@ static bool is_highlighted(const struct stage *stage, const struct ui_part *part
                             offscreen_meter_has_alarm(&part->box.meter));
 }
 
-/* A picture without any such box keeps its colors, because grey would hide what it does show. */
+/* Returns whether any box is highlighted. If none is, the picture keeps its colors, because
+ * dimming would hide all of its content. */
 static bool has_highlight(const struct comparison *comparison)
 {
     for (int i = 0; i < comparison->after.parts.count; i++)
@@ -145,8 +149,9 @@ static int boxes_draw(struct comparison *comparison, struct canvas *canvas, stru
     return bottom - top;
 }
 
-/* Sets the rows of each box in a list.  If they do not all fit, the grey boxes that work are left
- * out: first the client, and then from the end, where the map has its minor components. */
+/* Sets the number of rows for each box in a list. If the boxes do not all fit, dimmed boxes are
+ * omitted, healthy ones first. The client is omitted first, and the rest from the end, where the
+ * map places its minor components. */
 static void list_fit(const struct comparison *comparison, struct rect area, int *rows)
 {
     const struct ui_parts *parts = &comparison->after.parts;
@@ -168,7 +173,7 @@ static void list_fit(const struct comparison *comparison, struct rect area, int 
         }
 }
 
-/* Each box becomes a row. */
+/* Draws the picture as a list, with each box reduced to a row. */
 static int list_draw(struct comparison *comparison, struct canvas *canvas, struct rect area)
 {
     const struct ui_parts *parts = &comparison->after.parts;
@@ -205,7 +210,8 @@ static void sketches_draw(struct comparison *comparison, unsigned side, const st
 static int compared_draw(struct stage *stage, struct stage *baseline, unsigned side,
                          const struct canvas *like, struct canvas *canvas, struct rect area)
 {
-    static struct comparison comparison; /* It is too large for the web page's stack. */
+    /* Static because it is too large for the web build's stack. */
+    static struct comparison comparison;
     size_t used = stage->used, baseline_used = baseline ? baseline->used : 0;
     comparison.stage = stage;
     comparison.baseline = baseline == stage ? NULL : baseline;

@@ -1,4 +1,6 @@
-/* The Connect block.  See connection_help.h. */
+/*
+ * Draws the Connect card, with connection snippets for common Redis clients, and handles its keys.
+ */
 #include "lab/app/view/connection_help.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* The Connect block: how a real app reaches a simulated Redis or Sentinel. */
+/* The Connect card, which shows how to connect a real app to a simulated Redis or Sentinel. */
 #ifndef LAB_APP_VIEW_CONNECTION_HELP_H
 #define LAB_APP_VIEW_CONNECTION_HELP_H
 
@@ -6,19 +6,20 @@
 #include "lab/tui/ui/controls.h"
 
 #define CONNECT_MIN_ROWS 6
-#define CONNECT_ROWS     11 /* It never takes more. */
+#define CONNECT_ROWS     11 /* The maximum height of the card. */
 
-/* Whether a port can be opened for this component here.  `part` may be NULL. */
+/* Returns whether a port can be opened for the component in this environment. `part` may be
+ * NULL. */
 bool connect_applies(const struct model *model, const struct part *part);
-/* The component's open port, or 0. */
+/* Returns the component's open port, or 0 if it has none. */
 unsigned connect_port(const struct model *model, const struct part *part);
 /* Draws a framed card at the top of the area.  Without an open port, it offers to open one. */
 void connect_draw(struct canvas *canvas, struct rect area, const struct model *model,
                   const struct part *part);
 
-/* For model->selected: Enter opens the ports or shows the app, and 1-4 copy a line. */
+/* Key bindings for model->selected: Enter opens the ports or shows the app, and 1-4 copy a line. */
 extern const struct action connect_keys[];
-/* Only the digits. */
+/* The subset of connect_keys that copies a line. */
 extern const struct action connect_copy_keys[];
 
 #endif

@@ -1,4 +1,4 @@
-/* Puts the result of the latest fault into words. */
+/* Formats the sentences that describe the result of the latest fault. */
 #include "lab/app/view/fault_report.h"
 
 #include "lab/app/numbers/fault_results.h"
@@ -103,7 +103,7 @@ static bool is_downtime_hidden(const struct stage *stage)
            session_hidden(stage->model->session, "world.dark");
 }
 
-/* The simulator judges downtime in whole seconds.  The report's first sentence names the fault. */
+/* The simulator measures downtime in whole seconds. The report's first sentence names the fault. */
 static const char *format_downtime_sentence(struct stage *stage, const struct fault_result *result,
                                             const struct fault_result *previous, bool is_first)
 {
@@ -143,7 +143,8 @@ struct fault_report format_fault_report(struct stage *stage, int columns)
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;
     const char *loss = format_loss_sentence(stage, results, previous);
-    /* A chat is down only while its users are disconnected, so a zero would contradict its loss. */
+    /* A chat counts as down only while its users are disconnected, so reporting zero downtime
+     * would seem to contradict its lost messages. */
     bool misleads =
         results[0].lost_unit == STATUS_DELIVERIES && results[0].down_ns < (int64_t)SECOND_NS;
     const char *downtime = misleads || is_downtime_hidden(stage)

@@ -1,4 +1,6 @@
-/* The result of the latest fault in words, beside that of the fault before it. */
+/*
+ * Describes the result of the latest fault and compares it with the result of the previous fault.
+ */
 #ifndef LAB_APP_VIEW_FAULT_REPORT_H
 #define LAB_APP_VIEW_FAULT_REPORT_H
 
@@ -6,11 +8,12 @@
 
 #define FAULT_REPORT_ROWS 2
 
-/* Each line fits in `columns`, may be empty, and lasts as long as the stage. */
+/* Each line fits in `columns`, may be empty, and is valid for the lifetime of the stage. */
 struct fault_report {
     const char *lines[FAULT_REPORT_ROWS];
     bool exists;
-    bool covers_loss; /* A running total of the loss would only compete with it. */
+    /* The report states the loss, so the caption should omit its running total. */
+    bool covers_loss;
 };
 struct fault_report format_fault_report(struct stage *stage, int columns);
 

@@ -1,4 +1,7 @@
-/* Each rule looks at one running component, and states only what its metrics and settings show. */
+/*
+ * The rules that produce findings. Each rule examines one running component and states only what
+ * its metrics and settings show.
+ */
 #include "lab/app/view/findings.h"
 
 #include <string.h>
@@ -36,7 +39,8 @@ static bool runs(const struct scene *scene, const struct part *part)
     return part && !stage_is_dead(scene->stage, scene->side, part);
 }
 
-/* The Redis, or else the database or PgBouncer, to which a component sends requests now. */
+/* Returns the Redis server (if `redis` is set), or else the database or PgBouncer, to which the
+ * component currently sends requests. */
 static const struct part *target_of(const struct scene *scene, const struct part *part, bool redis)
 {
     const struct look *look = scene->look;
@@ -50,7 +54,7 @@ static const struct part *target_of(const struct scene *scene, const struct part
     return NULL;
 }
 
-/* A running member of the part's replication group that replicates nobody. */
+/* Returns a running master or primary of the component's replication group, or NULL. */
 static const struct part *primary_of(const struct scene *scene, const struct part *part)
 {
     const struct look *look = scene->look;
@@ -62,8 +66,8 @@ static const struct part *primary_of(const struct scene *scene, const struct par
     return NULL;
 }
 
-/* Returns the names of the store's Sentinels as `via` takes them, and sets the master that they
- * report. */
+/* Returns the names of the Redis server's Sentinels in the format of the `via` parameter, and
+ * sets `master` to the master that they report. */
 static const char *sentinels_of(const struct scene *scene, const struct part *store,
                                 const struct part **master)
 {
@@ -188,7 +192,8 @@ static struct finding database_is_down(const struct scene *scene, const struct p
     return NOTHING;
 }
 
-/* The balancer's view of a server that is down: `in_rotation` selects which. */
+/* Returns the balancer's record of a backend that is down or unreachable. `in_rotation` selects
+ * whether the balancer still considers that backend up. */
 static const struct backend_view *dead_backend(const struct scene *scene,
                                                const struct part *balancer, bool in_rotation)
 {
@@ -382,7 +387,7 @@ static struct finding is_in_retry_storm(const struct scene *scene, const struct 
                                           count_of(scene, part, "useless"))};
 }
 
-/* More threads help only if the threads do not wait for something else. */
+/* Suggests more threads, but only if the threads are not waiting for another resource. */
 static struct finding has_no_thread(const struct scene *scene, const struct part *part)
 {
     const struct look *look = scene->look;

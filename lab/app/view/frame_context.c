@@ -1,4 +1,7 @@
-/* What the live screen draws from, taken from the model's figures. */
+/*
+ * Builds the context for drawing a frame from the model's snapshots, and formats the frame's
+ * strings.
+ */
 #include "lab/app/view/frame_context.h"
 
 #include <stdarg.h>
@@ -14,7 +17,7 @@
 #include "lab/base/words/words.h"
 #include "lab/tui/ui/chart.h"
 
-/* A screen that draws a picture replaces this one. */
+/* The placeholder for `stage->picture`. A screen that draws a picture replaces it. */
 static const struct picture no_picture;
 
 void stage_take(struct stage *stage, const struct model *model)
@@ -144,7 +147,7 @@ const char *stage_age(struct stage *stage, uint64_t age_ns)
     return stage_print(stage, "%s", words);
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- Components ------------------------------------------------------------------------------- */
 
 const struct part *stage_user(const struct stage *stage, unsigned side)
 {
@@ -195,7 +198,8 @@ bool stage_has_news(const struct stage *stage, unsigned side, const struct news 
 bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part)
 {
     const struct part *machine = look_part_id(stage->looks[side], part->machine);
-    if (machine && !machine->up) /* At the very moment of the fault, it is not yet in the news. */
+    /* At the instant of the fault, its event has not been recorded yet. */
+    if (machine && !machine->up)
         return true;
     for (uint32_t i = stage->news_count; machine && i-- > 0;) {
         const struct news *news = &stage->news[i];
@@ -269,7 +273,8 @@ static bool runs(const struct look *look, const struct part *part)
     return !part || (part->up && !part->paused && (!machine || machine->up));
 }
 
-/* One of the parts that it calls runs.  The rate of the last second says so too late. */
+/* Returns whether any component that the client calls is running, or true if it calls none. The
+ * throughput of the last second would reveal an outage too late. */
 static bool stage_is_reached(const struct stage *stage, unsigned side, const struct part *user)
 {
     const struct look *look = stage->looks[side];
@@ -289,10 +294,11 @@ bool stage_is_answered(const struct stage *stage, unsigned side, const struct pa
     const struct look *look = stage->looks[side];
     const struct figure *answers = look_figure_of(look, user, "throughput");
     int64_t waiting = look_number(look, user, "in_flight");
-    if (answers && answers->hidden) /* a guess is about it */
+    /* The throughput is hidden because the learner is guessing it. */
+    if (answers && answers->hidden)
         return true;
     if (!stage_is_reached(stage, side, user))
         return false;
     return look_number(look, user, "throughput") > 0 || !stage_asks(stage, side, user) ||
-           look_number(look, user, "sent") == waiting; /* the first ones are still under way */
+           look_number(look, user, "sent") == waiting; /* The first requests are still in flight. */
 }

@@ -1,6 +1,7 @@
 /*
- * What the live screen draws from: the figures of one world or of two cases side by side, the
- * question that is asked, and room for the words of its widgets.  Nothing here reads a world.
+ * The context from which a frame of the live screen is drawn (`struct stage`). It holds the
+ * snapshots of one simulation or of two compared cases, the current question, and a buffer for the
+ * frame's strings. Nothing here accesses the simulator directly.
  */
 #ifndef LAB_APP_VIEW_FRAME_CONTEXT_H
 #define LAB_APP_VIEW_FRAME_CONTEXT_H
@@ -10,23 +11,25 @@
 #include "lab/tui/canvas/canvas.h"
 
 #define STAGE_SIDES 2
-#define STAGE_BYTES 65536 /* of two cases with 250 parts each */
+/* The size of the string buffer, which is enough for two cases with 250 components each. */
+#define STAGE_BYTES 65536
 
 struct question;
-/* A screen that asks a question fills this in. */
+/* A question shown on the screen. Only screens that ask questions fill this in. */
 struct asked {
-    const struct question *question; /* NULL: none */
-    uint32_t at;                     /* its place in the lesson */
+    const struct question *question; /* NULL if there is no question. */
+    uint32_t at;                     /* The question's index in the lesson. */
 };
 
-/* The number behind a line of a box, so that Fix can compare it with that of "No change". */
+/* The number shown in a line of a box, recorded so that the Fix step can compare it with the "No
+ * change" run. */
 struct amount {
-    const char *text;   /* The line, which is in the stage's words. */
+    const char *text;   /* The line, which is stored in the stage's string buffer. */
     const char *key;    /* Two amounts of a box count the same thing if their keys are equal. */
     const char *format; /* The line with %s in place of the number. */
     int64_t value;
     enum style style;
-    bool alarm; /* It is red or amber, or it is compared with an amount that was. */
+    bool alarm; /* The amount is red or amber, or is compared with an amount that was. */
 };
 #define STAGE_AMOUNTS 128
 
@@ -37,72 +40,81 @@ struct request_log;
 struct stage {
     const struct model *model;
     const struct look *looks[STAGE_SIDES];
-    const struct look *before[STAGE_SIDES]; /* right before the last fault; NULL: none yet */
-    const char *cases[STAGE_SIDES];         /* what each is called; "" of one alone */
+    /* Snapshots taken just before the last fault, or NULL if there has been no fault. */
+    const struct look *before[STAGE_SIDES];
+    const char *cases[STAGE_SIDES]; /* The name of each case, or "" if there is only one. */
     uint32_t variants[STAGE_SIDES];
     unsigned sides;
     const struct news *news; /* The events so far, of all cases. */
     uint32_t news_count;
-    /* The stage shows a snapshot of another run, so the model's session says nothing about it. */
+    /* The stage shows a snapshot of another run, so the model's session does not apply to it. */
     bool recorded;
-    const char *goal_table; /* A goal of that run is `goal_rows` rows here, or NULL. */
+    /* The table in which that run's goal expects `goal_rows` rows, or NULL. */
+    const char *goal_table;
     int64_t goal_rows;
     const struct ladder_side *capture;  /* The packets of that run, or NULL. */
     const struct request_log *requests; /* The requests of that run, or NULL. */
-    struct asked asks[STAGE_SIDES]; /* of each case its own; of one world the one that is asked */
-    struct asked now;               /* that is asked, or was asked first */
-    bool open;                      /* one of this part of the lesson is */
-    bool ended;                     /* The screen shows the result of a run that has ended. */
-    uint64_t fault_ns;              /* When the question's fault happens; 0 without a question. */
-    unsigned beat;                  /* dots move with it; 0 while the clock stands */
+    /* The question for each case. With a single case, it is the current question. */
+    struct asked asks[STAGE_SIDES];
+    struct asked now;  /* The current question, or else the one that was asked first. */
+    bool open;         /* A question in this part of the lesson is still unanswered. */
+    bool ended;        /* The screen shows the result of a run that has ended. */
+    uint64_t fault_ns; /* The time of the question's fault, or 0 if there is no question. */
+    /* The animation counter that moves the dots. It is 0 while the clock is paused. */
+    unsigned beat;
     const struct picture *picture;
-    const char *unit; /* what is counted: "orders" */
+    const char *unit; /* The noun for what is counted, such as "orders". */
     /* Returns a lesson's name for a table or a key, or NULL.  May be NULL. */
     const char *(*label)(const struct model *model, const char *name);
-    /* Explore sets these. It has no question, and it shows the same picture for every value. */
+    /* The Explore step sets these fields. It has no question, and it shows the same picture for
+     * every value of a setting. */
     bool exploring;
-    uint64_t span_ns;          /* How long the run's traffic lasts: a scale that stays fixed. */
-    uint64_t previous_span_ns; /* The same before the learner changed a setting, or 0. */
-    int64_t max_at_risk;       /* The most writes that a compared run has at risk, or 0. */
-    unsigned selected;         /* The selected item, from 1, or 0. A click on it is a SPOT_ITEM. */
-    const char *detail;        /* The part of the view that a tour reveals, or NULL. */
+    uint64_t span_ns; /* The duration of the run's traffic, which provides a fixed time scale. */
+    uint64_t previous_span_ns; /* `span_ns` before the learner changed a setting, or 0. */
+    int64_t max_at_risk;       /* The maximum number of writes at risk in any compared run, or 0. */
+    /* The selected item, counted from 1, or 0 for none. Items are clicked through SPOT_ITEM. */
+    unsigned selected;
+    const char *detail; /* The part of the view that a tour reveals, or NULL. */
     /* The modes of picture_modes.h set these three while they draw. */
     bool bare;                    /* Host tags, dot legends and footers are left out. */
     bool alone;                   /* One case has the whole width, even if there are two. */
-    const struct stage *baseline; /* What the picture is compared with, or NULL. */
+    const struct stage *baseline; /* The stage that the picture is compared with, or NULL. */
     size_t used;
     int amount_count;
     struct amount amounts[STAGE_AMOUNTS];
     char words[STAGE_BYTES];
 };
 
-/* One world, no question, and the picture that follows from the parts. */
+/* Initializes the stage with a single case, no question and no picture. */
 void stage_take(struct stage *stage, const struct model *model);
-/* After it: two cases, called as their variants, where there are twins and none is shown alone. */
+/* Call this after stage_init. If two variants are being compared and neither is shown alone, it
+ * sets up one case for each, named after the variant. */
 void stage_take_twins(struct stage *stage);
 
-/* Reads a metric that belongs to no component of the snapshot: "world.dark", "b:db.rows.since",
- * "shop.pool_active.peak". Returns false if it is hidden or has no value, and always at home. */
+/* Reads a metric that belongs to no component of the snapshot, such as "world.dark",
+ * "b:db.rows.since" or "shop.pool_active.peak". Returns false if the metric is hidden or has no
+ * value, if the stage is recorded, or if there is no session, as on the home screen. */
 bool stage_figure(const struct stage *stage, const char *name, struct value *value);
 
-/* Words that last as long as the stage. */
+/* Formats a string that is valid for the lifetime of the stage. Returns "" if the buffer is
+ * full. */
 const char *stage_print(struct stage *stage, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Frees the words and the amounts that were added since `stage->used` had this value. */
+/* Frees the strings and amounts that were added since `stage->used` had the value `used`. */
 void stage_rewind(struct stage *stage, size_t used);
-/* Returns the line that has a bold count in place of the format's %s, and remembers the amount.
+/* Formats a line with a bold count in place of the format's %s, and records the amount.
  * STYLE_YOU hides the count behind `?`, and a zero is never amber or red. */
 const char *stage_amount(struct stage *stage, enum style style, int64_t count, const char *en,
                          const char *ko);
 void stage_amount_add(struct stage *stage, const struct amount *amount);
-/* Returns the amount that was added with this very string, or NULL. */
+/* Returns the amount whose text is this exact pointer, or NULL. */
 const struct amount *stage_amount_of(const struct stage *stage, const char *line);
 const char *stage_say(const struct stage *stage, const struct words *word);
-/* 39,370 */
+/* Formats a count, as in "39,370". */
 const char *stage_count(struct stage *stage, int64_t number);
-/* "3.5 s", "12 s" or "10 min", rounded down. */
+/* Formats an age, rounded down, as in "3.5 s", "12 s" or "10 min". */
 const char *stage_age(struct stage *stage, uint64_t age_ns);
-/* "2.5 ms" */
+/* Formats a value with its unit, as in "2.5 ms". */
 const char *stage_value(struct stage *stage, enum unit unit, int64_t number);
 
 /* Whether each of two cases has only half of the width. */
@@ -111,38 +123,40 @@ static inline bool stage_is_split(const struct stage *stage)
     return stage->sides > 1 && !stage->alone;
 }
 
-/* --- parts by what they are: a picture fits each world of its kind ------------------------------
- */
+/* --- Finding components by role, so that a picture works for any system of its type ----------- */
 
 const struct part *stage_user(const struct stage *stage, unsigned side);
-/* The store that keeps what users write, and its first copy. */
+/* Returns the first data store that has acknowledged writes, or else the first data store. */
 const struct part *stage_store(const struct stage *stage, unsigned side);
-/* What became of the writes.  `gone` counts a loss from the moment of the fault. */
+/* Returns the outcome of the writes to all data stores. `gone` counts a loss from the moment of
+ * the fault. */
 struct writes stage_writes(const struct stage *stage, unsigned side);
-/* Nobody is served there: no power, or no process. */
+/* Returns whether the component is down, frozen or without power. */
 bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part);
-/* "NO POWER", "DOWN", "FROZEN"; NULL: it runs. */
+/* Returns "NO POWER", "DOWN" or "FROZEN", or NULL if the component is running. */
 const char *stage_state(const struct stage *stage, unsigned side, const struct part *part);
-/* It has happened by now, in this case. */
+/* Returns whether the event has already happened in this case. */
 bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news);
-/* The last fault took the power of its machine, not only the process. */
+/* Returns whether the last fault cut the power to the component's host, rather than only
+ * stopping the process. */
 bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part);
-/* The line between their machines is cut. */
+/* Returns whether the network link between the hosts of the two components is cut. */
 bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a,
                   const struct part *b);
-/* A parameter of a part; times in ns. */
+/* Returns the value of a component's parameter. Durations are in ns. */
 int64_t stage_setting(const struct stage *stage, unsigned side, const struct part *part,
                       const char *parameter);
-/* Stores are called by their machines, as people do. */
+/* Returns the name of the component's host, which is how data stores are usually referred to. */
 const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part);
-/* What the news call a part beside this picture. */
+/* Returns the name under which a component appears in the events beside this picture. */
 const char *stage_who(const struct stage *stage, const char *name);
 const char *stage_seconds(struct stage *stage, int64_t time_ns);
-/* What is due of a user each second, once it has sent for a second; before, what it gets. */
+/* Returns a client's offered load per second. Until the client has sent a second's worth of
+ * requests, it returns the throughput instead. */
 int64_t stage_due(const struct look *look, const struct part *user);
-/* Something is due, or under way. */
+/* Returns whether the client is still sending requests or has requests in flight. */
 bool stage_asks(const struct stage *stage, unsigned side, const struct part *user);
-/* Requests that leave this part get their OK. */
+/* Returns whether the client's requests are succeeding. */
 bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user);
 
 #endif

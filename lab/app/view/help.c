@@ -1,4 +1,4 @@
-/* The overlays of the new look: help, the phone's menu, and a command's long answer. */
+/* Draws the overlays for help, the phone menu and long command output. */
 #include "lab/app/view/chrome.h"
 #include "lab/app/view/status_bar.h"
 
@@ -15,7 +15,7 @@ enum { MAX_HELP_COLUMNS = 98, MAX_HELP_ROWS = 160, GROUP_GAP = 3, MAX_ENTRIES = 
 struct help_entry {
     char name[32];
     const char *words;
-    const char *key; /* A click presses it. May be NULL. */
+    const char *key; /* The key that a click presses. May be NULL. */
 };
 
 struct group {
@@ -51,7 +51,7 @@ static const struct glossary_row list_symbols[] = {
     SYMBOL(UI_WARN_BOLD("!"), "review due", "복습할 차례"),
     {{0}, {0}}};
 
-/* The bar itself does not say which period a field covers. */
+/* These texts give the period that each field covers, which the status bar itself does not show. */
 static const struct words status_meanings[STATUS_FIELDS] = {
     [STATUS_LOST] = {{"Acknowledged writes that no longer exist, in total",
                       "성공 응답을 받았지만 사라진 쓰기 (누적)"}},
@@ -119,7 +119,7 @@ static int draw_group(struct canvas *canvas, int row, int column, int columns,
     ui_heading(canvas, row++, column, columns, group->title, NULL);
     for (const struct help_entry *entry = group->entries; entry < group->entries + group->count;
          entry++) {
-        int padding = canvas->phone && entry->key; /* A finger needs three rows. */
+        int padding = canvas->phone && entry->key; /* A touch target needs three rows. */
         row += padding;
         struct rect words = {row, column + indent, MAX_HELP_ROWS, columns - indent};
         ui_text(canvas, row, column, 0, STYLE_MUTED, entry->name);
@@ -132,7 +132,7 @@ static int draw_group(struct canvas *canvas, int row, int column, int columns,
     return row;
 }
 
-/* Each group goes below the shortest column. Returns the number of rows. */
+/* Draws the help groups, adding each to the shortest column. Returns the number of rows. */
 static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t scroll_most)
 {
     enum language language = model->language;
@@ -169,7 +169,7 @@ static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint
                         "키를 클릭해도 됩니다. 글자를 선택하려면 Shift를 누른 채 드래그하세요."));
 }
 
-/* The columns of an overlay's border and padding, on both sides together. */
+/* Returns the combined width of an overlay's border and padding on both sides. */
 static int frame_columns(const struct canvas *canvas)
 {
     return canvas->large ? 8 : 4;
@@ -250,7 +250,7 @@ void chrome_menu(const struct model *model, struct canvas *canvas)
     memcpy(rows, home_rows, sizeof home_rows);
     if (model->screen->list_menu)
         count = (int)model->screen->list_menu(model, rows);
-    /* A long menu gives up the padding of its buttons rather than its last rows. */
+    /* A long menu drops the padding of its buttons so that its last rows still fit. */
     int pitch = ui_max(1, ui_min(3, (canvas->rows - 6) / ui_max(count, 1))), columns = 34;
     for (int i = 0; i < count; i++)
         columns = ui_max(
@@ -290,7 +290,8 @@ static void draw_chat_link(const struct model *model, struct canvas *canvas, con
     ui_printf(canvas, inside.row + rows, inside.column, 0, STYLE_CODE, "%s", link);
 }
 
-/* A table that fits the screen should not wrap, and a link must have no border between its rows. */
+/* Declines to draw if the overlay would wrap a table that fits the screen, or would split a link
+ * across rows with borders. */
 bool chrome_answer(const struct model *model, struct canvas *canvas)
 {
     const char *link = linked_run_in_answer(model);

@@ -1,10 +1,11 @@
-/* The last rows of a screen with the new look: the message, the prompt and the key line. */
+/* Draws the bottom rows of a screen: the message, the prompt and the line of key hints. */
 #include "lab/app/input/dispatch.h"
 #include "lab/app/view/chrome.h"
 
 #include <string.h>
 
-enum { MAX_KEYS = 9, MAX_KEYS_WIDE = 13, WIDE_COLUMNS = 200 }; /* The counts include help. */
+/* The counts include the help key. */
+enum { MAX_KEYS = 9, MAX_KEYS_WIDE = 13, WIDE_COLUMNS = 200 };
 
 void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most)
 {
@@ -41,7 +42,7 @@ int chrome_key_hint(struct canvas *canvas, int row, int column, const struct act
         end = ui_text(canvas, row, end + 1, 0, STYLE_MUTED, words);
     canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? 3 : 1, end - column,
                 spot_key(action->label));
-    /* An entry for two keys has a target for each of them. */
+    /* A hint for two keys has a separate click target for each. */
     static const char *const pairs[][3] = {
         {"↑↓", "Up", "Down"}, {"←→", "<-", "->"}, {"+ -", "+", "-"}};
     for (size_t i = 0; !canvas->phone && i < sizeof pairs / sizeof *pairs; i++)
@@ -85,7 +86,8 @@ static int button_end(const struct canvas *canvas, int column)
     return end > column ? end + 3 : column;
 }
 
-/* The sandbox has more main keys than fit, so those that a user can guess are placed last. */
+/* The sandbox has more main keys than fit, so the keys that a user can guess have the lowest
+ * priority. */
 static void add_sandbox_keys(struct key_line *line, const struct model *model, int columns)
 {
     static const char *const guessable[] = {"Esc", "Tab", "u", "i"};
@@ -123,7 +125,7 @@ static void draw_keys(const struct model *model, struct canvas *canvas, struct r
                          ui_width(action_words(model, key, canvas->scroll_most));
         key->line = strcmp(key->label, "?") == 0 ? ON_LINE : key->line;
     }
-    /* Help and the clock never give way, and outside the sandbox neither does the way out. */
+    /* The help and pause keys are always shown, and so is Esc outside the sandbox. */
     add_keys(&line, ON_LINE, "?");
     if (!is_sandbox)
         add_keys(&line, ON_LINE, "Esc");
@@ -146,7 +148,7 @@ static void draw_keys(const struct model *model, struct canvas *canvas, struct r
     }
 }
 
-/* A phone has no keys, so a prompt gets buttons for submitting and leaving it. */
+/* A phone has no keyboard shortcuts, so a prompt gets submit and cancel buttons. */
 static void draw_prompt_buttons(const struct model *model, struct canvas *canvas, struct rect body)
 {
     static const char *const labels[] = {"Enter", "Esc"};
@@ -177,8 +179,8 @@ static int phone_buttons_top(const struct canvas *canvas, int column, int messag
     return top;
 }
 
-/* Blanks the rows from `top` to before `end`. Half a status bar would be misread, so if they touch
- * it, all of it goes. */
+/* Clears the rows from `top` up to `end`. If they overlap the status bar, the whole bar is
+ * cleared, because half of it would be misread. */
 static void clear_rows(struct canvas *canvas, int top, int end)
 {
     const struct cell *middle = canvas->cells + canvas->columns / 2;

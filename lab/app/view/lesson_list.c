@@ -1,4 +1,4 @@
-/* Home's tabs and its list of lessons. See lesson_list.h. */
+/* Draws the home screen's tabs and its list of lessons. */
 #include "lab/app/view/lesson_list.h"
 
 #include <stdio.h>
@@ -86,8 +86,8 @@ struct rect home_body(const struct canvas *canvas)
     return (struct rect){body.row, body.column + spare / 2, body.rows, body.columns - spare};
 }
 
-/* A wide screen has the topic, the title and the hook in one row. A narrow one shows the hook below
- * the selected title, and a phone below every title. */
+/* A wide screen shows the topic, the title and the hook (a one-line teaser) in one row. A narrow
+ * screen shows the hook below the selected title, and a phone shows it below every title. */
 enum list_form { LIST_WIDE, LIST_NARROW, LIST_PHONE };
 
 struct item {
@@ -96,15 +96,15 @@ struct item {
     bool starts_topic, empty;      /* An empty chapter has one row, which cannot be selected. */
     bool is_experiment;
     int hook_rows;
-    int lessons_before; /* The rows above it that can be selected. */
+    int lessons_before; /* The number of selectable rows above this item. */
 };
 
 struct layout {
     enum list_form form;
-    struct rect area; /* without the scrollbar and the last row */
+    struct rect area; /* Excludes the scrollbar and the last row. */
     struct item items[MAX_ITEMS];
     bool ruled;          /* There is room for a rule between the topics of a wide list. */
-    int count, selected; /* `selected` is -1 if no row is. */
+    int count, selected; /* `selected` is -1 if no row is selected. */
     int lessons, topic_columns;
     bool by_chapter, has_experiments;
 };
@@ -165,7 +165,8 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
         item.hook = questions_count(experiment)
                         ? questions_get_table(experiment, 0)->question.in[language]
                         : "";
-        /* A narrow row has room for only one of the two, and the card shows the title. */
+        /* A narrow row fits either the title or the hook. It shows the hook, because the card
+         * already shows the title. */
         if (layout->form == LIST_NARROW && item.hook[0]) {
             item.title = item.hook;
         }
@@ -226,7 +227,8 @@ static bool name_wraps(const struct layout *layout, int index, int first)
            ui_width(item->topic) > CHAPTER_COLUMNS - NUMBER_COLUMNS;
 }
 
-/* The rows above an item's title. The first visible item always names its topic. */
+/* Returns the number of rows above an item's title. The first visible item always shows its
+ * topic. */
 static int heading_rows(const struct layout *layout, int index, int first)
 {
     bool starts_topic = layout->items[index].starts_topic;
@@ -287,7 +289,9 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
         struct spot above = canvas_spot_at(canvas, row - 1, area.column);
         ui_slab(canvas, area, STYLE_SURFACE, phone);
         ui_selection(canvas, area);
-        if (phone) /* The slab's upper edge has cleared a row of the previous item's target. */
+        /* The highlight's upper edge cleared a row of the previous item's click target, so
+         * restore it. */
+        if (phone)
             canvas_spot(canvas, row - 1, area.column, 1, area.columns, above);
     }
     ui_text(canvas, row, column - 2, 0, STYLE_TEXT, item->mark);
@@ -346,7 +350,8 @@ static int count_lessons(const struct layout *layout, int from, int end)
     return count;
 }
 
-/* A phone has no room for the experiments above the first lesson, so the button names them. */
+/* A phone has no room for the experiments above the first lesson, so the page-up button is
+ * labeled with them. */
 static void draw_page_buttons(struct canvas *canvas, const struct layout *layout, int first,
                               int below, enum language language)
 {
@@ -381,7 +386,8 @@ static void draw_hidden_count(struct canvas *canvas, const struct layout *layout
     canvas_spot(canvas, row, column, 1, after - column, spot_key(below ? "PgDn" : "PgUp"));
 }
 
-/* The book's title has the right end of the last row, and the marks are explained if they fit. */
+/* Draws the book's title at the right end of the last row, and the legend for the marks if it
+ * fits. */
 static void draw_legend(const struct model *model, struct canvas *canvas,
                         const struct layout *layout, int row, const char *marks)
 {
@@ -400,10 +406,10 @@ static void draw_legend(const struct model *model, struct canvas *canvas,
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list)
 {
-    static struct layout layout; /* It is too large for the stack. */
+    static struct layout layout; /* Static because it is too large for the stack. */
     struct rect body = home_body(canvas);
     bool wide = canvas->columns >= CANVAS_LARGE_COLUMNS, by_chapter = home_of(model)->by_chapter;
-    bool scrollbar = !wide || !by_chapter; /* The chapters' names need its columns. */
+    bool scrollbar = !wide || !by_chapter; /* The chapter names need the scrollbar's columns. */
     memset(&layout, 0, sizeof layout);
     layout.form = wide ? LIST_WIDE : canvas->phone ? LIST_PHONE : LIST_NARROW;
     layout.area = (struct rect){top, body.column, end - top - (canvas->phone ? TAP_ROWS : 1 + wide),
@@ -414,7 +420,8 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
     take_items(&layout, model, list);
     layout.ruled = wide;
     layout.ruled = wide && visible_end(&layout, 0) == layout.count;
-    layout.area.rows += wide; /* The blank row above the legend goes if the whole list fits then. */
+    /* Use the blank row above the legend if that makes the whole list fit. */
+    layout.area.rows += wide;
     layout.area.rows -= wide && visible_end(&layout, 0) < layout.count;
     int first = first_visible(&layout), last = visible_end(&layout, first);
     for (int i = first, row = top; i < last; row += item_rows(&layout, i++, first)) {

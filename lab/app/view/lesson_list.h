@@ -1,4 +1,6 @@
-/* The parts that home shares with the screen that plans a meeting: its tabs and its lessons. */
+/*
+ * The tabs and the lesson list, which the home screen shares with the screen that plans a meeting.
+ */
 #ifndef LAB_APP_VIEW_LESSON_LIST_H
 #define LAB_APP_VIEW_LESSON_LIST_H
 
@@ -12,27 +14,31 @@ enum home_tab { TAB_LESSONS, TAB_SANDBOX, TAB_ON_CALL, TAB_DESIGN, TAB_STUDY_GRO
 /* Draws rows 0 and 1. A click on a tab presses its key, which is Esc for "Lessons". */
 void home_header(const struct model *model, struct canvas *canvas, enum home_tab current);
 
-/* Returns the page's body, which is centered on a wide screen as that of a lesson is. */
+/* Returns the page's body. On a wide screen, it is centered like the body of a lesson. */
 struct rect home_body(const struct canvas *canvas);
 
-/* They switch between the list by topic and the list by chapter. */
+/* The keys that switch between listing by topic and listing by chapter. */
 extern const struct action lesson_list_keys[];
 
 /* All strings may be styled. */
 struct lesson_list {
-    uint32_t selected; /* A value of home.cursor. One that is not in the list selects no row. */
+    /* A value of home.cursor. No row is selected if the value is not in the list. */
+    uint32_t selected;
     /* One cell before each title. NULL shows a grey circle. */
     const char *marks[HOME_LESSONS];
-    /* Explains the mark at the right of the row, under 120 columns. May be NULL. */
+    /* Explains the mark at the right end of the row, on screens under 120 columns. May be NULL. */
     const char *notes[HOME_LESSONS];
-    const char *hooks[HOME_LESSONS]; /* NULL shows the lesson's own hook. */
-    const char *legend;   /* Explains the marks in the last row, from 120 columns. May be NULL. */
-    const char *meeting;  /* The hook of a row above the lessons, HOME_MEETING. May be NULL. */
+    /* The one-line teaser for each lesson. NULL selects the lesson's own. */
+    const char *hooks[HOME_LESSONS];
+    /* Explains the marks in the last row, on screens of 120 columns or more. May be NULL. */
+    const char *legend;
+    const char *meeting;  /* The teaser for the HOME_MEETING row above the lessons. May be NULL. */
     bool has_experiments; /* The built-in experiments are listed above the lessons. */
 };
 
-/* Draws the lessons in the columns of home_body, from row `top` to before row `end`. The
- * last row counts the hidden lessons. A row's spot is its distance from the selected one. */
+/* Draws the lessons within the columns of home_body, from row `top` up to row `end`. The last
+ * row shows how many lessons are hidden. Each row's click target carries its distance from the
+ * selected row. */
 void lesson_list_draw(const struct model *model, struct canvas *canvas, int top, int end,
                       const struct lesson_list *list);
 

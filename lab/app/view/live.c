@@ -1,4 +1,4 @@
-/* The title row, caption, fault bar, status bar and utilization list of a running system. */
+/* Draws the title row, caption, fault bar, status bar and utilization list of a running system. */
 #include "lab/app/view/live.h"
 
 #include <string.h>
@@ -104,7 +104,8 @@ static const char *file_note(struct stage *stage)
 {
     const struct model *model = stage->model;
     const char *slash = strrchr(model->file, '/'), *file = slash ? slash + 1 : model->file;
-    if (strcmp(file, "world.lab") == 0 || file[0] == '#') /* These say nothing about the system. */
+    /* These file names do not describe the system. */
+    if (strcmp(file, "world.lab") == 0 || file[0] == '#')
         file = model->look.title;
     if (!past_of(model)->branching)
         return file;
@@ -175,7 +176,8 @@ void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area
         {"n", "partition", "네트워크 단절"},
         {"f", "more", "다른 장애"},
         {"r", "recover", "복구"}};
-    /* Where the row is too narrow, the last of these are left out.  Their keys still work. */
+    /* If the row is too narrow, buttons are omitted from the end of this list. Their keys still
+     * work. */
     static const enum fault_key priority[FAULT_KEYS] = {
         FAULT_KEY_RECOVER,   FAULT_KEY_MORE,      FAULT_KEY_POWER, FAULT_KEY_KILL,
         FAULT_KEY_PARTITION, FAULT_KEY_TERMINATE, FAULT_KEY_FREEZE};
@@ -196,7 +198,8 @@ void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area
                                    .primary = primary && applies && key == FAULT_KEY_RECOVER,
                                    .disabled = !applies, .padded = area.rows >= 3};
         if (key == FAULT_KEY_PARTITION && canvas->large && area.columns < 122)
-            button.label = tr(model->language, button.label, "단절"); /* All seven must fit. */
+            /* All seven buttons must fit. */
+            button.label = tr(model->language, button.label, "단절");
         bool is_rare = key == FAULT_KEY_TERMINATE || key == FAULT_KEY_FREEZE;
         if ((!applies && !canvas->large) || (is_rare && area.columns < 98) ||
             ui_button_width(canvas, &button) > room)

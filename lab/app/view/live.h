@@ -1,12 +1,13 @@
 /*
- * The parts of every screen that shows a running system: the sandbox, a design, the inspector, on
- * call and `serve`.  Each draws from a stage (stage_take), and an empty area draws nothing.
+ * The widgets shared by every screen that shows a running system: the sandbox, system design, the
+ * inspector, on call and `serve`. Each widget draws from a stage (see stage_init), and draws
+ * nothing in an empty area. A typical screen makes these calls in order:
  *
- *     struct rect body = live_header(&stage, canvas, &(struct live_header){.title = "Sandbox"});
- *     live_status_bar(&stage, canvas, &body);
- *     live_caption(canvas, &body, headline, detail);
- *     ... a picture into live_take_rows(&body, rows) ...
- *     live_fault_bar(&stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), true);
+ * - body = live_header(&stage, canvas, &(struct live_header){.title = "Sandbox"});
+ * - live_status_bar(&stage, canvas, &body);
+ * - live_caption(canvas, &body, headline, detail);
+ * - Draw a picture into live_take_rows(&body, rows).
+ * - live_fault_bar(&stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), true);
  */
 #ifndef LAB_APP_VIEW_LIVE_H
 #define LAB_APP_VIEW_LIVE_H
@@ -22,37 +23,41 @@ struct rect live_take_last_rows(struct rect *area, int rows);
 struct live_header {
     const char *title;
     const char *note;  /* NULL shows the file's name and the branch. */
-    const char *right; /* Before the clock, if there is room. */
-    bool cost;         /* The monthly cost goes there instead. */
+    const char *right; /* Shown before the clock, if there is room. */
+    bool cost;         /* Show the monthly cost in place of `right`. */
 };
 /* Draws the title row with the clock and the speed, and returns page_body. */
 struct rect live_header(struct stage *stage, struct canvas *canvas,
                         const struct live_header *header);
-/* "▶ 50.0 s  1× speed", for a screen that calls page_header itself. */
+/* Formats the clock, as in "▶ 50.0 s  1× speed", for a screen that calls page_header itself. */
 const char *live_clock(struct stage *stage);
-/* "50.0 s", "12:03:20": a simulated time as the clock shows it. */
+/* Formats a simulated time as the clock shows it: "50.0 s" or "12:03:20". */
 const char *live_time(struct stage *stage, uint64_t time_ns);
 
-/* Takes two rows and a blank one from the top of `body`.  The detail gets the second row, or
- * follows the bold headline if it needs more room.  Its last sentences go if it still does not fit.
- */
+/* Draws a caption in the top two rows of `body`, and removes them and one blank row from it. The
+ * detail uses the second row, or follows the bold headline if it needs more room. If it still
+ * does not fit, its last sentences are dropped. */
 void live_caption(struct canvas *canvas, struct rect *body, const char *headline,
                   const char *detail);
 
-/* The selected component's name and the buttons of `fault_keys` (keys.h).  With `primary`, recover
- * is the violet button while it applies; the screen then also needs `recover_keys`. */
-int live_fault_bar_rows(const struct canvas *canvas); /* 3 from 120x40, else 1 */
+/* The fault bar shows the selected component's name and the buttons of `fault_keys` (keys.h).
+ * With `primary`, recover is the violet primary button whenever it applies, and the screen must
+ * also bind `recover_keys`. */
+int live_fault_bar_rows(const struct canvas *canvas); /* 3 at 120x40 or larger, otherwise 1. */
 void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area, bool primary);
 
-/* The status of the open system, with its recent history and its faults as markers.  Pass it to
- * status_bar_draw for an area of your own: 4 rows leave out the sparklines. */
+/* Returns the status of the open system, with its recent history and its faults as markers. Pass
+ * it to status_bar_draw to draw it in a custom area. An area of 4 rows omits the sparklines. */
 struct status_bar live_status(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS]);
-/* The rows that the prompt and a message of up to three rows cover at the bottom of the body. */
+/* Returns the number of rows that the prompt and a message of up to three rows cover at the
+ * bottom of the body. */
 int live_foot_rows(const struct model *model, const struct canvas *canvas);
-/* Takes those rows and the status bar's (5 from 120x40, else 2) from the bottom of `body`. */
+/* Draws the status bar above those rows, and removes both from the bottom of `body`. The bar has
+ * 5 rows at 120x40 or larger, and otherwise 2. */
 void live_status_bar(struct stage *stage, struct canvas *canvas, struct rect *body);
 
-/* A heading and one meter for each resource, the busiest first.  Returns the rows that it used. */
+/* Draws a heading and one meter for each resource, the busiest first. Returns the number of rows
+ * used. */
 int live_utilization(struct stage *stage, struct canvas *canvas, struct rect area);
 
 /* --- Events (live_events.c) ------------------------------------------------------------------- */
@@ -66,12 +71,13 @@ struct live_event {
 };
 /* Lists at most `max` events up to the present, the newest first, and returns their number. */
 int live_events_take(struct stage *stage, struct live_event *events, int max);
-/* The newest events, with repeats folded into one line and without those of the startup.  `heading`
- * adds "Events" if there are any, and `log_key` the hint that `l` opens the full log.  Returns the
- * rows that it used. */
+/* Draws the newest events, folding repeats into one line and omitting startup events. `heading`
+ * adds the heading "Events" if there are any, and `log_key` adds the hint that `l` opens the
+ * full log. Returns the number of rows used. */
 int live_events(struct stage *stage, struct canvas *canvas, struct rect area, bool heading,
                 bool log_key);
-/* The latest faults and commands from `start_ns` on, for a chart or a timeline. */
+/* Collects the latest faults and commands since `start_ns` as markers for a chart or a timeline.
+ * Returns their number. */
 int live_markers(struct stage *stage, uint64_t start_ns, struct ui_marker markers[UI_MAX_MARKERS]);
 
 #endif

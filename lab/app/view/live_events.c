@@ -1,4 +1,7 @@
-/* The events of a run: what the components reported, and when the status got worse or better. */
+/*
+ * Lists and draws the events of a run: those that the components reported, and changes in the
+ * system's status.
+ */
 #include "lab/app/view/live.h"
 
 #include <string.h>
@@ -22,7 +25,7 @@ static bool coincides_with(const struct model *model, const struct news *news, e
     return false;
 }
 
-/* An open guess hides the events that would give its answer away. */
+/* Events that would reveal the answer to an unanswered question are hidden. */
 static bool is_visible(const struct stage *stage, const struct news *news)
 {
     const struct part *part = look_part(stage->looks[0], news->who);
@@ -131,7 +134,8 @@ static void add_failure_periods(struct stage *stage, unsigned side, struct event
     }
 }
 
-/* A small pool is full for an instant now and then, so a resource must stay busy for a while. */
+/* A small pool is often exhausted for an instant, so a resource counts as busy only after
+ * several consecutive samples. */
 static void add_busy_periods(struct stage *stage, unsigned side, struct event_list *list)
 {
     const struct look *look = stage->looks[side];
@@ -180,7 +184,7 @@ static int fold_repeats(const struct stage *stage, uint32_t index, bool folded[N
     return count;
 }
 
-/* `brief` folds repeats, and leaves out what the components report while they first start. */
+/* `brief` folds repeats, and omits the events that components report during initial startup. */
 static int list_events(struct stage *stage, struct live_event *events, int max, bool brief)
 {
     const struct model *model = stage->model;

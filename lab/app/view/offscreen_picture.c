@@ -1,4 +1,7 @@
-/* Draws a picture for one case or two, on the screen or off it, and in its form for Guess. */
+/*
+ * Draws a picture for one or two cases, on screen or off screen, including its form for the Guess
+ * step.
+ */
 #include "lab/app/view/offscreen_picture.h"
 
 #include <string.h>
@@ -164,11 +167,13 @@ static const char *meter_text(struct stage *stage, const struct ui_meter *meter)
                        meter->label ? " " : "", UI_LETTER(style | STYLE_BOLD), meter->value);
 }
 
-/* Lists what a box says, with its red and amber amounts first.  Returns the number of lines. */
+/* Lists a box's lines of text, with the red and amber amounts first. Returns the number of
+ * lines. */
 static int box_lines(struct stage *stage, const struct ui_box *box, int columns, const char **lines)
 {
     int count = 0;
-    /* A meter with a style of its own is the box's subject, and not the load of a resource. */
+    /* A meter with an explicit style shows the box's main figure, rather than a resource's
+     * utilization. */
     bool meter_leads = offscreen_meter_has_alarm(&box->meter) || box->meter.style;
     for (int alarms = 1; alarms >= 0; alarms--) {
         for (int i = 0; i < UI_BOX_LINES; i++) {
@@ -194,7 +199,8 @@ int offscreen_row_draw(struct stage *stage, struct canvas *canvas, struct rect a
                        title);
     int end = area.column + area.columns, room = area.columns - ui_width(title) - 1;
     int count = box_lines(stage, box, area.columns - 2, lines);
-    int first = count && ui_width(lines[0]) > room; /* It then gets a row of its own. */
+    /* If the first line does not fit beside the title, it gets its own row. */
+    int first = count && ui_width(lines[0]) > room;
     count = detailed ? count : ui_min(count, 1);
     if (!canvas || area.rows < 1)
         return ui_max(1, first + count);
@@ -236,7 +242,7 @@ static bool boxes_look_alike(const struct ui_box *a, const struct ui_box *b)
 bool picture_cases_look_alike(struct stage *stage)
 {
     static struct offscreen
-        sketches[STAGE_SIDES]; /* They are too large for the web page's stack. */
+        sketches[STAGE_SIDES]; /* Static because they are too large for the web build's stack. */
     const struct ui_parts *left = &sketches[0].parts, *right = &sketches[1].parts;
     size_t used = stage->used;
     bool alike = stage->sides == STAGE_SIDES && !stage->picture->whole;

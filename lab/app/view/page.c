@@ -1,7 +1,8 @@
-/* The header and the margins of home, lessons and meetings. */
+/* Draws the header and computes the margins for the home screen, lessons and meetings. */
 #include "lab/app/view/page.h"
 
-#define SPACED_STEPS 5 /* On a small screen, more steps may have no blanks between them. */
+/* With more steps than this, a small screen may omit the spaces between them. */
+#define SPACED_STEPS 5
 
 struct rect page_body(const struct canvas *canvas)
 {
@@ -83,7 +84,7 @@ struct rect page_header(struct canvas *canvas, const struct page_header *header)
                          : canvas->large ? UI_YOU("outage") " / "
                                          : "";
     int column = ui_text(canvas, row, body.column, limit, STYLE_LINE, prefix);
-    /* The note says where the learner is, so a long title gives way to it. */
+    /* The note shows the learner's progress, so a long title is truncated to make room for it. */
     const char *note = UI_FIT(limit - column - (header->title ? 20 : 3), header->note);
     int note_columns = *note ? ui_width(note) + 2 : 0;
     column =
@@ -91,7 +92,7 @@ struct rect page_header(struct canvas *canvas, const struct page_header *header)
     ui_text(canvas, row, ui_min(column + 3, limit - ui_width(note)), limit, STYLE_MUTED, note);
     if (!canvas->phone || !header->title)
         return body;
-    /* The title was written over the upper row of the steps' targets. */
+    /* The title overwrote the top row of the steps' tap targets, so restore them. */
     for (column = 0; column < canvas->columns; column++)
         canvas_spot(canvas, 0, column, 1, 1, canvas_spot_at(canvas, 1, column));
     canvas_spot(canvas, 0, 0, TAP_ROWS, TAP_COLUMNS, spot_key("Esc"));

@@ -1,24 +1,28 @@
-/* The frame that home, lessons and meetings share: margins, the title row and its tabs. */
+/*
+ * The page frame shared by the home screen, lessons and meetings: margins, the title row and its
+ * tabs.
+ */
 #ifndef LAB_APP_VIEW_PAGE_H
 #define LAB_APP_VIEW_PAGE_H
 
 #include "lab/tui/ui/controls.h"
 
-#define PAGE_TEXT_COLUMNS 114 /* Prose is never wider. */
+#define PAGE_TEXT_COLUMNS 114 /* The maximum width of prose. */
 #define TAP_ROWS          3   /* On a phone, a target of this size is 44 px high and wide. */
 #define TAP_COLUMNS       5
-#define SHORT_PHONE_ROWS  38 /* A phone with fewer rows leaves out what is only context. */
+#define SHORT_PHONE_ROWS  38 /* A phone with fewer rows omits background information. */
 
 /* The area between the header and the key line, inside the margins: rows 3 to 38 of 120x40, rows 2
  * to 22 of 80x24, and on a phone everything below the header. */
 struct rect page_body(const struct canvas *canvas);
 
-/* Narrows a body that is wider than prose may be, and centers it. */
+/* Limits a body to PAGE_TEXT_COLUMNS and centers it. */
 struct rect page_center_body(struct rect body);
 
 struct page_tab {
     const char *label;
-    const char *key; /* A click presses it, and a tab that is not a step shows it.  May be NULL. */
+    /* The key that a click presses. It is displayed unless the tab is a step. May be NULL. */
+    const char *key;
 };
 
 struct page_header {

@@ -1,19 +1,25 @@
-/* A picture of the live screen draws one world; of two cases each gets a half of the screen. */
+/*
+ * The interface of a picture, which is a diagram of one simulated system on the live screen. When
+ * two cases are compared, each gets half of the screen.
+ */
 #ifndef LAB_APP_VIEW_PICTURE_H
 #define LAB_APP_VIEW_PICTURE_H
 
 #include "lab/app/view/frame_context.h"
 #include "lab/tui/canvas/canvas.h"
 
-/* The large number that runs towards the guesses. */
+/* The large running number that is compared with the learner's guesses. */
 struct tally {
     bool known;
     int64_t number; /* In the question's unit. */
-    /* What the number counts, with its unit: "orders at risk". If it is empty, the question's
-     * `label=` or its unit is shown. If the number is not known, this says why. */
+    /* The label of the number, with its unit, such as "orders at risk". If it is empty, the
+     * question's `label=` or its unit is shown. If the number is not known, this gives the
+     * reason. */
     const char *words;
-    enum style style; /* Of the number and the bar. 0 is the style of healthy traffic. */
-    bool provisional; /* It counts something else for now, so `words` wins over `label=`. */
+    /* The style of the number and the bar. 0 selects the style of healthy traffic. */
+    enum style style;
+    /* The number temporarily counts something else, so `words` overrides `label=`. */
+    bool provisional;
 };
 
 static inline struct tally tally_none(const char *why)
@@ -24,17 +30,18 @@ static inline struct tally tally_none(const char *why)
 struct picture {
     const char *name;
     void (*draw)(struct stage *stage, unsigned side, struct canvas *canvas);
-    /* The number while it runs; false: the metric that answers the question is the number.  NULL:
-     * it always is. */
+    /* Computes the running number. If this is NULL or returns false, the metric that answers the
+     * question is used. */
     bool (*count)(struct stage *stage, unsigned side, struct tally *tally);
-    const char *unit;   /* what LOST counts, where that is not the unit of the question */
-    bool whole;         /* draws both cases by itself */
-    bool machines;      /* calls stores by their machines, and so do the news beside it */
-    unsigned records;   /* What must be recorded for it, such as RECORDS_WIRE. */
-    bool has_time_axis; /* Explore draws no timeline below it. */
+    const char *unit; /* The unit of the "lost" count, if it differs from the question's unit. */
+    bool whole;       /* The picture draws both cases itself. */
+    /* The picture and the events beside it refer to data stores by their host names. */
+    bool machines;
+    unsigned records;   /* The data that must be recorded for this picture, such as RECORDS_WIRE. */
+    bool has_time_axis; /* The Explore step draws no timeline below this picture. */
     /* How many items the learner can select in Explore (stage.selected). May be NULL. */
     unsigned (*count_items)(const struct stage *stage);
-    /* The rows that a picture needs, if it cannot lose detail.  May be NULL. */
+    /* Returns the number of rows needed by a picture that cannot omit detail. May be NULL. */
     int (*rows)(const struct stage *stage, int columns);
 };
 

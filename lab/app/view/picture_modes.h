@@ -1,11 +1,11 @@
 /*
- * A lesson's picture as Guess, Why and Fix show it.  Each function draws `stage->picture` from the
- * top of `area`, without host tags and dot legends, and returns the rows that it used.  The picture
- * takes at most PICTURE_MAX_ROWS and shrinks to fit, so pass all the rows that it may have.
+ * Draws a lesson's picture for the Guess, Why and Fix steps. Each function draws `stage->picture`
+ * from the top of `area`, without host tags and dot legends, and returns the number of rows used.
+ * The picture uses at most PICTURE_MAX_ROWS and shrinks to fit, so pass all available rows.
  *
- * The `_rows` functions draw nothing.  They return what the drawing function would, and use the
- * canvas only for its traits.  The result exceeds `area.rows` if even the smallest form does not
- * fit.
+ * The `_rows` functions draw nothing. They return what the drawing function would return, and use
+ * the canvas only for its display settings. The result exceeds `area.rows` if even the smallest
+ * form does not fit.
  */
 #ifndef LAB_APP_VIEW_PICTURE_MODES_H
 #define LAB_APP_VIEW_PICTURE_MODES_H
@@ -13,7 +13,7 @@
 #include "lab/app/view/picture.h"
 #include "lab/tui/ui/text.h"
 
-#define PICTURE_MAX_ROWS     9 /* Of one case, without its heading and its callouts. */
+#define PICTURE_MAX_ROWS     9 /* The height of one case, excluding its heading and callouts. */
 #define PICTURE_MAX_CALLOUTS 2
 
 /* --- Guess ------------------------------------------------------------------------------------ */
@@ -34,7 +34,7 @@ struct picture_callout {
 
 struct callout_layout {
     int rows;
-    bool all_found; /* A callout that has no part is still listed below the picture. */
+    bool all_found; /* A callout whose target is not found is still listed below the picture. */
 };
 
 /* Draws the cases that the callouts name, or all cases if they name none.  Everything that no

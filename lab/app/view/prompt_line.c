@@ -1,4 +1,4 @@
-/* The line in which a command or a file name is typed. */
+/* Draws the prompt line, in which the user types a command or a file name. */
 #include "lab/app/view/chrome.h"
 
 #include <stdio.h>

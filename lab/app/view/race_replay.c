@@ -1,4 +1,4 @@
-/* Selects a pair of requests and draws their collision.  See race_replay.h. */
+/* Selects a pair of racing requests and draws their interleaved steps. */
 #include "lab/app/view/race_replay.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
 #define TIME_COLUMNS    7
 #define TEXT_BYTES      512
 
-/* Returns a bit for each kind of anomaly whose metric a lesson's paragraph has in braces. */
+/* Returns a bit for each kind of anomaly whose metric appears in braces in a lesson's paragraph. */
 static unsigned topic_kinds(const char *topic)
 {
     unsigned kinds = 0;
@@ -92,7 +92,8 @@ const struct race_replay *collision_view_read(struct collision_view *view,
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* One or more rows that share a place on the screen.  The texts are indexed by race_replay_side. */
+/* One or more replay rows that are drawn on the same line. The texts are indexed by
+ * race_replay_side. */
 struct line {
     const struct race_replay_row *row; /* The row with the arrow, or else the last one. */
     enum race_replay_bar bars[2];
@@ -107,7 +108,8 @@ struct layout {
     struct line lines[RACE_REPLAY_ROWS_MAX];
 };
 
-/* The least important rows are omitted first.  Nothing after the anomaly can have caused it. */
+/* Ranks a row so that the least important rows can be omitted first. Rows after the anomaly rank
+ * lowest, because they cannot have caused it. */
 static int importance(const struct race_replay *collision, const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
@@ -127,7 +129,8 @@ static int importance(const struct race_replay *collision, const struct race_rep
     if (collision->kind == ANOMALY_LOST_UPDATE && row->side == RACE_REPLAY_B && type == STEP_UPDATE)
         return 3;
     if (step_class_of(type) == STEP_CLASS_LOCK || type == STEP_ABSENT)
-        return 2 + (type == STEP_UNLOCK && row->bars[!row->side] == BAR_WAITS); /* A handover. */
+        /* The lock passes to the waiting request. */
+        return 2 + (type == STEP_UNLOCK && row->bars[!row->side] == BAR_WAITS);
     return 1 + (row->tone != NOTE_PLAIN);
 }
 
@@ -152,7 +155,7 @@ static void row_text_add(struct text *text, const struct layout *layout,
     struct race_replay_row copy = *row;
     const char *code = collision_code_fit(&copy, columns), *note = row->note;
     const bool fits = ui_width(code) + 2 + ui_width(note) <= columns;
-    /* The arrow already shows the value that was read, so it is not worth another line. */
+    /* The arrow already shows the value that was read, so the note does not need another line. */
     if (!fits && !layout->stacked && row->arrow_replaces_note && row->tone == NOTE_VALUE)
         note = "";
     if (layout->stacked && row->side != RACE_REPLAY_BETWEEN)
@@ -337,7 +340,8 @@ static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect a
         const char *name = collision->sides[side].title;
         if (!layout->stacked && strcmp(process, collision->sides[!side].process) != 0 &&
             ui_width(name) + ui_width(tag) + 9 > layout->box_columns)
-            name = stage_print(stage, "%c", 'A' + side); /* The process matters more. */
+            /* The process name takes priority over the request's title. */
+            name = stage_print(stage, "%c", 'A' + side);
         if (layout->stacked)
             ui_text_ellipsis(
                 canvas, area.row + side, area.column, area.column + area.columns, STYLE_STRONG,
@@ -383,7 +387,8 @@ void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area
              in_seconds ? tr(stage->model->language, "s", "초") : "ms");
     for (const struct line *line = layout.lines; line < layout.lines + layout.count; line++) {
         memcpy(previous, time, sizeof time);
-        /* Seconds are those of the run's clock, and milliseconds count from the first step. */
+        /* Times in seconds use the run's clock, but times in milliseconds are relative to the
+         * first step. */
         const uint64_t time_ns = line->row->time_ns + (in_seconds ? collision->start_ns : 0);
         text_add_fixed(&TEXT(time), (int64_t)(time_ns / (in_seconds ? MS_NS : MS_NS / 10)),
                        in_seconds ? 3 : 1);

@@ -1,4 +1,7 @@
-/* The collision view: two requests side by side in time, with the shared state between them. */
+/*
+ * The collision view, which replays two racing requests side by side on a timeline, with the shared
+ * state between them.
+ */
 #ifndef LAB_APP_VIEW_RACE_REPLAY_H
 #define LAB_APP_VIEW_RACE_REPLAY_H
 
@@ -17,13 +20,13 @@ struct collision_view {
     struct race_replay collision;
 };
 
-/* Lists the pairs of the variants in `mask`, alternating between variants and kinds.  A kind comes
- * first if `topic` names its metric. */
+/* Lists the request pairs of the variants in `mask`, alternating between variants and anomaly
+ * kinds. A kind comes first if `topic` names its metric. */
 void collision_view_open(struct collision_view *view, struct session *session, unsigned mask,
                          const char *topic);
 void collision_view_step(struct collision_view *view, int by);
-/* Returns the selected pair, which is replayed only once.  The view must have a pair.  `label` is
- * a stage's, or NULL. */
+/* Returns the replay of the selected pair, which is computed once and cached. The view must have
+ * at least one pair. `label` is a stage's label callback, or NULL. */
 typedef const char *collision_label(const struct model *model, const char *name);
 const struct race_replay *collision_view_read(struct collision_view *view,
                                               const struct model *model, collision_label *label);
@@ -36,13 +39,14 @@ void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area
 /* --- Shared with race_replay_summary.c ----------------------------------------------------------
  */
 
-/* Shortens a step that is too wide.  It loses its variable, and then its options. */
+/* Shortens a step that is too wide by dropping its variable and then its options. */
 const char *collision_code_fit(struct race_replay_row *row, int columns);
 /* Draws the shared value in the middle of `area`, with an arrow to or from the row's request. */
 void collision_arrow_draw(struct canvas *canvas, struct rect area,
                           const struct race_replay_row *row, bool red);
-/* A fault of one side's process belongs in that side's box, because a rule across both boxes would
- * suggest that it struck the other side too.  Returns the note without the name, or NULL. */
+/* Returns the fault's description without the process name if the fault hit only this side's
+ * process, and NULL otherwise. Such a fault is drawn in that side's box, because a rule across
+ * both boxes would suggest that it hit both. */
 const char *collision_own_fault(const struct race_replay *collision,
                                 const struct race_replay_row *row, int side);
 

@@ -1,4 +1,4 @@
-/* Reduces a collision and draws it with callouts.  See race_replay_summary.h. */
+/* Reduces a race between two requests to its essential steps, and draws them with callouts. */
 #include "lab/app/view/race_replay_summary.h"
 
 #include <string.h>
@@ -26,7 +26,7 @@ enum rank {
 struct summary_step {
     struct race_replay_row row;
     enum race_replay_bar bars_after[2];
-    const struct picture_callout *callout; /* Or NULL. */
+    const struct picture_callout *callout; /* May be NULL. */
     enum rank rank;
     const char *text;
     int top, text_rows; /* The top is relative to the drawing. */
@@ -46,13 +46,13 @@ static enum rank rank_of(const struct race_replay *collision, const struct race_
 {
     const enum step_type type = row->step.type;
     const bool is_deadlock = collision->kind == ANOMALY_DEADLOCK;
-    if (row->wrong) /* Between the requests, it is only a later victim. */
+    if (row->wrong) /* A wrong row that belongs to neither request is only a later consequence. */
         return row->side == RACE_REPLAY_BETWEEN ? RANK_HIDDEN : RANK_REQUIRED;
     if (row->tone == NOTE_FAILURE || (is_deadlock && row->tone == NOTE_WAITS))
         return RANK_FAILURE;
     if (row->side == RACE_REPLAY_BETWEEN)
         return row->tone == NOTE_PLAIN ? RANK_HIDDEN : RANK_EVENT;
-    if (row->arrow != ARROW_ABSENT) /* The locks of new rows play no part in a deadlock. */
+    if (row->arrow != ARROW_ABSENT) /* Locks on newly inserted rows are irrelevant to a deadlock. */
         return is_deadlock && type == STEP_INSERT ? RANK_HIDDEN : RANK_SHARED;
     if (step_class_of(type) == STEP_CLASS_QUEUE)
         return RANK_SHARED;
@@ -158,7 +158,7 @@ static bool is_red(const struct race_replay_row *row)
 
 static const char *step_note(const struct summary_layout *layout, const struct race_replay_row *row)
 {
-    /* The arrow has the value of a read, and a callout says what is wrong with it. */
+    /* The arrow shows the value that was read, and a callout explains what is wrong with it. */
     if (row->arrow == ARROW_READ) {
         const bool is_redundant = is_red(row) ? layout->greyed : row->arrow_replaces_note;
         return is_redundant && !layout->stacked ? "" : row->note;
@@ -197,7 +197,8 @@ static int callout_columns(const struct summary_layout *layout)
     return ui_min(CALLOUT_COLUMNS, layout->text_columns - (layout->stacked ? 0 : CALLOUT_INDENT));
 }
 
-/* A callout delays only its own request, so the other one goes on beside it. */
+/* Assigns each step its row and returns the total height. A callout pushes down only its own
+ * request's steps, so the other request continues beside it. */
 static int place_steps(struct summary_layout *layout)
 {
     int next = 1 + layout->padding, free_from[2] = {0, 0};
@@ -251,7 +252,8 @@ static struct summary_layout *summary_lay_out(struct stage *stage, const struct 
                                               struct rect area,
                                               const struct collision_summary *summary)
 {
-    static struct summary_layout layout; /* It is too large for the web page's stack. */
+    /* Static because it is too large for the web build's stack. */
+    static struct summary_layout layout;
     layout.stage = stage;
     layout.collision = summary->collision;
     layout.greyed = summary->callout_count > 0;

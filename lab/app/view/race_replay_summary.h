@@ -1,5 +1,8 @@
-/* A collision reduced to what caused it: the lock, the reads and writes of the shared value, and
- * the commits.  It has no times, and callouts open room below the steps that they name. */
+/*
+ * A summary of a race between two requests, reduced to the steps that caused it: the lock, the
+ * reads and writes of the shared value, and the commits. It shows no times, and callouts are
+ * inserted below the steps that they refer to.
+ */
 #ifndef LAB_APP_VIEW_RACE_REPLAY_SUMMARY_H
 #define LAB_APP_VIEW_RACE_REPLAY_SUMMARY_H
 
@@ -8,11 +11,13 @@
 
 struct collision_summary {
     const struct race_replay *collision;
-    const struct picture_callout *callouts; /* Their parts are names of race_replay_part_row(). */
+    /* Each callout's `part` is a name that race_replay_part_row() accepts. */
+    const struct picture_callout *callouts;
     int callout_count;
 };
 
-/* Both omit minor steps to fit into the area.  The rows exceed it if even that is not enough. */
+/* Both functions omit minor steps to fit the area. The returned height exceeds the area if the
+ * required steps alone do not fit. */
 struct callout_layout collision_summary_rows(struct stage *stage, const struct canvas *canvas,
                                              struct rect area,
                                              const struct collision_summary *summary);

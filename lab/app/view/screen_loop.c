@@ -1,4 +1,4 @@
-/* The one loop behind every screen. See screen_loop.h. */
+/* The event loop that all screens share. It dispatches input, advances the model and redraws. */
 #include "lab/app/view/screen_loop.h"
 
 #include <stdio.h>
@@ -17,7 +17,7 @@
 #include "lab/tui/term/host.h"
 #include "lab/tui/term/wall_clock.h"
 
-/* A frame works for at most this much of its 33 ms, so keys never wait longer. */
+/* Each 33 ms frame spends at most this long on simulation, which bounds the input latency. */
 #define FRAME_WORK_NS (20 * MS_NS)
 #define TABLE_WORK_NS                                                                              \
     (30 * MS_NS) /* The learner is waiting for a table, so it gets the whole frame. */
@@ -41,7 +41,7 @@ static void after_update(struct screen_loop *screen)
     loop_want_ticks(screen->loop, update_wants_ticks(&screen->model));
 }
 
-/* A phone can paste only into a field, so home's fields accept a link too. */
+/* A phone can paste only into a text field, so the fields of the home screen also accept a link. */
 static bool open_pasted_link(struct screen_loop *screen, const struct key *key)
 {
     static char address[PASTE_BYTES];
@@ -89,8 +89,8 @@ static void on_tick(void *user)
     TELL_LISTENERS(&screen->model, tick, &screen->model);
 }
 
-/* On call, Ctrl-C interrupts the running command, as in a shell. Elsewhere it exits, except
- * in the web page, where people press it to copy. */
+/* In an on-call incident, Ctrl-C interrupts the running command, as in a shell. Elsewhere it
+ * exits, except in the web page, where users press it to copy. */
 static void on_interrupted(void *user)
 {
     struct screen_loop *screen = user;
@@ -100,7 +100,7 @@ static void on_interrupted(void *user)
         loop_stop(screen->loop, 130);
 }
 
-/* page/main/lab.js lists the requests. */
+/* Handles a request from the web page. page/main/lab.js lists the requests. */
 static void on_request(void *user, const char *request)
 {
     struct screen_loop *screen = user;
@@ -142,7 +142,8 @@ static void on_draw(void *user)
     struct model *model = &screen->model;
     if (!model->redraw)
         return;
-    if (model->screen->shows & SHOWS_LESSONS) /* Home's card would be blank until the next frame. */
+    /* Otherwise, the home screen's card would be blank until the next frame. */
+    if (model->screen->shows & SHOWS_LESSONS)
         TELL_LISTENERS(model, time, model, 0);
     if (model->reduces_motion)
         model->drive.beat = 0;

@@ -1,4 +1,7 @@
-/* Runs a model in the terminal: keys, the mouse and time update it, and the view draws it. */
+/*
+ * Runs a model in the terminal. Key, mouse and timer events update the model, and the view draws
+ * it.
+ */
 #ifndef LAB_APP_VIEW_SCREEN_LOOP_H
 #define LAB_APP_VIEW_SCREEN_LOOP_H
 
@@ -15,16 +18,18 @@ struct screen_loop {
     bool is_hidden; /* The web page is in a hidden tab. */
     void *user;
     void (*drawn)(struct screen_loop *screen);
-    void (*go)(struct model *model, const char *address); /* The web page asks for an address. */
-    void (*updated)(struct screen_loop *screen); /* It follows each key, frame and pasted line. */
+    /* Called when the web page navigates to an address. */
+    void (*go)(struct model *model, const char *address);
+    void (*updated)(struct screen_loop *screen); /* Called after each key, frame and pasted line. */
     void (*file_changed)(struct model *model, const char *path);
-    /* It runs while the terminal is still open, and must call screen_loop_close. */
+    /* Called while the terminal is still open. It must call screen_loop_close. */
     void (*ended)(void *screen);
 };
 
 /* Returns false if the terminal cannot be used. */
 bool screen_loop_open(struct screen_loop *screen, struct screen_options options);
-/* Runs, closes and returns the exit status. In the web page it calls `ended` but never returns. */
+/* Runs the loop, closes it and returns the exit status. In the web build, it calls `ended` but
+ * never returns. */
 int screen_loop_run(struct screen_loop *screen);
 void screen_loop_close(void *user);
 

@@ -1,4 +1,4 @@
-/* The status bar: the table of its fields, and how it is drawn. */
+/* Defines the status bar's fields, lays them out and draws them. */
 #include "lab/app/view/status_bar.h"
 
 #include <string.h>
@@ -12,14 +12,14 @@
 #define MAX_NAME_COLUMNS 26
 #define PHONE_FIELDS     2
 #define ALL_FIELDS       ((1U << STATUS_FIELDS) - 1)
-#define MIN_WIDE_COLUMNS 76  /* A narrower bar is that of a phone. */
+#define MIN_WIDE_COLUMNS 76  /* A narrower bar uses the phone layout. */
 #define MIN_BAND_COLUMNS 100 /* A narrower bar has no padding and no charts. */
 
 /* --- The table -------------------------------------------------------------------------------- */
 
 enum label_length { KEEP_LABEL, SHORT_LABEL, FULL_LABEL };
 
-/* The first labels are those of the fields. The others replace one in certain systems. */
+/* The first labels belong to the fields. The others replace a field's label in certain systems. */
 enum { LABEL_WRONG = STATUS_FIELDS, LABEL_PUBLISH, LABEL_UPDATE_DELAY, LABEL_UPDATES, LABELS };
 
 static const struct label {
@@ -38,12 +38,13 @@ static const struct label {
 
 enum form_use { ALWAYS, IF_WRONG, IF_STACKED };
 
-/* The lengths of all fields, the most important first. A value gets the room of its `sample`,
- * whatever it is now. The names of the cases take their turn at NAME_TURN. */
+/* The forms that the fields can take, in order of priority. A value gets the width of its
+ * `sample`, regardless of its current value. The case names get their width at the NAME_TURN
+ * entry. */
 #define NAME_TURN       STATUS_FIELDS
 #define PHONE_NAME_TURN (STATUS_FIELDS + 1)
 static const struct form {
-    int field; /* An enum status_field, or a turn of the names. */
+    int field; /* An enum status_field, NAME_TURN or PHONE_NAME_TURN. */
     enum label_length label;
     struct words sample;
     enum form_use use;
@@ -89,7 +90,7 @@ const char *status_bar_lost_label(const struct status_bar *bar)
     return labels[wrong && !lost ? LABEL_WRONG : STATUS_LOST].full.in[bar->language];
 }
 
-/* The latency of a publisher ends at the broker, so it leaves out the time in the queue. */
+/* A publisher's latency ends at the broker, so it excludes the time in the queue. */
 static bool only_publishes(const struct status_bar *bar)
 {
     const struct look *look = bar->stage ? bar->stage->looks[0] : NULL;
@@ -101,7 +102,7 @@ static bool only_publishes(const struct status_bar *bar)
     return bar->cases[0].status->lost_unit == STATUS_MESSAGES;
 }
 
-/* Only a route can make data wrong, so other systems need no room for that label. */
+/* Only a route can produce incorrect data, so other systems need no room for the "wrong" label. */
 static bool may_be_wrong(const struct status_bar *bar)
 {
     const struct look *look = bar->stage ? bar->stage->looks[0] : NULL;
@@ -117,7 +118,8 @@ static const char *label_of(const struct status_bar *bar, enum status_field fiel
     const struct label *label = &labels[field];
     bool updates = status_bar_counts_updates(bar);
     if (field == STATUS_LOST && may_be_wrong(bar))
-        label = &labels[LABEL_WRONG]; /* This is the longer of the two that the field may show. */
+        /* This is the longer of the two labels that the field may show. */
+        label = &labels[LABEL_WRONG];
     else if (field == STATUS_LATENCY && (updates || only_publishes(bar)))
         label = &labels[updates ? LABEL_UPDATE_DELAY : LABEL_PUBLISH];
     else if (field == STATUS_THROUGHPUT && updates)
@@ -126,7 +128,8 @@ static const char *label_of(const struct status_bar *bar, enum status_field fiel
         ->in[bar->language];
 }
 
-/* The label of the question's counter stays while that counter is still 0. */
+/* Returns the unit of incorrect data that the question asks about, so that its label is shown
+ * even while the count is 0. */
 static enum status_unit asked_wrong_unit(const struct question *question)
 {
     enum status_unit asked = 0;
@@ -148,7 +151,7 @@ struct status_bar status_bar_of(const struct stage *stage)
     for (unsigned i = 0; i < bar.case_count; i++)
         bar.cases[i] = (struct status_case){&stage->looks[i]->status,
                                             &stage->looks[i]->tracks.status, stage->cases[i]};
-    /* A question may also count seconds or connections, which are never what is lost. */
+    /* A question may also count seconds or connections, which are never the unit of lost data. */
     if (stage->unit &&
         (strcmp(stage->unit, "orders") == 0 || strcmp(stage->unit, "messages") == 0) &&
         bar.cases[0].status->lost_unit != STATUS_DELIVERIES)
@@ -170,7 +173,7 @@ static struct ui_band_layout lay_out(const struct status_bar *bar, unsigned fiel
     for (const struct form *form = forms; form < forms + FORMS; form++) {
         bool applies =
             form->use == ALWAYS || (form->use == IF_WRONG ? may_be_wrong(bar) : !bar->one_row);
-        /* The two fields of a phone must both have appeared before a name grows. */
+        /* On a phone, both fields must be placed before the case names get more width. */
         if (form->field == (fields == ALL_FIELDS ? NAME_TURN : PHONE_NAME_TURN))
             wanted[count++] = (struct ui_band_form){NAME_FIELD, NULL, name_columns};
         else if (applies && (fields >> form->field & 1))
@@ -192,8 +195,8 @@ static bool got_worse(const struct status_bar *bar, enum status_field field)
     return false;
 }
 
-/* A phone shows the first two fields that got worse, and fills up with latency and throughput.
- * If the names leave room for only one, it is the first. */
+/* A phone shows the first two unhealthy fields, and fills any remaining slots with latency and
+ * throughput. If the case names leave room for only one field, it shows the first. */
 static struct ui_band_layout lay_out_phone(const struct status_bar *bar, int name_columns,
                                            int columns)
 {

@@ -1,4 +1,6 @@
-/* The status fields over time: the series of the sparklines, and the charts of a tall screen. */
+/*
+ * Builds the time series of the status fields for sparklines, and draws the charts on tall screens.
+ */
 #include "lab/app/view/status_bar.h"
 
 #include <stdio.h>
@@ -6,12 +8,13 @@
 #include "lab/tui/ui/controls.h"
 #include "lab/tui/ui/diagram.h"
 
-#define ROWS_ABOVE_CHART 35 /* of a 120x40 screen, everything but the band */
+#define ROWS_ABOVE_CHART 35 /* The rows of a 120x40 screen without the status bar. */
 #define LABEL_COLUMNS    22
-#define GUTTER           8 /* of every chart's gridline labels, so that all share one time axis */
-#define MIN_ROWS         3 /* two gridlines and the zero line */
+/* The width of every chart's gridline labels, so that all charts share one time axis. */
+#define GUTTER   8
+#define MIN_ROWS 3 /* Two gridlines and the zero line. */
 
-/* --- series ----------------------------------------------------------------------------------- */
+/* --- Series ----------------------------------------------------------------------------------- */
 
 static int64_t point_value(const struct system_status *sample, const struct system_status *previous,
                            enum status_field field)
@@ -22,7 +25,8 @@ static int64_t point_value(const struct system_status *sample, const struct syst
         return sample->values[field];
     uint64_t span_ns = sample->now_ns - (previous ? previous->now_ns : 0);
     int64_t added = sample->values[field] - (previous ? previous->values[field] : 0);
-    /* The present may lie just after a sample, where one failure would look like a high rate. */
+    /* The current time may be just after a sample, where a single failure would look like a high
+     * rate. */
     span_ns = span_ns < SECOND_NS / 2 ? SECOND_NS / 2 : span_ns;
     return added > 0 ? ((int64_t)SECOND_NS * added + (int64_t)span_ns - 1) / (int64_t)span_ns : 0;
 }
@@ -55,25 +59,27 @@ void status_series_take(struct status_series *to, const struct status_bar *bar, 
     for (uint32_t i = first; i <= samples; i++) {
         const struct system_status *sample = i < samples ? &history->samples[i] : now;
         int64_t value = point_value(sample, previous, field);
-        /* What was missing while a store was down, but has come back, was never lost. */
+        /* Data that was missing while a data store was down, but has since come back, was never
+         * lost. */
         if (field == STATUS_LOST && value > now->values[field])
             value = now->values[field];
         if (field == STATUS_LOST && status_is_wrong(now) && sample->lost_unit != now->lost_unit)
-            value = 0; /* That sample counted something other than what the label says. */
+            value = 0; /* That sample counted a different unit than the label shows. */
         enum style style = field <= STATUS_FAILURES && value == 0
                                ? STYLE_STRONG
                                : status_sample_style(bar, sample, history, field);
         int last = sample->now_ns >= end_ns ? count - 1
                                             : (int)((double)(sample->now_ns - bar->start_ns) /
                                                     (double)(end_ns - bar->start_ns) * count);
-        /* A busy pool is full for an instant now and then, so a bar needs two samples to rise. */
+        /* A busy pool is often exhausted for an instant, so each point averages two samples. */
         if (field == STATUS_CAPACITY && sample != now) {
             value = previous ? (value + previous->values[field]) / 2 : value;
             style = ui_utilization_style(value, 100);
         }
         bool is_worse = last < filled && (field == STATUS_THROUGHPUT ? value < to->values[last]
                                                                      : value > to->values[last]);
-        /* Rates need a whole second, and the last point is always the value beside the series. */
+        /* A rate needs a whole second of data. The last point always equals the value shown
+         * beside the series. */
         if (field == STATUS_THROUGHPUT && sample->now_ns < SECOND_NS && sample != now)
             continue;
         if (is_worse || (sample == now && last < filled && field != STATUS_FAILURES))
@@ -92,7 +98,7 @@ void status_series_take(struct status_series *to, const struct status_bar *bar, 
     to->series.max = scale_of(to, field);
 }
 
-/* --- charts ----------------------------------------------------------------------------------- */
+/* --- Charts ----------------------------------------------------------------------------------- */
 
 struct axis_format {
     enum status_field field;
@@ -193,7 +199,8 @@ void status_chart_draw(struct canvas *canvas, struct rect area, const struct sta
     field_chart(canvas, area, bar, side, field, extent_of(bar, field).max, labelled);
 }
 
-/* A field that stayed at zero is a line of text.  The one that was unhealthy longest is taller. */
+/* Distributes the rows among the fields. A field that stayed at zero gets one line of text, and
+ * the field that was unhealthy the longest gets a taller chart. */
 static void share_rows(int rows[STATUS_FIELDS], const struct extent extents[STATUS_FIELDS],
                        int available, bool fills)
 {
@@ -252,7 +259,8 @@ void status_charts_draw(struct canvas *canvas, struct rect area, const struct st
 {
     struct extent extents[STATUS_FIELDS];
     int columns = bar->case_count > 1 ? (area.columns - 4) / 2 : area.columns;
-    if (area.rows > STATUS_CHART_ROWS) /* A blank row sets the charts off from what is above. */
+    /* A blank row separates the charts from the content above. */
+    if (area.rows > STATUS_CHART_ROWS)
         area.row++, area.rows--;
     for (int i = 0; i < STATUS_FIELDS; i++)
         extents[i] = extent_of(bar, (enum status_field)i);

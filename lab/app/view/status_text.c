@@ -1,4 +1,4 @@
-/* The units, names and durations that the status bar shares with other screens. */
+/* Formats the units, names and durations that the status bar shares with other screens. */
 #include "lab/app/view/status_bar.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* The values of the status bar: their styles, and their words in several lengths. */
+/* Chooses the style of each status bar value, and formats it in several lengths. */
 #include "lab/app/view/status_bar.h"
 
 #include <stdarg.h>
@@ -28,8 +28,9 @@ static bool is_below_load(const struct system_status *status)
     return missing > 2 && 10 * missing > status->offered && !in_flight;
 }
 
-/* A short stall delays some responses into the next second. Unless requests fail or wait for long,
- * throughput therefore falls short only if it also did so a second earlier. */
+/* Returns whether throughput is below the offered load. A short stall delays some responses into
+ * the next second, so unless requests fail or are slow, the shortfall must also have existed a
+ * second earlier. */
 static bool falls_short(const struct system_status *status, const struct status_history *history)
 {
     if (status->response != STATUS_RESPONDING)
@@ -43,7 +44,7 @@ static bool falls_short(const struct system_status *status, const struct status_
     return count > 0 && is_below_load(&history->samples[count - 1]);
 }
 
-/* Users who only hold their connections open send nothing that could succeed. */
+/* Clients that only keep their connections open send no requests that could succeed. */
 static bool has_load(const struct system_status *status)
 {
     return status->offered > 0 || status->sent > 0;
@@ -70,8 +71,9 @@ enum style status_sample_style(const struct status_bar *bar, const struct system
     return style == STYLE_FLOW ? STYLE_STRONG : style;
 }
 
-/* A paused picture shows one instant, which an average would contradict. The sandbox also lists
- * the averages, so there the instant wins only if requests are waiting for the resource. */
+/* Returns the busiest resource. A paused picture shows one instant, which an average would
+ * contradict. The sandbox also lists the averages, so it uses the instantaneous value only if
+ * requests are waiting for the resource. */
 static struct status_peak peak_of(const struct status_bar *bar, const struct system_status *status)
 {
     if (bar->paused && status->instant.component && (bar->one_row || status->instant_has_queue))
@@ -93,13 +95,13 @@ enum style status_style(const struct status_bar *bar, const struct system_status
     return style == STYLE_FLOW ? STYLE_STRONG : style;
 }
 
-/* --- Words ------------------------------------------------------------------------------------ */
+/* --- Text ------------------------------------------------------------------------------------- */
 
-/* A value in several lengths, the longest first. What follows the number is muted. */
+/* A value formatted in several lengths, the longest first. The text after the number is muted. */
 struct value_words {
     char lengths[MAX_LENGTHS][WORDS_BYTES];
     int count;
-    int columns; /* The room for the value. */
+    int columns; /* The width available for the value. */
     enum style style;
 };
 
@@ -113,7 +115,7 @@ __attribute__((format(printf, 2, 3))) static void add_length(struct value_words 
     va_end(arguments);
 }
 
-/* Adds the count alone, and then a rounded one for a count that has outgrown its room. */
+/* Adds the exact count, followed by abbreviated forms for when it does not fit. */
 static void add_count(struct value_words *words, int64_t count, const char *unit,
                       enum language language)
 {
@@ -143,7 +145,8 @@ static void total_words(struct value_words *words, const struct status_bar *bar,
                        : wrong                  ? ""
                        : bar->lost_unit         ? bar->lost_unit
                                                 : units[status->lost_unit];
-    /* A unit needs room beside a usual count, so that it does not vanish as the count grows. */
+    /* The unit is shown only if it fits beside a five-digit count, so that it does not vanish as
+     * the count grows. */
     if (!wrong && !bar->one_row &&
         ui_width("00,000 ") + ui_width(tr(language, unit, "건")) <= words->columns)
         add_length(words, "%s" UI_MUTED("%s%s"), GROUPED((uint64_t)count), tr(language, " ", ""),
@@ -169,7 +172,8 @@ static void latency_words(struct value_words *words, const struct status_bar *ba
     if (status_bar_counts_updates(bar)) {
         add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "if shown", "(표시된 것만)"));
     } else if (status->failing && !status->hidden[STATUS_FAILURES]) {
-        /* While requests fail, a p99 of the others must not read as the latency of all of them. */
+        /* While requests are failing, the p99 of the successful ones must not be mistaken for
+         * that of all requests. */
         add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "of successes", "(성공 요청)"));
         add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "success", "(성공)"));
     }
@@ -199,7 +203,8 @@ static void throughput_words(struct value_words *words, const struct status_bar 
                    UI_FIT(words->columns - ui_width(rate.digits) - ui_width("/s "),
                           tr(language, "with retries", "(재시도 포함)"),
                           tr(language, "+ retries", "(재시도)")));
-    else if (status->lost_unit == STATUS_MESSAGES) /* They are not necessarily consumed. */
+    /* Published messages are not necessarily consumed. */
+    else if (status->lost_unit == STATUS_MESSAGES)
         add_length(words, "%s/s " UI_MUTED("%s"), rate.digits, tr(language, "published", "발행"));
     add_count(words, successful, "/s", language);
 }
@@ -214,7 +219,7 @@ static const char *owner_name(const struct status_bar *bar, const struct system_
     return bar->stage ? stage_who(bar->stage, name) : name;
 }
 
-/* Korean names a thing before its amount. `owner` may be empty. */
+/* Korean puts the name before the amount. `owner` may be empty. */
 static void add_utilization(struct value_words *words, enum language language, const char *percent,
                             const char *owner, const char *resource)
 {
@@ -242,15 +247,15 @@ static void capacity_words(struct value_words *words, const struct status_bar *b
     if (peak.percent > 0) { /* When everything is idle, no component is the busiest. */
         add_utilization(words, bar->language, percent, owner,
                         resource_label(peak.type, peak.peer_kind, bar->language));
-        /* "connections" is the clearer word, so the owner goes before that word is replaced. */
+        /* "connections" is clearer than its abbreviation, so the owner is dropped first. */
         if (peak.type == RESOURCE_CONNECTIONS && !bar->component_names)
             add_utilization(words, bar->language, percent, "",
                             resource_name(peak.type, bar->language));
         else
             add_utilization(words, bar->language, percent, owner, brief);
     }
-    /* Without its owner, the resource would seem to belong to the selected component. A lesson has
-     * no selection, so it needs the resource more. */
+    /* Without its owner, the resource would seem to belong to the selected component. A lesson
+     * has no selection, so it keeps the resource instead. */
     add_utilization(words, bar->language, percent, "",
                     bar->component_names && peak.percent > 0 ? owner : brief);
     add_length(words, "%s", percent);

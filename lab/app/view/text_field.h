@@ -1,4 +1,4 @@
-/* A field for a name or a sentence, in which the cursor can move. */
+/* Draws a single-line text field with a cursor. */
 #ifndef LAB_APP_VIEW_TEXT_FIELD_H
 #define LAB_APP_VIEW_TEXT_FIELD_H
 

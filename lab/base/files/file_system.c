@@ -1,3 +1,4 @@
+/* Opens and lists files on disk, and falls back to the built-in files. */
 #include "lab/base/files/file_system.h"
 
 #include <dirent.h>

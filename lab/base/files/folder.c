@@ -1,6 +1,4 @@
-/*
- * A folder of files that the program made.  See folder.h.
- */
+/* Writes an export folder through a staging subfolder, and replaces an earlier export. */
 #include "lab/base/files/folder.h"
 
 #include <dirent.h>
@@ -15,7 +13,7 @@
 #define PART        ".part"
 #define DEPTH_MOST  5u
 #define PATH_BYTES  4096u
-#define OUR_FIRST   "outage: " /* the first line of the README */
+#define OUR_FIRST   "outage: " /* The start of the README's first line. */
 #define FOLDER_MODE 0777
 #define LOG_PREFIX  "appendonly.aof."
 
@@ -24,14 +22,15 @@ static bool failed(const char *path, int why, struct error *error)
     return error_set(error, ERROR_NO_FOLDER, 1, path, strerror(why));
 }
 
-/* --- what is there ---------------------------------------------------------------------------- */
+/* --- Inspecting an existing folder ------------------------------------------------------------ */
 
 static bool is_dots(const char *name)
 {
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
 }
 
-/* Is it named as the files of a store are? */
+/* Returns whether an export could have created this entry: a subfolder within the depth limit,
+ * an RDB or AOF file, or the README. */
 static bool is_ours(const char *path, const char *name, unsigned depth)
 {
     struct stat at;
@@ -44,7 +43,8 @@ static bool is_ours(const char *path, const char *name, unsigned depth)
             strcmp(name, README) == 0);
 }
 
-/* False: there is something else below it, and `other` names it. */
+/* Returns whether the tree contains only export files. If not, `other` receives the path of the
+ * first foreign entry. */
 static bool holds_ours(const char *path, unsigned depth, char other[PATH_BYTES])
 {
     char below[PATH_BYTES];
@@ -88,7 +88,7 @@ static bool begins_ours(const char *path, const char *readme)
     return ours;
 }
 
-/* Did an export make it, or one that was killed? */
+/* Returns whether the folder has the README of a completed or interrupted export. */
 static bool is_marked(const char *path)
 {
     return begins_ours(path, "/" README) || begins_ours(path, "/" PART "/" README);
@@ -115,7 +115,7 @@ bool folder_is_free(const char *path, struct error *error)
     return error_set(error, ERROR_FOLDER_TAKEN, 1, path);
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 static void tree_remove(const char *path)
 {
@@ -164,7 +164,7 @@ FILE *folder_file(const struct folder *folder, const char *path)
     return fopen(below, "wb");
 }
 
-/* What an earlier export left goes, and what stands in `.part` comes in its place. */
+/* Deletes the files of an earlier export, and moves the contents of `.part` into the folder. */
 static bool take_place(const struct folder *folder)
 {
     char from[PATH_BYTES], to[PATH_BYTES];

@@ -1,9 +1,8 @@
 /*
- * A folder of files that the program made: there whole or not at all, and never in the place of
- * what somebody else put there.
+ * Writes an export folder as a unit, without overwriting files that the program did not create.
  *
- * Files are written into a folder `.part` inside of it and take their places at its end.  A README
- * says that all of it is the program's, so the next export may replace it.
+ * Files are written to a `.part` subfolder and moved into place at the end. A README marks the
+ * folder as created by this program, so the next export may replace its contents.
  */
 #ifndef LAB_BASE_FILES_FOLDER_H
 #define LAB_BASE_FILES_FOLDER_H
@@ -15,16 +14,18 @@
 struct folder {
     char path[2048];
     char part[2056];
-    bool made; /* it was not there before */
+    bool made; /* The folder did not exist before folder_open. */
 };
 
-/* Says whether an export may go there, and changes nothing.  False with the error. */
+/* Checks whether an export may be written to `path`, without leaving any changes. Returns false
+ * and sets `error` if not. */
 bool folder_is_free(const char *path, struct error *error);
 bool folder_open(struct folder *folder, const char *path, struct error *error);
-/* A new file below it; folders on the way are made.  NULL: errno. */
+/* Creates a file in the folder, along with any missing parent folders. Returns NULL and sets
+ * errno on failure. */
 FILE *folder_file(const struct folder *folder, const char *path);
-/* All of it takes its place; `written` false: all of it goes.  False when it is not there now; with
- * an error only when it was written. */
+/* Moves the files into place if `written` is true, and discards them otherwise. Returns whether
+ * the files are in place. Sets `error` only if `written` is true and the move fails. */
 bool folder_close(struct folder *folder, bool written, struct error *error);
 
 #endif

@@ -1,4 +1,4 @@
-/* Arrays that grow by one item at a time. */
+/* Grows dynamic arrays by doubling their capacity. */
 #include "lab/base/files/grow.h"
 #include "lab/base/files/alloc.h"
 

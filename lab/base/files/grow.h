@@ -1,13 +1,12 @@
-/*
- * Arrays that grow by one item at a time.
- */
+/* Growth of dynamic arrays. */
 #ifndef LAB_BASE_FILES_GROW_H
 #define LAB_BASE_FILES_GROW_H
 
 #include <stddef.h>
 #include <stdint.h>
 
-/* A larger array for one item more; aborts when memory is gone. */
+/* Ensures room for one more item, doubling the capacity `*limit` if necessary. Returns the
+ * array, which may have moved. Aborts if allocation fails. */
 void *array_grow(void *array, uint32_t count, uint32_t *limit, size_t item_bytes);
 
 #endif

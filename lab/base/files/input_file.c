@@ -1,6 +1,4 @@
-/*
- * Files that a person names to be read.
- */
+/* Reads a whole input file from disk, a pipe, standard input or the built-in files. */
 #include "lab/base/files/input_file.h"
 
 #include <errno.h>
@@ -14,9 +12,9 @@
 #include "lab/base/files/built_in.h"
 
 #define PIECE_BYTES ((size_t)1 << 16)
-#define WRITER_MS   3000 /* how long a FIFO may be silent at first */
+#define WRITER_MS   3000 /* How long to wait for the first data from a FIFO. */
 
-/* Opens without waiting for a FIFO's writer, who may never come. */
+/* Opens the file without blocking on a FIFO that may never get a writer. */
 static int file_open(const char *path)
 {
     struct stat about;
@@ -25,7 +23,7 @@ static int file_open(const char *path)
         return file;
     struct pollfd first = {.fd = file, .events = POLLIN};
     int reason = S_ISDIR(about.st_mode) ? EISDIR : 0;
-    /* /dev/fd/N has its writer already, who may take as long as he likes. */
+    /* A /dev/fd/N pipe already has a writer, so it gets no timeout. */
     if (S_ISFIFO(about.st_mode) && strncmp(path, "/dev/", 5) != 0 &&
         poll(&first, 1, WRITER_MS) == 0)
         reason = ETIMEDOUT;

@@ -1,17 +1,19 @@
-/*
- * Files that a person names to be read: worlds, lessons, configuration.
- */
+/* Reads input files that the user names: worlds, lessons and configuration files. */
 #ifndef LAB_BASE_FILES_INPUT_FILE_H
 #define LAB_BASE_FILES_INPUT_FILE_H
 
 #include <stddef.h>
 
-/* All bytes of a file, with a NUL behind them; `-` is standard input.  NULL with errno: it cannot
- * be read, it is a folder (EISDIR), it is a FIFO into which nobody writes (ETIMEDOUT), or
- * it has more bytes than `most` says for its beginning (EFBIG; *bytes is that limit).
+/*
+ * Reads a whole file and appends a NUL. The path `-` means standard input. The `max_bytes` callback
+ * returns the size limit, given the beginning of the file.
  *
- * Three NUL bytes in a row stand in no text, of UTF-16 neither: the reading ends soon after them,
- * for a device may never end. */
+ * Returns NULL and sets errno if the file cannot be read, is a folder (EISDIR), is a FIFO without a
+ * writer (ETIMEDOUT), or exceeds the limit (EFBIG, with *bytes set to the limit).
+ *
+ * Reading stops soon after three consecutive NUL bytes, because they occur in no text, not even in
+ * UTF-16, and a device may never reach end of file.
+ */
 char *input_file_read(const char *path, size_t (*most)(const char *beginning), size_t *bytes);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * How much memory this program may take.
- */
+/* Reserves address space with mmap, and reports the address space limit. */
 #include "lab/base/files/memory.h"
 
 #include <stddef.h>

@@ -1,12 +1,13 @@
-/* What Linux says of memory.  See memory.h. */
+/* Reads memory usage and limits on Linux. See memory.h. */
 #include "lab/base/files/memory_system.h"
 
 #include <stdio.h>
 #include <unistd.h>
 
-#define LEFT_BYTES ((uint64_t)128 << 20) /* of the computer: for the others */
+#define LEFT_BYTES ((uint64_t)128 << 20) /* Free memory to leave for other processes. */
 
-/* Column `which` of /proc/self/statm, in bytes: 0 the addresses, 1 what is in memory. */
+/* Returns column `which` of /proc/self/statm in bytes. Column 0 is the virtual size, and column
+ * 1 is the resident set size. */
 static uint64_t taken_now(unsigned which)
 {
     unsigned long pages[2] = {0, 0};
@@ -24,7 +25,8 @@ uint64_t memory_addresses_taken(void)
     return taken_now(0);
 }
 
-/* The number in a file of one line; UINT64_MAX: none, or `max`. */
+/* Returns the number in a one-line file, or UINT64_MAX if the file is missing or has no number,
+ * such as `max`. */
 static uint64_t number_in(const char *path)
 {
     unsigned long long number;
@@ -36,14 +38,14 @@ static uint64_t number_in(const char *path)
     return read ? number : UINT64_MAX;
 }
 
-/* What the container may take, as it is seen from inside: control groups 2, then 1. */
+/* Returns the container's memory limit from cgroup v2, or else from cgroup v1. */
 static uint64_t container_most(void)
 {
     uint64_t most = number_in("/sys/fs/cgroup/memory.max");
     return most != UINT64_MAX ? most : number_in("/sys/fs/cgroup/memory/memory.limit_in_bytes");
 }
 
-/* What the computer has for new pages, disk for swapping included. */
+/* Returns the machine's available memory, including free swap, or UINT64_MAX if it is unknown. */
 static uint64_t computer_left(void)
 {
     char line[128];

@@ -1,12 +1,12 @@
-/* What macOS says of memory.  See memory.h. */
+/* Reads memory usage and memory pressure on macOS. See memory.h. */
 #include "lab/base/files/memory_system.h"
 
 #include <mach/mach.h>
 #include <sys/sysctl.h>
 
-#define PRESSURE_CRITICAL 4 /* as DISPATCH_MEMORYPRESSURE_CRITICAL */
+#define PRESSURE_CRITICAL 4 /* The value of DISPATCH_MEMORYPRESSURE_CRITICAL. */
 
-/* All 0: unknown. */
+/* Returns a zeroed struct on failure. */
 static task_vm_info_data_t taken_now(void)
 {
     task_vm_info_data_t info = {0};
@@ -21,8 +21,9 @@ uint64_t memory_addresses_taken(void)
     return taken_now().virtual_size;
 }
 
-/* macOS compresses memory and adds files for swapping, so free pages say nothing.  The pressure may
- * be another program's and pass: it counts when this one has a quarter of the computer's memory. */
+/* macOS compresses memory and adds swap files, so the number of free pages is meaningless.
+ * Memory pressure may be temporary and caused by another process, so it counts only if this
+ * process uses more than a quarter of the machine's memory. */
 bool memory_is_short(uint64_t *taken)
 {
     uint32_t pressure = 0;

@@ -1,10 +1,13 @@
-/* Inside of memory.h: what memory_linux.c and memory_mac.c have besides memory_is_short. */
+/*
+ * The internal interface that memory_linux.c and memory_mac.c implement, in addition to
+ * memory_is_low.
+ */
 #ifndef LAB_BASE_FILES_MEMORY_SYSTEM_H
 #define LAB_BASE_FILES_MEMORY_SYSTEM_H
 
 #include "lab/base/files/memory.h"
 
-/* Bytes of addresses that this program has reserved; 0: unknown. */
+/* Returns the bytes of address space that this process has reserved, or 0 if unknown. */
 uint64_t memory_addresses_taken(void);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * Output files: complete, or as they were before.
- */
+/* Writes output files atomically through temporary files, and removes those on fatal signals. */
 #include "lab/base/files/output_file.h"
 
 #include <errno.h>
@@ -14,17 +12,18 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 
-#define LINKS_MOST 40 /* as the kernel follows */
-#define PARTS_MOST 99 /* left by programs that were killed, or written by others now */
+#define LINKS_MOST 40 /* The kernel's limit on following symbolic links. */
+/* Temporary names may be in use by other processes, or left over from killed ones. */
+#define PARTS_MOST 99
 
-static struct output_file *first; /* all that are open */
+static struct output_file *first; /* The list of all open outputs. */
 
 static bool fail(struct error *error, const struct error_code *id, const char *path, int reason)
 {
     return error_set(error, id, 0, path, reason ? strerror(reason) : NULL);
 }
 
-/* --- programs that are ended ------------------------------------------------------------------ */
+/* --- Signal handling -------------------------------------------------------------------------- */
 
 void output_files_remove(void)
 {
@@ -36,11 +35,14 @@ void output_files_remove(void)
 static void on_end(int number)
 {
     output_files_remove();
-    signal(number, SIG_DFL); /* not before: the same signal may come twice at once */
-    raise(number);           /* the parent sees what ended the program */
+    /* Reset only after the cleanup, because the same signal may arrive twice in quick
+     * succession. */
+    signal(number, SIG_DFL);
+    raise(number); /* Let the parent see which signal ended the process. */
 }
 
-/* Where a signal would end the program.  The lab's own handlers stay. */
+/* Installs the cleanup handler for fatal signals. Handlers that the lab has already installed
+ * are kept. */
 static void watch_signals(void)
 {
     static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGXFSZ};
@@ -51,9 +53,10 @@ static void watch_signals(void)
             sigaction(signals[i], &action, NULL);
 }
 
-/* --- where it goes ---------------------------------------------------------------------------- */
+/* --- Resolving the destination ---------------------------------------------------------------- */
 
-/* The number in /dev/fd/N; -1: it is another path.  /dev/stdout leads there by a link. */
+/* Returns N for /dev/fd/N or /proc/self/fd/N, and -1 for any other path. /dev/stdout is a
+ * symbolic link to such a path. */
 static int descriptor_of(const char *path)
 {
     static const char *const folders[] = {"/dev/fd/", "/proc/self/fd/"};
@@ -75,7 +78,8 @@ static size_t folder_bytes(const char *path)
     return slash ? (size_t)(slash + 1 - path) : 0;
 }
 
-/* Follows the last name's links, also of one that leads to nothing yet.  False (errno). */
+/* Follows the symbolic links of the last path component, including a dangling one. Returns false
+ * and sets errno on failure. */
 static bool place_find(char place[PATH_MAX], const char *path)
 {
     char to[PATH_MAX], next[PATH_MAX];
@@ -113,7 +117,8 @@ static bool same(const struct stat *a, const struct stat *b)
     return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
 }
 
-/* Another output goes to this place; it may not be there yet. */
+/* Returns whether standard output or another open output writes to this destination. `existing`
+ * is NULL if the destination does not exist yet. */
 static bool written_now(const struct output_file *output, const struct stat *there)
 {
     struct stat about;
@@ -140,9 +145,9 @@ static bool is_input(const char *input, const struct stat *there)
     return failed == 0 && same(&about, there);
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Opening ---------------------------------------------------------------------------------- */
 
-/* A free name beside the place. */
+/* Creates a temporary file with an unused name beside the destination. */
 static FILE *part_open(struct output_file *output, const struct stat *there)
 {
     size_t room = strlen(output->place) + 16;
@@ -154,7 +159,8 @@ static FILE *part_open(struct output_file *output, const struct stat *there)
         if (file < 0 && errno != EEXIST)
             break;
     }
-    /* Whose it is stays as it is: else it is written where it stands. */
+    /* The file must keep its owner and mode. If that is impossible, the caller falls back to
+     * overwriting it in place. */
     bool alike = file >= 0 && (!there || ((fchown(file, there->st_uid, there->st_gid) == 0) &&
                                           fchmod(file, there->st_mode & 07777) == 0));
     if (alike) {
@@ -254,9 +260,10 @@ struct output_file *output_file_new(const char *path, struct error *error)
     return output_file_open(path, NULL, error);
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Closing ---------------------------------------------------------------------------------- */
 
-/* Where a file cannot be moved to: one with two names, of somebody else, or mounted alone. */
+/* Copies the data to a destination that cannot be replaced by renaming, because it has several
+ * hard links, belongs to another user or is a mount point. */
 static bool copy(FILE *from, const char *to)
 {
     char bytes[16384];
@@ -288,8 +295,8 @@ static bool move(struct output_file *output)
     return (errno == EBUSY || errno == EXDEV) && copy(output->stream, output->place);
 }
 
-/* All is written.  The reason (errno) of an earlier error is forgotten: writing once more meets it
- * again. */
+/* Flushes the stream and returns whether all data was written. The errno of an earlier write
+ * error is lost by now, so one more write is attempted to reproduce it. */
 static bool flush(FILE *stream)
 {
     bool good = !ferror(stream);

@@ -1,8 +1,9 @@
 /*
- * Output files: complete, or as they were before.
+ * Writes output files atomically.
  *
- * A file is written beside its place and moved there when it is kept.  Until then, after an error,
- * Ctrl-C or SIGTERM, the place holds what it held.  Devices and pipes are written to at once.
+ * Data goes to a temporary file beside the destination, which is renamed on commit. Until then, the
+ * destination is unchanged, even after an error, Ctrl-C or SIGTERM. Devices and pipes are written
+ * directly.
  */
 #ifndef LAB_BASE_FILES_OUTPUT_FILE_H
 #define LAB_BASE_FILES_OUTPUT_FILE_H
@@ -14,30 +15,36 @@
 
 struct output_file {
     FILE *stream;
-    bool own; /* a file of its own: it can be read, and cut, until it is kept.  A pipe cannot */
-    /* The rest is for the module. */
-    char *path, *place; /* as it was named; behind symbolic links */
-    char *part;         /* beside its place; NULL: a device, or a place that is copied to */
-    struct stat folder; /* of the place */
+    /* The stream is a private temporary file, so unlike a pipe, it can be read and truncated
+     * before the commit. */
+    bool own;
+    /* The remaining members are private. */
+    /* `path` is as given, and `place` is the destination after following symbolic links. */
+    char *path, *place;
+    /* The temporary file beside the destination. NULL for a device, or if the data will be
+     * copied. */
+    char *part;
+    struct stat folder; /* The destination's parent folder. */
     struct output_file *next;
 };
 
-/* Opens `path`: a file, a device, a FIFO, /dev/stdout, /dev/fd/N.  Refused with the error: what
- * cannot be written, `input` (what the program reads; `-` standard input, NULL nothing) under any
- * name, and a file that another open output writes. */
+/* Opens `path`, which may be a file, a device, a FIFO, /dev/stdout or /dev/fd/N. Returns NULL
+ * and sets `error` if the path is not writable, is the same file as `input` under any name, or
+ * is being written by another open output. `input` is the file that the program reads: `-` for
+ * standard input, or NULL for none. */
 struct output_file *output_file_open(const char *path, const char *input, struct error *error);
 
-/* The same, and refuses what is there already. */
+/* Like output_file_open, but fails if the file already exists. */
 struct output_file *output_file_new(const char *path, struct error *error);
 
-/* Closes it: the file is complete at its place.  False with the error: not all was written, and the
- * place holds what it held. */
+/* Commits the file to its destination and closes it. Returns false and sets `error` if not
+ * everything could be written. */
 bool output_file_keep(struct output_file *output, struct error *error);
 
-/* Closes it: as if it had never been opened.  NULL is allowed. */
+/* Closes the file and discards its data. `output` may be NULL. */
 void output_file_drop(struct output_file *output);
 
-/* Removes what is half written; only for a signal handler that ends the program. */
+/* Removes all temporary files. Only a signal handler that ends the program may call this. */
 void output_files_remove(void);
 
 #endif

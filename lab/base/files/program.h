@@ -1,5 +1,6 @@
 /*
- * What only the system knows of this program: program_linux.c and program_mac.c ask it.
+ * Information about the running program that comes from the operating system. program_linux.c and
+ * program_mac.c implement it.
  */
 #ifndef LAB_BASE_FILES_PROGRAM_H
 #define LAB_BASE_FILES_PROGRAM_H
@@ -7,13 +8,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Its file, without links; "": unknown. */
+/* Writes the path of the executable, with symbolic links resolved, or "" if it is unknown. */
 void program_path(char *path, size_t bytes);
 
-/* The word that started it, as it was typed: `./play`. */
+/* Returns the command name as it was typed, such as `./play`. */
 const char *program_called(void);
 
-/* The cores that it may use; at least 1. */
+/* Returns the number of cores that the process may use, which is at least 1. */
 uint32_t program_cores(void);
 
 #endif

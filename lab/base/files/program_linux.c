@@ -1,4 +1,4 @@
-/* This program on Linux.  See program.h. */
+/* Implements program.h for Linux. */
 #include "lab/base/files/program.h"
 
 #include <errno.h>
@@ -17,13 +17,14 @@ const char *program_called(void)
     return program_invocation_name;
 }
 
-/* The quota of the control group, as version 2 and version 1 of the kernel's interface write it. */
+/* Returns the CPU quota in cores from cgroup v2, or else from cgroup v1. Returns UINT32_MAX if
+ * there is no quota. */
 static uint32_t quota_cores(void)
 {
     long quota = -1, period = 100000;
     FILE *file = fopen("/sys/fs/cgroup/cpu.max", "r");
     if (file) {
-        if (fscanf(file, "%ld %ld", &quota, &period) < 1) /* "max" is no number */
+        if (fscanf(file, "%ld %ld", &quota, &period) < 1) /* The value "max" means no quota. */
             quota = -1;
         fclose(file);
     } else if ((file = fopen("/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "r")) != NULL) {
@@ -39,7 +40,8 @@ uint32_t program_cores(void)
     cpu_set_t set;
     long online = sysconf(_SC_NPROCESSORS_ONLN);
     uint32_t quota = quota_cores(), cores = online > 0 ? (uint32_t)online : 1;
-    if (sched_getaffinity(0, sizeof set, &set) == 0) /* it fails when there are too many */
+    /* This fails if there are too many CPUs for cpu_set_t. */
+    if (sched_getaffinity(0, sizeof set, &set) == 0)
         cores = (uint32_t)CPU_COUNT(&set);
     return quota < cores ? quota : cores;
 }

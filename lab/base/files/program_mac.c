@@ -1,4 +1,4 @@
-/* This program on macOS.  See program.h. */
+/* Implements program.h for macOS. */
 #include "lab/base/files/program.h"
 
 #include <crt_externs.h>
@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* dyld names the file as it was started, which may be a link in Homebrew's bin. */
+/* dyld returns the path that started the program, which may be a symbolic link in Homebrew's bin
+ * folder. */
 void program_path(char *path, size_t bytes)
 {
     char started[2 * PATH_MAX], real[PATH_MAX];
@@ -18,7 +19,7 @@ void program_path(char *path, size_t bytes)
     snprintf(path, bytes, "%s", real);
 }
 
-/* getprogname() leaves the folder out, and `play` alone is no command. */
+/* getprogname() omits the folder, and `play` alone is not a runnable command. */
 const char *program_called(void)
 {
     return (*_NSGetArgv())[0];

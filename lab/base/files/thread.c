@@ -1,4 +1,7 @@
-/* See thread.h.  glibc gives a thread 8 MB of stack, macOS 512 KB, musl 128 KB. */
+/*
+ * Starts threads with a fixed stack size, because the default varies: 8 MB on glibc, 512 KB on
+ * macOS and 128 KB on musl.
+ */
 #include "lab/base/files/thread.h"
 
 #define STACK_BYTES ((size_t)8 << 20)

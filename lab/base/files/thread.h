@@ -1,11 +1,12 @@
-/* Threads that run worlds. */
+/* Starts the threads that run simulations. */
 #ifndef LAB_BASE_FILES_THREAD_H
 #define LAB_BASE_FILES_THREAD_H
 
 #include <pthread.h>
 #include <stdbool.h>
 
-/* pthread_create, with 8 MB of stack on every system.  False: it did not start. */
+/* Calls pthread_create with an 8 MB stack on every system. Returns false if the thread did not
+ * start. */
 bool thread_start(pthread_t *thread, void *(*work)(void *user), void *user);
 
 #endif

@@ -1,4 +1,6 @@
-/* How people write in a chat: small talk, words around an answer, names that are nearly the same.
+/*
+ * Extracts answers from informal chat messages. It recognizes small talk, ignores filler words and
+ * matches similar names.
  */
 #include "lab/base/paste/answers.h"
 
@@ -7,8 +9,9 @@
 #include <strings.h>
 #include <unistr.h>
 
-#define WORDS_MOST  12
-#define AROUND_MOST 4 /* more words around a number are talk about it */
+#define WORDS_MOST 12
+/* With more surrounding words, the message discusses a number rather than answering with it. */
+#define AROUND_MOST 4
 #define COUNT(list) (sizeof(list) / sizeof *(list))
 
 static bool is_among(const char *word, size_t bytes, const char *const *list, size_t count)
@@ -19,7 +22,8 @@ static bool is_among(const char *word, size_t bytes, const char *const *list, si
     return false;
 }
 
-/* A letter or digit of any script; not a sign, an emoji, or a lone Hangul letter as in ㅋㅋ. */
+/* Returns whether the code point is a letter or digit of any script. Punctuation, emoji and lone
+ * Hangul letters, as in ㅋㅋ, are not. */
 static bool says_something(ucs4_t sign)
 {
     if (sign < 0x80)
@@ -28,7 +32,8 @@ static bool says_something(ucs4_t sign)
            (sign > 0x318e && sign < 0xd800);
 }
 
-/* Without what says nothing at its ends; a sign of a number and % stay. */
+/* Strips non-word characters from both ends, but keeps % and a number's minus sign or decimal
+ * point. */
 static void trim(char *text)
 {
     size_t first = 0, end = 0;
@@ -110,7 +115,7 @@ int chat_names_alike(const char *one, const char *other)
     return strlen(a) > 2 && strlen(b) > 2 && (strstr(a, b) || strstr(b, a));
 }
 
-/* Takes one ending off; false: it has none. */
+/* Removes one suffix. Returns false if the text has none. */
 static bool shorten(char *text)
 {
     static const char *const endings[] = {"입니다", "이에요", "예요", "이요",     "요",      "쯤",
@@ -172,7 +177,7 @@ bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_T
     return found == 1 && around <= AROUND_MOST;
 }
 
-/* -1: it names no choice. */
+/* Returns the index of the choice that the word names, or -1. */
 static int choice_of(const char *word, int count)
 {
     int at = word[0] >= '1' && word[0] <= '9' ? word[0] - '1' : (word[0] | 0x20) - 'a';
@@ -233,7 +238,7 @@ int chat_choice(const char *text, int count)
     const char *article = strncasecmp(text, "a ", 2) == 0 ? text : strstr(text, " a ");
     if (article && (article[2 + (article != text)] | 0x20) >= 'a' &&
         (article[2 + (article != text)] | 0x20) <= 'z')
-        return -1; /* "wait a second" */
+        return -1; /* The "a" is an article, as in "wait a second". */
     return chat_answer(text, reads_choice, &count, word) ? choice_of(word, count) : -1;
 }
 

@@ -1,12 +1,11 @@
-/*
- * For readers of short answers, beside chat_answer.
- */
+/* A helper for parsers of short chat answers, used together with chat_answer. */
 #ifndef LAB_BASE_PASTE_ANSWERS_H
 #define LAB_BASE_PASTE_ANSWERS_H
 
 #include "lab/base/paste/chat.h"
 
-/* A line without a writer that is one word and an answer, "민수 4만": the word becomes its name. */
+/* If a line without an author consists of one word followed by an answer, as in "민수 4만", makes
+ * that word the author's name. */
 void chat_name_first(struct chat_line *line, chat_reads *reads, void *user);
 
 #endif

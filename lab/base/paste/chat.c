@@ -1,4 +1,7 @@
-/* Bytes to clean lines, and each line to the writer whose head stands before it. */
+/*
+ * Splits pasted bytes into normalized lines, and assigns each line to the author in the preceding
+ * message header.
+ */
 #include "lab/base/paste/chat.h"
 
 #include <stdlib.h>
@@ -10,9 +13,9 @@
 #include "lab/base/paste/message_headers.h"
 #include "sim/engine/hash.h"
 
-#define RAW_BYTES 2048 /* a whole text in decomposed Hangul, and its head */
+#define RAW_BYTES 2048 /* Enough for a whole text in decomposed Hangul, plus its header. */
 
-/* False: it was cut, between two characters. */
+/* Returns false if the text was truncated. It never splits a UTF-8 character. */
 static bool copy(char *to, size_t size, const char *from, size_t bytes)
 {
     bool whole = bytes < size;
@@ -45,7 +48,7 @@ static void compose(char line[RAW_BYTES])
     free(composed);
 }
 
-/* Takes one line off the bytes; returns what follows it. */
+/* Reads and normalizes one line, and returns the start of the next line. */
 static const char *line_take(const char *at, const char *end, char line[RAW_BYTES])
 {
     size_t used = 0;
@@ -75,11 +78,11 @@ static uint64_t hash(uint64_t sum, const char *text)
     return hash_add_bytes(sum, text, strlen(text) + 1);
 }
 
-/* The message that is being read. */
+/* The author and time of the message that is being parsed. */
 struct writer {
     char name[CHAT_NAME_BYTES], clock[16];
-    bool after_text; /* the line before had no head */
-    bool quoted;     /* a row of a CSV file */
+    bool after_text; /* The previous line had no header. */
+    bool quoted;     /* The message is a row of a CSV file. */
 };
 
 static void add_part(struct chat *chat, const struct writer *writer, const char *text,
@@ -99,12 +102,14 @@ static void add_part(struct chat *chat, const struct writer *writer, const char 
     line->timed = writer->clock[0];
     line->shares_line = shares_line;
     line->mark = hash(hash(hash(HASH_START, line->name), writer->clock), text);
-    for (uint32_t i = 0; line->timed && i < chat->count; i++) /* said twice in one minute */
+    /* Distinguish a message repeated within the same minute. */
+    for (uint32_t i = 0; line->timed && i < chat->count; i++)
         line->mark += chat->lines[i].mark == line->mark;
     chat->count++;
 }
 
-/* What follows the last question is its background, and stays with it. */
+/* Adds a message, split into questions if requested. Text after the last question is its
+ * background, and stays with it. */
 static void add(struct chat *chat, const struct writer *writer, const char *text)
 {
     const char *rest = text, *end;
@@ -117,7 +122,7 @@ static void add(struct chat *chat, const struct writer *writer, const char *text
     add_part(chat, writer, rest, rest != text);
 }
 
-/* Meet, and Discord in a browser, give the name on one line and the time on the next. */
+/* Meet, and Discord in a browser, put the name on one line and the time on the next. */
 static void take_name_back(struct chat *chat, struct writer *writer)
 {
     const char *last = chat->count ? chat->lines[chat->count - 1].text : "";
@@ -134,7 +139,8 @@ static void line_read(struct chat *chat, struct writer *writer, const char *line
         *writer = (struct writer){0};
         return;
     }
-    /* Below a program's head all is that writer's, also "fine: host-b1". */
+    /* After a timestamped header, all lines belong to that author, even one such as "fine:
+     * host-b1". */
     if (head.kind == HEAD_NAME && writer->clock[0] && head.text[0])
         head = (struct head){.text = line};
     if (head.kind == HEAD_TIME && head.half_day)

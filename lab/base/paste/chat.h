@@ -1,6 +1,4 @@
-/*
- * Text copied from a call's chat, read into who wrote what.  Pure: it knows no screen and no file.
- */
+/* Parses text pasted from a video call's chat into messages and their authors. It does no I/O. */
 #ifndef LAB_BASE_PASTE_CHAT_H
 #define LAB_BASE_PASTE_CHAT_H
 
@@ -12,40 +10,45 @@
 #define CHAT_NAME_BYTES 64
 #define CHAT_TEXT_BYTES 400
 
-/* One line of a message.  Both texts are valid UTF-8, Hangul composed, without control signs. */
+/* One line of a message. Both strings are valid UTF-8, with Hangul composed (NFC) and control
+ * characters removed. */
 struct chat_line {
-    char name[CHAT_NAME_BYTES]; /* as the chat has it; "": the line has no writer */
-    char text[CHAT_TEXT_BYTES]; /* never empty */
-    uint64_t mark;              /* the same for the same writer, time and text */
-    bool timed;                 /* the chat program gave its time */
-    bool cut;                   /* it was longer than `text` */
+    char name[CHAT_NAME_BYTES]; /* The author as the chat shows it, or "" if there is none. */
+    char text[CHAT_TEXT_BYTES]; /* Never empty. */
+    uint64_t mark;              /* A hash of the author, the time and the text. */
+    bool timed;                 /* The chat program included a timestamp. */
+    bool cut;                   /* The line was truncated to fit `text`. */
     bool shares_line;           /* It followed another question in the same line. */
 };
 
 struct chat {
     struct chat_line lines[CHAT_LINES];
     uint32_t count;
-    uint32_t notices;      /* dates, "joined", "left": not among the lines */
-    bool too_many;         /* more lines followed */
-    bool splits_questions; /* The caller sets it to give each question a line of its own. */
+    uint32_t notices; /* The number of date, "joined" and "left" lines, which are not in `lines`. */
+    bool too_many;    /* The input had more than CHAT_LINES lines. */
+    bool splits_questions; /* The caller sets this to put each question on a separate line. */
 };
 
-/* Any bytes.  `name text` and a name on a line of its own count only for `names`. */
+/* Parses arbitrary bytes. The form `name text`, and a name alone on a line, are recognized only
+ * for the given `names`. */
 void chat_read(struct chat *chat, const char *bytes, size_t count, const char *const *names,
                uint32_t name_count);
-/* Bytes that came at once, unmarked: nobody types this, it is a pasted chat. */
+/* Returns whether input that arrived in one burst, without paste markers, looks like a pasted
+ * chat rather than typing. */
 bool chat_is_pasted(const char *bytes, size_t count);
 
-bool chat_is_small_talk(const char *text); /* "ㅋㅋ", "ok", a smiley */
-/* 2: the same name but for case and blanks; 1: one is part of the other (김민수, 민수); else 0. */
+bool chat_is_small_talk(const char *text); /* For example, "ㅋㅋ", "ok" or a smiley. */
+/* Returns 2 if the names are equal apart from case and spaces, 1 if one contains the other (김민수,
+ * 민수), and 0 otherwise. */
 int chat_names_alike(const char *one, const char *other);
 
-/* The answer in what somebody wrote: "한 4만?" gives "4만", "about 2 s" gives "2 s".  `reads` says
- * whether some words are an answer.  False: there is none, or there are two. */
+/* chat_answer extracts the answer from a message: "한 4만?" gives "4만", and "about 2 s" gives "2
+ * s". The `reads` callback decides whether a span of words is an answer. Returns false unless
+ * the message has exactly one answer. */
 typedef bool chat_reads(void *user, const char *words);
 bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_TEXT_BYTES]);
-/* One of `count` choices, from 0: "b", "B요", "2번", "(b)", "ㅠ" (b with Korean input).  -1: none.
- */
+/* Returns the 0-based index of the one of `count` choices that the text names, or -1. Accepted
+ * forms include "b", "B요", "2번", "(b)" and "ㅠ" (the b key with Korean input on). */
 int chat_choice(const char *text, int count);
 /* Returns true if the writer keeps an earlier guess: "same", "그대로요". */
 bool chat_keeps_guess(const char *text);

@@ -1,5 +1,9 @@
-/* Every match narrows the candidates and is erased from the message. Whatever remains must be a
- * particle or a filler, because any other word may reverse the meaning. */
+/*
+ * Matches a chat message against a list of choices.
+ *
+ * Every match narrows the candidates and is erased from the message. The remaining words must be
+ * particles or fillers, because any other word may reverse the meaning.
+ */
 #include "lab/base/paste/choices.h"
 
 #include <stdio.h>
@@ -10,7 +14,7 @@
 
 #define SYLLABLE_BYTES ((size_t)3)
 #define CIRCLED_ONE    0x2460
-#define MAX_LEFTOVERS  2 /* A choice that is named in full may have so many unknown words. */
+#define MAX_LEFTOVERS  2 /* The number of unknown words allowed when a choice is named in full. */
 #define MAX_SUFFIXES   6 /* The limit keeps the search short for a word of repeated syllables. */
 
 /* Each vocabulary is a list of words with a space after each. */
@@ -34,7 +38,7 @@ static const char question_words[] = "뭐 뭔 뭔가 왜 무슨 어디 what why 
 static const char alternatives[] = "or 나 이나 또는 혹은 아니면 ";
 static const char corrections[] = "아니 정정 수정 actually sorry correction ";
 
-/* A message in lower case, in which every sign has become a space. */
+/* A message in lower case, with all punctuation replaced by spaces. */
 struct phrase {
     char text[CHAT_TEXT_BYTES];
 };
@@ -147,7 +151,7 @@ static bool is_negation(const char *word)
             return true;
     const char *inner = strstr(word, "안");
     inner = inner ? inner : strstr(word, "못");
-    /* "t" is what remains of "won't", and "안전" is no negation, unlike "실패안할듯". */
+    /* "t" is what remains of "won't". "안전" is not a negation, unlike "실패안할듯". */
     return (inner && is_suffix(inner + SYLLABLE_BYTES)) ||
            is_listed(word, "no not t never none nothing cannot except without dont wont ", false);
 }
@@ -161,7 +165,8 @@ static unsigned count_negations(const char *text)
     return count;
 }
 
-/* Erases everything up to the last correction that something follows: "1번 말고 2번". */
+/* Erases everything up to the last correction that is followed by more content, as in "1번 말고
+ * 2번". */
 static void apply_corrections(struct phrase *phrase)
 {
     static const char *const markers[] = {"말고",  "아니고", "아니라",   "아니 ",

@@ -1,4 +1,7 @@
-/* Reads which choices a chat message names, and tells a sentence from the talk around it. */
+/*
+ * Determines which choices a chat message names, and distinguishes answers from the conversation
+ * around them.
+ */
 #ifndef LAB_BASE_PASTE_CHOICES_H
 #define LAB_BASE_PASTE_CHOICES_H
 
@@ -9,7 +12,8 @@
 enum chat_match {
     CHAT_NO_MATCH, /* The message is about something else. */
     CHAT_MATCH,
-    CHAT_UNCLEAR /* It is negated, fits several choices, or has words that may change its sense. */
+    /* The message is negated, fits several choices, or has words that may change its meaning. */
+    CHAT_UNCLEAR
 };
 
 /* Finds the one choice that a message names by its number, its letter, its text or a distinctive
@@ -27,7 +31,7 @@ bool chat_means_none(const char *message);
 
 /* Returns whether the message adds to an earlier one: "4번도요", "and cache too". */
 bool chat_is_addition(const char *message);
-/* Returns whether the message begins by taking an earlier one back: "정정", "actually". */
+/* Returns whether the message begins by retracting an earlier one: "정정", "actually". */
 bool chat_is_correction(const char *message);
 /* Returns whether the message denies what follows its last correction: "4만은 아닐 듯". */
 bool chat_is_negated(const char *message);

@@ -1,4 +1,7 @@
-/* The forms of KakaoTalk, Zoom, Discord, Slack and Meet, in English and Korean. */
+/*
+ * Recognizes the message headers of KakaoTalk, Zoom, Discord, Slack and Meet, in English and
+ * Korean.
+ */
 #include "lab/base/paste/message_headers.h"
 
 #include <string.h>
@@ -28,7 +31,7 @@ static const char *const notices[] = {"님이 들어왔습니다",
                                       "KakaoTalk Chats with",
                                       "Date,User,Message",
                                       NULL};
-/* Zoom: before the writer, and between the writer and the readers. */
+/* The words that Zoom puts before the sender, and between the sender and the recipients. */
 static const char *const froms[] = {"From ", "시작 ", "발신자 ", NULL};
 static const char *const tos[] = {" to ", " 수신자 ", " 님이 ", "님이 ", "에서 ", " 대상 ", NULL};
 
@@ -37,7 +40,7 @@ static bool is_letter(char c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
 }
 
-/* The bytes of the word that stands there; 0 none. */
+/* Returns the length of the first of `words` that matches at `at`, or 0 if none does. */
 static size_t word_of(const char *at, const char *const *words)
 {
     for (; *words; words++) {
@@ -57,7 +60,7 @@ static const char *first_of(const char *line, const char *const *words)
     return NULL;
 }
 
-/* 3:25, 19:02:11, 00:00:10.250 */
+/* Returns the length of a time such as 3:25, 19:02:11 or 00:00:10.250, or 0 if there is none. */
 static size_t clock_bytes(const char *at)
 {
     size_t bytes = strspn(at, DIGITS), hours = bytes;
@@ -70,7 +73,7 @@ static size_t clock_bytes(const char *at)
     return bytes > hours ? bytes : 0;
 }
 
-/* Where a date ends; how many numbers and words it has. */
+/* Returns the end of a date, and sets `parts` to the count of its numbers and words. */
 static const char *date_end(const char *at, unsigned *parts)
 {
     static const char *const units[] = {"년", "월", "일", ".", "/", "-", NULL};
@@ -86,7 +89,8 @@ static const char *date_end(const char *at, unsigned *parts)
     return at;
 }
 
-/* Behind a time, which may have a date before it and brackets around it; NULL: none is there. */
+/* Parses a time, which may follow a date and be in brackets. Returns the position after it, or
+ * NULL if there is no time. */
 static const char *time_end(const char *at, struct head *head)
 {
     unsigned parts;
@@ -137,7 +141,7 @@ static struct head named(struct head head, const char *name, const char *end, co
     return head;
 }
 
-/* "From Minsu to Everyone" up to `end`; also a name alone. */
+/* Parses "From Minsu to Everyone", or a name alone, from the text up to `end`. */
 static struct head addressed(struct head head, const char *at, const char *end, const char *text)
 {
     at += word_of(at, froms);
@@ -149,7 +153,8 @@ static struct head addressed(struct head head, const char *at, const char *end, 
     return named(head, at, end > at ? end : at, text);
 }
 
-/* Exports of KakaoTalk, Zoom's file, and the time alone between the messages of one writer. */
+/* Parses a line that starts with a time. This covers KakaoTalk exports, Zoom's chat file, and a
+ * time alone between the messages of one author. */
 static struct head time_first(struct head head, const char *line, const char *at)
 {
     struct head second = {0};
@@ -157,7 +162,7 @@ static struct head time_first(struct head head, const char *line, const char *at
     const char *quoted = strstr(at, "\",\""), *colon = strchr(at, ':');
     if (comma && at[1] == '"' && quoted && quoted > at + 1)
         return named(head, at + 2, quoted, quoted + 3);
-    if (comma && time_end(at + 1, &second)) /* Meet's file: from when to when */
+    if (comma && time_end(at + 1, &second)) /* Meet's file has a start and an end time. */
         return (struct head){.kind = HEAD_NOTICE, .text = ""};
     at += strspn(at, ", ");
     if (colon && colon > at && (*line != '[' || head_may_be_name(at, colon)))
@@ -167,7 +172,7 @@ static struct head time_first(struct head head, const char *line, const char *at
     return head;
 }
 
-/* The longest of the names that the line begins with; 0 none. */
+/* Returns the length of the longest of `names` that the line starts with, or 0. */
 static size_t known_bytes(const char *line, const char *const *names, uint32_t count)
 {
     size_t most = 0;
@@ -180,8 +185,9 @@ static size_t known_bytes(const char *line, const char *const *names, uint32_t c
     return most;
 }
 
-/* "minsu — Today at 3:21 PM", "minsu [3:21 PM]", "Minsu to Everyone 3:21 PM".  A sentence may end
- * in a time too, so something more has to speak for a head. */
+/* Parses a line that ends with a time: "minsu — Today at 3:21 PM", "minsu [3:21 PM]" or "Minsu
+ * to Everyone 3:21 PM". An ordinary sentence may also end with a time, so a header needs
+ * additional evidence. */
 static bool time_last(const char *line, size_t known, struct head *head)
 {
     static const char *const everyone[] = {" to Everyone", " to everyone", "모두에게", NULL};

@@ -1,29 +1,27 @@
-/*
- * What chat programs put before a message: its writer and its time, in each program's form.
- */
+/* Parses the headers that chat programs put before a message, which give its author and time. */
 #ifndef LAB_BASE_PASTE_MESSAGE_HEADERS_H
 #define LAB_BASE_PASTE_MESSAGE_HEADERS_H
 
 #include "lab/base/paste/chat.h"
 
 enum head_kind {
-    HEAD_NONE,   /* only text */
-    HEAD_NOTICE, /* a date, or what the program itself says */
-    HEAD_TIME,   /* another message of the same writer */
-    HEAD_NAME,   /* a writer, without a time */
-    HEAD_TIMED   /* a writer and a time */
+    HEAD_NONE,   /* Only message text. */
+    HEAD_NOTICE, /* A date, or a notice from the chat program. */
+    HEAD_TIME,   /* A time alone, which starts another message by the same author. */
+    HEAD_NAME,   /* An author without a time. */
+    HEAD_TIMED   /* An author and a time. */
 };
 
-/* Its pointers are into the line. */
+/* A parsed header. Its pointers refer to the input line. */
 struct head {
     enum head_kind kind;
     const char *name, *name_end;
-    const char *clock, *clock_end; /* "3:25" */
-    bool half_day;                 /* with AM or PM */
-    const char *text;              /* "": it follows on the next lines */
+    const char *clock, *clock_end; /* The time of day, such as "3:25". */
+    bool half_day;                 /* The time has AM or PM. */
+    const char *text;              /* The message text, or "" if it follows on the next lines. */
 };
 
-/* `line` has single blanks, and none at its ends. */
+/* `line` must have only single spaces, and none at either end. */
 struct head head_read(const char *line, const char *const *names, uint32_t name_count);
 bool head_may_be_name(const char *from, const char *end);
 

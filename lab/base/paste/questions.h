@@ -4,10 +4,10 @@
 
 #include "lab/base/paste/chat.h"
 
-/* Removes list markers, check boxes, bold marks and table bars, which may leave the text empty. A
- * line that was cut then ends at its last whole sentence, and no longer counts as cut. */
+/* Removes list markers, check boxes, bold marks and table bars, which may leave the text empty.
+ * A truncated line is shortened to its last whole sentence, and no longer counts as truncated. */
 void chat_line_tidy_question(struct chat_line *line);
-/* Turns the writer back into the start of the text, as in "SPOF: what is it?". */
+/* Moves a supposed author's name back to the start of the text, as in "SPOF: what is it?". */
 void chat_line_move_name_into_text(struct chat_line *line);
 /* Does nothing if the text does not fit. */
 void chat_line_append(struct chat_line *line, const char *text);

@@ -1,4 +1,4 @@
-/* Reads an address.  See address.h. */
+/* Parses the address in a link, and extracts one from pasted text. */
 #include "lab/base/paths/address.h"
 #include "lab/base/words/words.h"
 
@@ -23,7 +23,7 @@ char address_byte(const char **at, const char *end)
     return (char)(hex_digit(first[1]) * 16 + hex_digit(first[2]));
 }
 
-/* Some programs encode the `&`, too. */
+/* Finds the `&` that ends a parameter. Some programs percent-encode the `&` too. */
 static const char *part_end(const char *at, const char *end, const char **next)
 {
     for (*next = at; *next < end; at = *next)
@@ -57,7 +57,8 @@ static void part_read(const char *at, const char *end, struct address *address)
         snprintf(address->compare, sizeof address->compare, "%.31s", words + 8);
     } else if (strncmp(words, "v=", 2) == 0) {
         int digits = (int)strspn(words + 2, "0123456789.");
-        digits -= digits && words[1 + digits] == '.'; /* a sentence ends behind the link */
+        /* Drop the period of a sentence that ends with the link. */
+        digits -= digits && words[1 + digits] == '.';
         snprintf(address->version, sizeof address->version, "%.*s", digits < 20 ? digits : 20,
                  words + 2);
     } else if (strncmp(words, "seed=", 5) == 0) {

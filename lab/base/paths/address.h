@@ -1,6 +1,7 @@
 /*
- * Addresses: what stands behind the `#` of a link.  `#connections`, `#9&lang=ko`,
- * `#run=LETTERS&embed`.  An address is a stranger's text, and never names a path.
+ * Parses addresses, which are the fragments after the `#` of a link, such as `#connections`,
+ * `#9&lang=ko` or `#run=LETTERS&embed`. An address is untrusted input, and never refers to a file
+ * path.
  */
 #ifndef LAB_BASE_PATHS_ADDRESS_H
 #define LAB_BASE_PATHS_ADDRESS_H
@@ -8,39 +9,42 @@
 #include "lab/base/paths/content_paths.h"
 
 #define ADDRESS_NAME_BYTES 128
-#define ADDRESS_LIST_BYTES 336 /* It holds `meeting=` and four lessons with their acts. */
+#define ADDRESS_LIST_BYTES 336 /* Large enough for `meeting=` and four lessons with their acts. */
 
 struct address {
-    char name[ADDRESS_NAME_BYTES]; /* without percent signs, in small letters; "" none */
-    const char *run;               /* its letters, within the word that was read; NULL none */
+    char name[ADDRESS_NAME_BYTES]; /* Percent-decoded and in lower case, or "" if absent. */
+    const char *run; /* The encoded run, which points into the parsed string, or NULL if absent. */
     size_t run_bytes;
-    bool meets;                           /* `meeting=`: a guest opens ... */
-    char lessons[ADDRESS_LIST_BYTES];     /* ... these, as LESSON or LESSON:ACT, with commas */
-    char explore[2 * ADDRESS_LIST_BYTES]; /* `explore=`: a name, then settings and faults, with
-                                             commas */
-    char compare[32];                     /* `compare=`: the setting that is selected there */
-    char version[24];                     /* `v=` of the lab that made it; "" not told */
-    uint64_t seed;                        /* `seed=` of an incident; 0: its own */
-    char step[12], list[12];        /* `step=` of a lesson, or `list=` for a menu; "" if absent */
+    bool meets; /* The address has `meeting=`, which a guest opens. */
+    /* The meeting's lessons, as a comma-separated list of LESSON or LESSON:ACT. */
+    char lessons[ADDRESS_LIST_BYTES];
+    /* `explore=`: a comma-separated list of a name, settings and faults. */
+    char explore[2 * ADDRESS_LIST_BYTES];
+    char compare[32]; /* `compare=`: the setting that is selected in Explore. */
+    char version[24]; /* `v=`: the version that created the link, or "" if absent. */
+    uint64_t seed;    /* `seed=` of an incident. 0 selects the incident's own seed. */
+    /* `step=` of a lesson, and `list=` for a menu. Each is "" if absent. */
+    char step[12], list[12];
     uint32_t part, question, round; /* They count from 1, and are 0 if absent. */
-    uint32_t stop;                  /* `stop=` of Explore's tour, from 1; 0 if absent */
+    uint32_t stop; /* `stop=` of the Explore tour, counted from 1, or 0 if absent. */
     bool embed;
     bool language_told;
     enum language language;
 };
 
-/* It begins with `#`, or is a whole URL; and no file is called so. */
+/* Returns whether the word starts with `#` or is a full URL, and no file has that name. */
 bool address_is(const char *word);
 /* Appends the first address in pasted text, from its `#` on. Returns false if there is none. */
 bool address_extract(struct text *to, const char *pasted, size_t bytes);
-/* Parts that it does not know are passed over: sites add their own to a link. */
+/* Parses an address. Unknown parameters are ignored, because websites add their own to links. */
 void address_read(const char *word, struct address *address);
-/* The next byte of percent-encoded text; moves *at, which stands before `end`. */
+/* Decodes the next byte of percent-encoded text and advances *at, which must be before `end`. */
 char address_byte(const char **at, const char *end);
 
-/* The lesson, world or incident of its name.  The caller frees the path; NULL: none. */
+/* Returns the path of the lesson, world or incident that the address names, or NULL. The caller
+ * frees it. */
 char *address_place(const struct address *address, enum shelf *shelf);
-/* Adds the name that is nearest to the word, if one is near (names.c). */
+/* Appends the content name that is most similar to the word, if any is similar enough (names.c). */
 void places_nearest(const char *word, struct text *name);
 
 #endif

@@ -1,4 +1,4 @@
-/* The folders in which lessons, incidents and worlds are, and what is in them. */
+/* Finds the folders that hold lessons, incidents and other content, and lists their items. */
 #include "lab/base/paths/content_paths.h"
 
 #include <stdio.h>
@@ -10,8 +10,8 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/program.h"
 
-#define LEVELS  4 /* a test's program is that deep in the build folder */
-#define FOLDERS 4 /* of a shelf: the program's own, and three of the user's */
+#define LEVELS  4 /* Test programs are this deep in the build folder. */
+#define FOLDERS 4 /* Each shelf has one bundled folder and up to three user folders. */
 #define SUFFIX  ".lab"
 
 const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs",
@@ -29,9 +29,10 @@ static bool is_folder(const char *path)
     return file_type_of(path) == FILE_TYPE_FOLDER;
 }
 
-/* --- folders ---------------------------------------------------------------------------------- */
+/* --- Folders ---------------------------------------------------------------------------------- */
 
-/* DATA/lessons, without links, so that messages name the checkout. */
+/* Finds DATA/lessons or the equivalent folder, and resolves symbolic links so that messages name
+ * the checkout. */
 static bool home_in(const char *data, enum shelf shelf, char path[PLACE_BYTES])
 {
     char folder[PLACE_BYTES + 64];
@@ -43,7 +44,8 @@ bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES])
 {
     char program[PLACE_BYTES], data[PLACE_BYTES + 16];
     const char *told = getenv("OUTAGE_DATA");
-    if (shelf == SHELF_EXPERIMENTS) /* The built-in ones belong to the lessons that use them. */
+    /* The bundled experiments are stored with the lessons that use them. */
+    if (shelf == SHELF_EXPERIMENTS)
         return content_paths_home(SHELF_LESSONS, data) && home_in(data, shelf, path);
     if (told && home_in(told, shelf, path))
         return true;
@@ -63,7 +65,7 @@ bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES])
 bool content_paths_user_data(char path[PLACE_BYTES])
 {
     const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
-    if (data && data[0] == '/') /* the specification: a relative one is ignored */
+    if (data && data[0] == '/') /* The XDG specification says to ignore a relative path. */
         snprintf(path, PLACE_BYTES, "%s/outage", data);
     else if (home && home[0] == '/')
         snprintf(path, PLACE_BYTES, "%s/.local/share/outage", home);
@@ -73,7 +75,7 @@ bool content_paths_user_data(char path[PLACE_BYTES])
 }
 
 struct folders {
-    char path[FOLDERS][PLACE_BYTES]; /* the program's own first; "" it has none */
+    char path[FOLDERS][PLACE_BYTES]; /* The bundled folder is first, and is "" if missing. */
     char real[FOLDERS][PLACE_BYTES];
     unsigned count;
 };
@@ -104,7 +106,7 @@ static void folders_of(enum shelf shelf, struct folders *folders)
     }
 }
 
-/* --- what is in them -------------------------------------------------------------------------- */
+/* --- Listing items ---------------------------------------------------------------------------- */
 
 const char *content_paths_new_name(const char *name)
 {
@@ -171,7 +173,8 @@ static bool same_bytes(const char *a, const char *b)
     return same;
 }
 
-/* A copy of the program's own, as in a clone beside the installed program, is no other place. */
+/* Returns whether an item is identical to the bundled one, as in a clone beside the installed
+ * program. Such a copy is not listed separately. */
 static bool is_copy(const char *path, const char *home, enum shelf shelf)
 {
     static const char *const files[] = {"/world.lab", "/en.md", "/ko.md"};
@@ -187,7 +190,8 @@ static bool is_copy(const char *path, const char *home, enum shelf shelf)
     return true;
 }
 
-/* Any folder may be called `lessons`: there a lesson is what has a world. */
+/* Any unrelated folder may be called `lessons`, so a subfolder counts only if it has a
+ * world.lab. */
 static bool is_place(const char *path, enum shelf shelf)
 {
     char world[PLACE_BYTES + 16];
@@ -203,8 +207,9 @@ static bool is_taken(const struct content *places, uint32_t count, uint32_t numb
     return false;
 }
 
-/* Each place gets the number of its folder. The user's places choose first, so that a new built-in
- * lesson never takes their number. The others get free numbers after the built-in ones. */
+/* Gives each item the number of its folder. The user's items are numbered first, so that a new
+ * bundled lesson never takes their number. Items whose number is taken get free numbers after
+ * the bundled ones. */
 static void assign_numbers(struct content *places, uint32_t count)
 {
     uint32_t next = 1;

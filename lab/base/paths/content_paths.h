@@ -1,11 +1,11 @@
 /*
- * Where lessons, incidents, worlds, briefs and experiments are: the program's own, and beside them
- * those of its user.
+ * Locates lessons, incidents, worlds, briefs and experiments, both the bundled ones and the user's.
+ * Each of these categories is called a shelf.
  *
- * The program's own are in share/outage beside the folder of its binary, so that an installed
- * program can be moved as a whole; in a build folder share/outage is a link to the checkout.
- * $OUTAGE_DATA takes precedence over that folder, and without either the built-in files are used.
- * The user's own are in $OUTAGE_LESSONS and the like, and in the `shelf_folders` of the current
+ * Bundled content is in share/outage beside the folder of the binary, so that an installation can
+ * be moved as a whole. In a build folder, share/outage is a link to the checkout. $OUTAGE_DATA
+ * takes precedence over that folder, and if neither exists, the built-in files are used. The user's
+ * content is in $OUTAGE_LESSONS and similar variables, and in the `shelf_folders` of the current
  * folder and of $XDG_DATA_HOME/outage.
  */
 #ifndef LAB_BASE_PATHS_CONTENT_PATHS_H
@@ -17,20 +17,21 @@
 
 #include "sim/engine/error.h"
 
-#define PLACE_BYTES 4096 /* of a path */
+#define PLACE_BYTES 4096 /* The buffer size for a path. */
 
 enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELF_EXPERIMENTS, SHELVES };
-extern const char *const shelf_folders[SHELVES]; /* "lessons", ... */
+/* The folder name of each shelf, such as "lessons". */
+extern const char *const shelf_folders[SHELVES];
 /* A world or an experiment is one file, and everything else is a folder. */
 bool shelf_has_files(enum shelf shelf);
 
-/* A lesson or an incident by its folder (lessons/01-plug), or a world by its file
- * (worlds/one-redis.lab).  The folder of a brief needs no number (briefs/shop-sessions). */
+/* A content item: the folder of a lesson or an incident (lessons/01-plug), or the file of a
+ * world (worlds/one-redis.lab). The folder of a brief needs no number (briefs/shop-sessions). */
 struct content {
     char *path;
-    uint32_t number; /* The folder's number, unless one of the user's places has taken it. */
-    bool own;        /* the user's, not the program's */
-    uint8_t topic;   /* index + 1 into the topics of content_paths_order; 0: none */
+    uint32_t number; /* The folder's number, unless one of the user's items already uses it. */
+    bool own;        /* The item is the user's, rather than bundled. */
+    uint8_t topic;   /* The index + 1 into the topics of content_paths_order, or 0 for no topic. */
 };
 
 #define MAX_TOPICS 32
@@ -54,12 +55,13 @@ struct book {
     uint32_t count; /* 0 if there is no book. */
 };
 
-/* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
+/* Lists all items of a shelf: the bundled ones by number and name, and then the user's. The
+ * caller frees the list. */
 struct content *content_paths_list(enum shelf shelf, uint32_t *count);
-/* Sorts such a list by the file `order` in the program's own folder. A line is `English | Korean:
- * id id ...`, or ids that join the topic above. Places that it does not name follow unchanged.
- * `topics` may be NULL; it receives the topics that have a place. Returns how many places the file
- * names. */
+/* Sorts such a list by the `order` file in the bundled folder. Each line is `English | Korean:
+ * id id ...`, or only ids, which continue the previous topic. Items that the file does not name
+ * follow in their original order. `topics` may be NULL; it receives the topics that have at
+ * least one item. Returns the number of items that the file names. */
 uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
                              struct topics *topics);
 /* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and
@@ -67,47 +69,52 @@ uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t 
 void content_paths_book(const struct content *lessons, uint32_t count, struct book *book);
 /* Returns the new name of a built-in file that was renamed, or NULL. The old file is not listed. */
 const char *content_paths_new_name(const char *name);
-/* Those of one folder. */
+/* Lists the items in one folder. */
 struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count);
 void content_paths_free(struct content *places, uint32_t count);
 
-/* The program's own folder of a shelf.  False: the program is there without its data. */
+/* Finds the bundled folder of a shelf. Returns false if the program's data is missing. */
 bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES]);
-/* $XDG_DATA_HOME/outage, or ~/.local/share/outage; false when neither is known. */
+/* Writes $XDG_DATA_HOME/outage, or else ~/.local/share/outage. Returns false if neither is
+ * known. */
 bool content_paths_user_data(char path[PLACE_BYTES]);
 
-/* The last name of a path, also of `.` */
+/* Appends the last component of a path. `.` and `..` are resolved first. */
 void place_name(const char *path, struct text *name);
-/* The word by which it is called: plug of 01-plug, one-redis of one-redis.lab. */
+/* Appends an item's short name: plug for 01-plug, and one-redis for one-redis.lab. */
 void place_word(const char *path, struct text *word);
-/* What tells a place from all others, also where two have one name: "01-plug" is the program's own,
- * "01-plug@course" is in course/lessons.  A file has its name alone. */
+/* Appends an id that distinguishes items with the same name: "01-plug" is the bundled lesson,
+ * and "01-plug@course" is the one in course/lessons. The id of a file is just its name. */
 void place_id(const char *path, struct text *id);
 
-/* --- by name ---------------------------------------------------------------------------------- */
+/* --- Lookup by name --------------------------------------------------------------------------- */
 
-/* The place of a shelf that a word names: 01-plug, plug, 1, or its id; one-redis or one-redis.lab.
- * An experiment is spof or spof.explore. The user's own first, except among experiments, which
- * links and lessons name.  The caller frees the path; NULL: none is called so. */
+/* Returns the path of the shelf's item that a word names, or NULL. The caller frees it. A lesson
+ * is named by 01-plug, plug, 1 or its id, a world by one-redis or one-redis.lab, and an
+ * experiment by spof or spof.explore. The user's items take precedence, except for experiments,
+ * because links and lessons refer to those by name. */
 char *content_paths_named(enum shelf shelf, const char *word);
-/* The same of all shelves: lessons, worlds, incidents, briefs and experiments, in this order. */
+/* Like content_paths_named, but searches lessons, worlds, incidents, briefs and experiments, in
+ * this order. */
 char *content_paths_look_up(const char *word, enum shelf *shelf);
-/* Appends a name for which content_paths_look_up() returns this place, or its path if others hide
- * it. With `is_reserved`, its plain name means something else to the caller. */
+/* Appends a name for which content_paths_look_up() returns this item, or its path if other items
+ * shadow it. Set `is_reserved` if its plain name means something else to the caller. */
 void content_paths_append_unique_name(struct text *to, enum shelf shelf, const char *path,
                                       bool is_reserved);
-/* If the word names several places, appends a sentence that says which one it opens and how to open
+/* If the word matches several items, appends a note that says which one it opens and how to open
  * another, and returns true. */
 bool content_paths_collision(const char *word, enum language language, struct text *note);
 
-/* The word is a file, or the folder of a lesson or an incident: then it is no name. */
+/* Returns whether the word is the path of a file, or of a folder with a world.lab. Such a word
+ * is not looked up as a name. */
 bool place_is_path(const char *word);
-/* What a person typed into a field: `~/my.lab` is below the home folder, as in a shell. */
+/* Expands a leading `~/` in a typed path to the home folder, as a shell does. */
 void place_typed(const char *word, char path[PLACE_BYTES]);
-/* The word is a file, a folder, or a name. */
+/* Returns whether the word is an existing file or folder, or the name of an item. */
 bool place_is_known(const char *word);
-/* The file of the world that a word means: the file or folder of that name, else a place.  The
- * caller frees; NULL with an error that names the nearest place. */
+/* Returns the path of the world file that a word refers to: the file or folder with that path,
+ * or else the item with that name. The caller frees it. On failure, returns NULL and sets an
+ * error that suggests the most similar name. */
 char *content_paths_world(const char *word, struct error *error);
 /* `rate-limit@0.8.0` is the file world-0.8.0.lab beside that lesson's world.lab. Returns that path,
  * which the caller frees, or NULL. */

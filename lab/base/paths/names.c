@@ -1,4 +1,4 @@
-/* Places by name. */
+/* Resolves the names that users type to the paths of lessons, worlds and other content. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/content_paths.h"
@@ -22,7 +22,7 @@ static const char *last_name(const char *path)
     return slash ? slash + 1 : path;
 }
 
-/* The path without slashes at its end; `.` and `..` are what they stand for. */
+/* Removes trailing slashes, and resolves a path that ends in `.` or `..`. */
 static void plain_path(const char *path, char plain[PLACE_BYTES])
 {
     char real[PLACE_BYTES];
@@ -42,7 +42,8 @@ void place_name(const char *path, struct text *name)
     text_add(name, last_name(plain));
 }
 
-/* The name of the folder that a person made: course of course/lessons; it stays one word. */
+/* Appends `@` and the name of the user's course folder, such as `course` for course/lessons.
+ * Spaces become hyphens, so that the id stays one word. */
 static void course_add(struct text *id, char *folder)
 {
     for (unsigned shelf = 0; shelf < SHELVES; shelf++)
@@ -102,8 +103,8 @@ static bool is_name_of_experiment(const char *word, const char *path)
            (!word[length] || strcmp(word + length, EXPERIMENT_SUFFIX) == 0);
 }
 
-/* How well the word names the place, 0 not at all: an id names one alone, a name the user's own
- * before the program's. */
+/* Ranks how well the word matches the item, or returns 0 if it does not match. A number or an id
+ * ranks highest, followed by the name of a user's item and then the name of a bundled item. */
 static unsigned names(const char *word, enum shelf shelf, const struct content *place)
 {
     if (shelf == SHELF_EXPERIMENTS)
@@ -113,7 +114,8 @@ static unsigned names(const char *word, enum shelf shelf, const struct content *
     unsigned long number = strtoul(word, &end, 10);
     if (*word >= '0' && *word <= '9' && !*end)
         return place->number && place->number == number ? 3 : 0;
-    /* An id starts with the last name, and finding the rest takes many system calls. */
+    /* An id starts with the base name. Check that first, because computing the rest takes many
+     * system calls. */
     const char *last = last_name(place->path);
     if ((place->number || strchr(word, '@')) && strncmp(word, last, strlen(last)) == 0)
         place_id(place->path, &text);
@@ -196,7 +198,7 @@ bool content_paths_collision(const char *word, enum language language, struct te
         struct content *places = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count && !collides; i++) {
             if (shelf == SHELF_EXPERIMENTS && !places[i].own)
-                continue; /* Most are named after their lesson on purpose. */
+                continue; /* Most bundled experiments deliberately share their lesson's name. */
             collides = names(word, (enum shelf)shelf, &places[i]) > 0 &&
                        strcmp(places[i].path, chosen) != 0;
             if (collides)
@@ -214,7 +216,7 @@ bool content_paths_collision(const char *word, enum language language, struct te
     return collides;
 }
 
-/* The short name that is nearest to the word; "" none is near. */
+/* Finds the short name that is most similar to the word, or "" if none is similar. */
 static void nearest_name(const char *word, char near[NAME_LENGTH])
 {
     unsigned distance = 99;
@@ -296,7 +298,8 @@ static char *world_in(const char *folder)
     return path;
 }
 
-/* Its folder is there: `lessons/slots`, whose own name is 06-slots. */
+/* Returns whether the path's parent is a shelf folder, as in `lessons/slots`, whose real name is
+ * 06-slots. */
 static bool in_a_shelf(const char *word)
 {
     const char *name = last_name(word);
@@ -309,7 +312,9 @@ static bool in_a_shelf(const char *word)
     return false;
 }
 
-/* A path, or a name with an ending, is a file's: its error is the system's. */
+/* Sets the error for a word that was not found, and returns NULL. A path or a name with an
+ * extension refers to a file, so it gets the system's error, unless a similar item can be
+ * suggested. */
 static char *not_there(const char *word, int reason, struct error *error)
 {
     char near[NAME_LENGTH] = "";

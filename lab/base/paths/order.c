@@ -1,4 +1,5 @@
-/* Reads the files `order` and `book`, which arrange the places of a shelf by topic and by chapter.
+/*
+ * Reads the `order` and `book` files, which arrange the items of a shelf by topic and by chapter.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +14,8 @@ static size_t order_bytes_most(const char *beginning)
     return 65536;
 }
 
-/* Of the program's own from `first` on, the one that is called so; `count`: none is. */
+/* Returns the index of the bundled item with this short name, searching from `first`. Returns
+ * `count` if there is none. */
 static uint32_t called(const struct content *places, uint32_t first, uint32_t count,
                        const char *name)
 {
@@ -30,7 +32,7 @@ struct ordering {
     struct content *places;
     uint32_t count, placed;
     struct topics *topics;
-    char *heading; /* the current topic, until its first place is found */
+    char *heading; /* The current topic, until its first item is found. */
 };
 
 static void copy_name(char *to, size_t bytes, const char *name)
@@ -42,7 +44,7 @@ static void copy_name(char *to, size_t bytes, const char *name)
     text_printf(&(struct text){.at = to, .bytes = bytes}, "%.*s", (int)length, name);
 }
 
-/* A heading with one name has it in both languages. */
+/* A heading with a single name uses it for both languages. */
 static const char *korean_name(const char *heading)
 {
     const char *bar = strchr(heading, '|');
@@ -89,7 +91,7 @@ static void read_line(struct ordering *ordering, char *line)
         place_next(ordering, id);
 }
 
-/* Returns NULL if the program's own folder has no such file. The caller frees the text. */
+/* Returns NULL if the bundled folder has no such file. The caller frees the text. */
 static char *read_index(enum shelf shelf, const char *name)
 {
     char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"];

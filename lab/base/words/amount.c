@@ -1,4 +1,4 @@
-/* See amount.h. */
+/* Parses numbers with English or Korean multipliers and units. See amount.h. */
 #include "lab/base/words/amount.h"
 
 #include <string.h>
@@ -105,7 +105,7 @@ bool amount_read_number(const char **at, enum unit kept, amount_wide *number)
     bool any = false;
     const char *words = *at + strspn(*at, " ");
     while (*words) {
-        int64_t thousandths = 1000; /* 천 alone is a thousand */
+        int64_t thousandths = 1000; /* 천 alone means a thousand. */
         size_t n = digits_read(words, &thousandths);
         int64_t scale = 1;
         const char *behind = words + n + strspn(words + n, " ");
@@ -121,7 +121,7 @@ bool amount_read_number(const char **at, enum unit kept, amount_wide *number)
             break;
         any = true;
         if (scale >= 10000 && scale < 1000000000 && part && scale > last_scale) {
-            sum += (part + (n ? thousandths : 0)) * scale; /* 3천5백만 */
+            sum += (part + (n ? thousandths : 0)) * scale; /* As in 3천5백만. */
             part = 0;
         } else if (scale >= 10000) {
             sum += (amount_wide)thousandths * scale;

@@ -1,4 +1,4 @@
-/* See markdown_table.h. */
+/* Writes GitHub Markdown tables. See markdown_table.h. */
 #include "lab/base/words/markdown_table.h"
 
 void markdown_table_add_cell(struct markdown_table *table, const char *cell)

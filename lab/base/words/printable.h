@@ -21,7 +21,8 @@ struct printable {
 };
 struct printable printable_copy(const char *string);
 
-/* Appends one word as a shell reads it back.  Unprintable bytes are written as $'\033'. */
+/* Appends a word, quoted so that a shell parses it as the same word. Unprintable bytes are
+ * written as $'\033'. */
 void shell_word_append(struct text *text, const char *word);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the screens call each verb, in both languages. */
+/* Looks up the display text of a command verb. */
 #include "lab/base/words/verb_words.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What the screens call each verb, in both languages. */
+/* The display text for each command verb, in both languages. */
 #ifndef LAB_BASE_WORDS_VERB_WORDS_H
 #define LAB_BASE_WORDS_VERB_WORDS_H
 
@@ -6,7 +6,7 @@
 
 struct verb_words {
     const char *verb;
-    /* Every fault and recovery has these three. A command that is no event has none of them. */
+    /* Every fault and recovery has these three. A command that is not an event has none of them. */
     struct words label;  /* Names the event on a timeline: "Power cut". */
     struct words past;   /* Reports the event; {0} is its target: "{0} lost power". */
     struct words button; /* Starts the event in a lesson: "Cut the power". */

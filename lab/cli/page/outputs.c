@@ -1,4 +1,6 @@
-/* A page has no shell to ask `outage run` for files, so its download has no code that writes them.
+/*
+ * Stubs of outputs.h for the web page. It has no shell from which to request output files, so its
+ * download omits the code that writes them.
  */
 #include "lab/cli/outputs.h"
 

@@ -1,4 +1,4 @@
-/* A brief's folder: finding it, reading it, giving it back. */
+/* Finds, loads and frees design briefs. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/brief/internal.h"
@@ -47,7 +47,8 @@ bool brief_is_folder(const char *path)
     return found;
 }
 
-/* `chat` is chat-50000, while no other one begins so. */
+/* Finds a brief by the first word of its name, if that is unambiguous. For example, `chat` finds
+ * chat-50000. */
 static char *find_by_first_word(const char *word)
 {
     uint32_t count, found = 0;
@@ -74,7 +75,7 @@ char *brief_find(const char *word)
     return path ? path : find_by_first_word(word);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Loading ---------------------------------------------------------------------------------- */
 
 static const char *sentence(const struct error_code *id, enum language language)
 {
@@ -107,7 +108,8 @@ static bool budget_read(struct brief *brief, const char *words)
                                   : money_parse_dollars(number, &brief->budget);
 }
 
-/* The English ones count, and the Korean ones are the same. */
+/* Loads the front matter keys from the English file, or checks that the Korean file has the same
+ * values. */
 static bool keys_take(struct reading *reading, struct brief *brief, enum language which)
 {
     const struct front_line *lines = reading->more->lines;
@@ -171,7 +173,7 @@ static bool text_read(struct brief *brief, enum language which, enum language la
     return read;
 }
 
-/* Calls back with each `add` of world.lab. */
+/* Calls `visit` for each `add` command in world.lab. */
 static void adds_visit(const struct brief *brief, struct text *names,
                        void (*visit)(const struct brief *, const struct command *, struct text *))
 {

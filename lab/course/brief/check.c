@@ -1,4 +1,7 @@
-/* `outage check` of a brief: its texts, and that each known design does what its name says. */
+/*
+ * Implements `outage check` for a brief. It checks the texts, and that each reference design passes
+ * or fails as its file name says.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/brief/internal.h"
@@ -16,8 +19,8 @@
 struct checking {
     const struct brief *brief;
     struct check check;
-    struct text said;  /* the worlds, the trials and what they cost: numbers in it are known */
-    struct text money; /* what things cost */
+    struct text said;  /* The text of the designs, whose numbers the prose may use. */
+    struct text money; /* The prices that the prose may use. */
     struct brief_result result;
 };
 
@@ -34,7 +37,7 @@ static void report(struct checking *checking, const char *file, const char *en, 
     checking->check.report(checking->check.user, line);
 }
 
-/* --- known designs ---------------------------------------------------------------------------- */
+/* --- Reference designs ------------------------------------------------------------------------ */
 
 static void broken_report(struct checking *checking, const char *file, const char *seed)
 {
@@ -55,7 +58,8 @@ static void broken_report(struct checking *checking, const char *file, const cha
            "통과해야 하는 설계인데 seed {0}에서 통과하지 못합니다: {1}", seed, words);
 }
 
-/* It is known at the first run that breaks a need: the others are not made. */
+/* Runs a design that is expected to fail, and stops after the first run that fails a
+ * requirement. Returns false if the design is rejected. */
 static bool fails(struct checking *checking, const char *design,
                   const struct brief_options *options, struct text *why)
 {
@@ -71,7 +75,7 @@ static bool fails(struct checking *checking, const char *design,
     return step != BRIEF_REFUSED;
 }
 
-/* Without a seed it is only built. */
+/* If `seeds` is 0, the design is only built. */
 static bool design_try(struct checking *checking, const char *file, const char *design,
                        unsigned seed, unsigned seeds)
 {
@@ -154,7 +158,7 @@ static void designs_check(struct checking *checking, unsigned seeds)
                NULL);
 }
 
-/* --- texts ------------------------------------------------------------------------------------ */
+/* --- Texts ------------------------------------------------------------------------------------ */
 
 static bool is_money(const char *begin, const char *behind, const struct number *number)
 {
@@ -163,8 +167,8 @@ static bool is_money(const char *begin, const char *behind, const struct number 
            (before > begin && before[-1] == '$');
 }
 
-/* A price is the budget, or what a known design or a machine costs.  Another number is in the
- * worlds or the trials, or both languages say it. */
+/* Checks the numbers in a block. A price must be the budget, or the cost of a reference design
+ * or a host. Any other number must appear in a design or in the other language's file. */
 static void numbers_check(struct checking *checking, enum language language,
                           const struct block *block)
 {
@@ -240,7 +244,8 @@ static void text_check(struct checking *checking, enum language language)
                        ERROR_LESSON_PARITY, "miss", NULL, NULL);
 }
 
-/* A slip in `yours` or `given` would fix what is meant to be free, or the other way round. */
+/* Checks the names in `yours` or `given`, because a typo would lock a setting that should be
+ * free, or the reverse. */
 static void keys_check(struct checking *checking, const char *list)
 {
     char word[SETTING_BYTES];

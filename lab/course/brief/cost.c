@@ -1,4 +1,4 @@
-/* What a design costs: all its machines but the given ones. */
+/* Computes the cost of a design from all of its hosts except those that the brief provides. */
 #include "lab/course/brief/internal.h"
 
 #include "lab/output/price/price.h"

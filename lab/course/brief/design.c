@@ -1,6 +1,9 @@
 /*
- * The lines of a design.  Only those that build are ever carried out, so it writes no file and
- * moves no clock.  What its author tried in it is left out; what would change it later is refused.
+ * Filters and builds the script of a design.
+ *
+ * Only commands that build the system are executed, so a design cannot write files or advance the
+ * clock. Faults and queries that the author tried out are ignored, and commands that would change
+ * the system later are rejected.
  */
 #include "lab/course/brief/internal.h"
 
@@ -11,7 +14,7 @@
 #include "lab/session/language/script.h"
 
 #define DESIGN_BYTES 262144
-#define LINES_MOST   1000 /* that build */
+#define LINES_MOST   1000 /* Counts only the lines that build the system. */
 
 enum line_use { LINE_BUILDS, LINE_LOOKS, LINE_BREAKS, LINE_REFUSED };
 
@@ -23,7 +26,7 @@ unsigned brief_scheduled(const struct command *command)
     return first;
 }
 
-/* Of an admin tool's commands those that are settings. */
+/* Returns whether a `tell` command changes a setting. */
 static bool tells_setting(const struct command *line, unsigned first)
 {
     const char *word = command_word(line, first + 2);
@@ -37,7 +40,8 @@ static bool builds(const struct command *line, unsigned first)
            (word_is(line, first, "tell") && tells_setting(line, first));
 }
 
-/* A word may name two: a~b, people.rate. */
+/* Returns whether the command refers to a component that the brief provides, and copies its
+ * name. One word may contain two names, as in a~b or people.rate. */
 static bool names_given(const struct brief *brief, const struct command *line, unsigned first,
                         char name[NAME_BYTES])
 {
@@ -121,7 +125,7 @@ static void say_error(const struct saying *saying, const struct command *line,
         error_add(saying->to, error, saying->language);
 }
 
-/* Says what a run would say of a line that is no command. */
+/* Splits a line into words. For an invalid command, it reports the same error that a run would. */
 static bool line_split(struct command *line, const char *words, uint32_t number,
                        const struct saying *saying)
 {

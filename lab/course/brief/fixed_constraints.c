@@ -1,6 +1,7 @@
 /*
- * What a design may not change: the clients, their machines, the network and the seed.  The built
- * worlds are compared, not their lines, so it is no matter how a setting got there.
+ * Checks what a design must not change: the clients, their hosts, the network and the seed. It
+ * compares the built worlds rather than their scripts, so it does not matter how a setting was
+ * made.
  */
 #include "lab/course/brief/internal.h"
 
@@ -53,7 +54,8 @@ const char *design_setting(char to[SETTING_BYTES], const struct world *world, ui
     text_clear(&text);
     const struct component *part = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
-    /* A running client has a number in the place of connections=auto, by its op. */
+    /* For a client, use the configured values, because a running client has replaced
+     * connections=auto with a number that depends on its op. */
     const uint64_t *values =
         arena_at(&world->region, kind->role == ROLE_USER ? part->file : part->running);
     parameter_add(&text, world, &kind->parameters[parameter], values[parameter]);
@@ -72,7 +74,8 @@ bool design_differs(const struct comparing *both, uint32_t id, unsigned paramete
                given[0] ? given : "\"\"", found[0] ? found : "\"\"");
 }
 
-/* A setting that follows from a choice of the learner's: op=produce has a timeout of its own. */
+/* Returns whether a setting only follows from a choice that the learner made. For example,
+ * op=produce sets its own timeout. */
 static bool follows(const struct comparing *both, uint32_t given, uint32_t id, unsigned parameter)
 {
     uint64_t preset;
@@ -130,7 +133,7 @@ static bool is_kept(const struct comparing *both, uint32_t given)
     return !was->machine || is_same(both, was->machine, component_at(both->design, id)->machine);
 }
 
-/* Of a part or a link of the design. */
+/* Returns whether the design may contain this component or link. */
 static bool may_be_there(const struct comparing *both, uint32_t id)
 {
     const struct component *part = component_at(both->design, id);
@@ -151,7 +154,8 @@ static bool may_be_there(const struct comparing *both, uint32_t id)
                part->name, name_of(both->design, part->machine));
 }
 
-/* A trial that names a part of world.lab would pass a design by that has none of this name. */
+/* Checks that the design keeps every component of world.lab that a trial names. Otherwise, the
+ * trial would not affect the design. */
 static bool has_what_trials_name(const struct comparing *both)
 {
     char word[2 * NAME_BYTES];
@@ -189,8 +193,8 @@ static bool worlds_compare(const struct comparing *both, bool seeded)
            design_speeds(both);
 }
 
-/* Designs that were saved before permessage-deflate existed do not name it, so their clients get
- * the brief's offer instead of being refused. */
+/* Designs that were saved before permessage-deflate existed do not mention it, so their clients
+ * inherit the brief's setting instead of being rejected. */
 static bool design_inherit_compression(struct design *design, const struct brief *brief,
                                        const struct world *given, const struct saying *saying)
 {

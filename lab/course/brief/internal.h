@@ -1,4 +1,4 @@
-/* What the files of lab/course/brief share. */
+/* Internal declarations shared by the files in lab/course/brief. */
 #ifndef LAB_COURSE_BRIEF_INTERNAL_H
 #define LAB_COURSE_BRIEF_INTERNAL_H
 
@@ -8,100 +8,109 @@
 #include "lab/course/brief/brief.h"
 #include "lab/course/lesson/reading.h"
 
-/* Where a refusal goes. */
+/* The destination for an error message. */
 struct saying {
     struct text *to;
     enum language language;
-    const char *file; /* NULL: lines are named without it */
+    const char *file; /* If NULL, messages give only the line number. */
 };
 
-/* Adds one of two sentences, with up to four strings for {0} to {3}.  It is false. */
+/* Appends the English or the Korean message, with up to four strings for {0} to {3}. Always
+ * returns false. */
 #define SAY(saying, en, ko, ...) brief_say(saying, en, ko, (const char *const[4]){__VA_ARGS__})
 bool brief_say(const struct saying *saying, const char *en, const char *ko,
                const char *const arguments[4]);
-void brief_say_line(const struct saying *saying, uint32_t line); /* "FILE:LINE: " */
+/* Appends the "FILE:LINE:1: " prefix. */
+void brief_say_line(const struct saying *saying, uint32_t line);
 void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount,
                      enum language language);
 
-char *brief_copy(const char *words); /* aborts when memory is gone */
+char *brief_copy(const char *words); /* Aborts if allocation fails. */
 static inline bool word_is(const struct command *command, unsigned i, const char *word)
 {
     return strcmp(command_word(command, i), word) == 0;
 }
-/* Where the command begins that `at`, `after` and `every` hold; 0: it is not scheduled. */
+/* Returns the index of the command's first word after any `at`, `after` or `every` prefixes. It
+ * is 0 if the command is not scheduled. */
 unsigned brief_scheduled(const struct command *command);
 
-/* A `lab` fence of a brief; reading->more->user is a fences (lab_blocks.c).  English is read first.
- */
+/* The state for parsing a brief's `lab` code fences, passed as reading->more->user
+ * (lab_blocks.c). The English file is read first. */
 struct fences {
     struct brief *brief;
     enum language which;
-    uint32_t trials, needs; /* so far in this language */
+    uint32_t trials, needs; /* The numbers read so far in this language. */
     bool cheaper;
 };
 bool brief_fence(struct reading *reading, unsigned heading, const char *info, char *lines,
                  uint32_t line);
 
-/* --- a design (design.c) ---------------------------------------------------------------------- */
+/* --- Designs (design.c) ----------------------------------------------------------------------- */
 
 struct design {
-    char *script; /* the lines that build, each in its place; the others are empty */
+    /* The lines that build the system. Other lines are blanked, which preserves line numbers. */
+    char *script;
     struct session *session;
-    struct world *world; /* as it is built */
-    bool seeded;         /* it has a seed line */
-    uint64_t seed;       /* of world.lab, once it is admitted */
+    struct world *world; /* The built world. */
+    bool seeded;         /* The design has a `seed` line. */
+    uint64_t seed;       /* The seed of world.lab, set by design_admit. */
     uint32_t left_out;
 };
 
-/* Builds it; `own`: it is the brief's world.lab.  design_close in both cases. */
+/* Builds a design. `own` is true for the brief's own world.lab. Call design_close even on
+ * failure. */
 bool design_open(struct design *design, const struct brief *brief, const char *text, bool own,
                  const struct saying *saying);
 void design_close(struct design *design);
-/* The same of a learner's, which is held against what is given (fixed_constraints.c). */
+/* Builds a learner's design and checks it against the brief's constraints (fixed_constraints.c). */
 bool design_admit(struct design *design, const struct brief *brief, const char *text,
                   const struct saying *saying);
 
-/* What its machines cost, and whether that is within the budget (cost.c). */
+/* Computes the cost of the design's hosts, and whether it is within the budget (cost.c). */
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct saying *saying);
 
 /* Fills result->unfit (messages.c). */
 void design_unfit(const struct world *world, struct brief_result *result);
 
-/* The two worlds that are compared. */
+/* The brief's world and the design's world, which are being compared. */
 struct comparing {
     const struct brief *brief;
     const struct world *given, *design;
     const struct saying *saying;
 };
-/* A given part, or a machine that one stands on, whatever it is called. */
+/* Returns whether `id` is a component that the brief provides, or a host that runs one,
+ * regardless of the host's name. */
 bool design_is_given(const struct brief *brief, const struct world *world, uint32_t id);
-/* Does `yours` name this setting of a part of world.lab? */
+/* Returns whether `yours` allows a design to change this setting of a component in world.lab. */
 bool brief_leaves(const struct brief *brief, const char *part, const char *key);
-/* What a choice of the part (stack=, op=) sets this parameter to; false: none does. */
+/* Gets the value that one of the component's choices (stack=, op=) presets for this parameter.
+ * Returns false if no choice does. */
 bool design_preset(const struct world *world, uint32_t id, unsigned parameter, uint64_t *value);
 #define SETTING_BYTES 200
 const char *design_setting(char to[SETTING_BYTES], const struct world *world, uint32_t id,
                            unsigned parameter);
-/* "NAME.KEY is given: 1000, not 100" */
+/* Reports that a setting differs from the `given` value that the brief requires. Always returns
+ * false. */
 bool design_differs(const struct comparing *both, uint32_t id, unsigned parameter,
                     const char *given);
-/* No part of the learner's is faster, or does less work, than the given ones
- * (performance_constraints.c). */
+/* Checks that none of the learner's components is faster, or does less work, than those in
+ * world.lab (performance_constraints.c). */
 bool design_speeds(const struct comparing *both);
 
-/* --- one run (run.c) -------------------------------------------------------------------------- */
+/* --- A single run (run.c) --------------------------------------------------------------------- */
 
 struct running_trial;
-/* The design's lines and the trial's.  The caller frees. */
+/* Returns the design's script followed by the trial's commands. The caller frees it. */
 char *run_script(const struct brief *brief, const char *design, const struct brief_run *run);
-/* It writes to `run`, and to the findings of its trial's needs.  NULL: it was refused. */
+/* Starts a run, which updates `run` and the findings of its trial's requirements. Returns NULL
+ * if the design is rejected. */
 struct running_trial *run_open(const struct brief *brief, const char *design, uint64_t seed,
                                struct brief_run *run, struct brief_finding *findings,
                                const struct saying *saying);
 enum brief_step run_step(struct running_trial *trial, uint64_t budget, const struct saying *saying);
 void run_close(struct running_trial *trial);
-/* Is `a` farther than `b` from what the need asks for? */
+/* Returns whether value `a` is worse than `b` for this requirement. */
 bool need_is_worse(const struct brief_need *need, int64_t a, int64_t b);
 
 #endif

@@ -1,4 +1,7 @@
-/* The `lab` fences of a brief: its trials with their needs, and the cheaper design. */
+/*
+ * Parses the `lab` code fences of a brief: the trials with their requirements, and the cheaper
+ * design.
+ */
 #include "lab/base/errors.h"
 #include "lab/course/brief/internal.h"
 #include "lab/session/language/pasted.h"
@@ -10,7 +13,7 @@
 struct fence {
     struct reading *reading;
     struct fences *all;
-    struct command command; /* the present line */
+    struct command command; /* The current line. */
     struct text lines;
     uint64_t now_ns, mark_ns;
     uint32_t first_need;
@@ -104,7 +107,7 @@ static bool run_read(struct fence *fence)
     return true;
 }
 
-/* A trial acts on its one world, and on nothing else. */
+/* Returns whether the command is allowed in a trial, which may act only on its own world. */
 static bool acts(const struct command *line)
 {
     unsigned first = brief_scheduled(line);
@@ -147,7 +150,7 @@ static bool is_kind(const char *word)
     return strcmp(word, "machine") == 0 || strcmp(word, "database") == 0;
 }
 
-/* lab trial [each=KIND] "TITLE" */
+/* Parses the fence's info string: lab trial [each=KIND] "TITLE". */
 static bool head_read(struct fence *fence, struct brief_trial *trial)
 {
     const struct command *head = &fence->command;

@@ -1,4 +1,4 @@
-/* What the trials found, in words. */
+/* Formats the results of a brief's trials as sentences. */
 #include "lab/course/brief/internal.h"
 
 #include <stdio.h>
@@ -114,7 +114,8 @@ const char *brief_miss(const struct brief *brief, const struct brief_result *res
     return result->unfit[language][0] ? result->unfit[language] : brief->needs[need].miss[language];
 }
 
-/* Rounds a duration to three significant digits, or to as many as set it apart from the limit. */
+/* Rounds a duration to three significant digits, or to as many as are needed to distinguish it
+ * from the limit. */
 static void duration_add_apart(struct text *to, int64_t ns, int64_t limit_ns)
 {
     int64_t step = 1;
@@ -127,7 +128,8 @@ static void duration_add_apart(struct text *to, int64_t ns, int64_t limit_ns)
     text_add(to, in_seconds ? " s" : " ms");
 }
 
-/* With more digits, where rounding would make what broke look like what is asked for. */
+/* Appends the measured value, with extra digits if rounding would make a failing value look
+ * equal to the limit. */
 static void unrounded_add(struct text *to, const struct brief_need *need,
                           const struct brief_finding *finding)
 {
@@ -156,7 +158,8 @@ void brief_measured_add(struct text *to, const struct brief *brief,
         text_add(to, tr(language, "no value", "없음"));
 }
 
-/* A count has no unit, so its sentence names what was counted. In a sum, the first row wins. */
+/* A count has no unit, so its sentence names what was counted. For a sum of metrics, the first
+ * matching row is used. */
 static const struct subject {
     const char *metric, *en, *ko, *counter;
 } subjects[] = {
@@ -231,7 +234,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
     text_add_decimal(&TEXT(since), (int64_t)(finding->since_ns / MS_NS), 3);
     text_add_decimal(&TEXT(fault_time), (int64_t)(run->fault_ns / MS_NS), 3);
     fault_add(&TEXT(fault), run, language);
-    /* A need that fails only at its last check does not show when the problem began. */
+    /* If a requirement fails only at its last check, the time when the problem began is unknown. */
     if (finding->since_ns == brief->needs[need].when_ns)
         SAY(&saying, run->fault[0] ? " Checked at {0} s; {1} at {2} s." : " Checked at {0} s.",
             run->fault[0] ? " {0}초에 검사한 값입니다({2}초에 {1})." : " {0}초에 검사한 값입니다.",

@@ -1,7 +1,9 @@
 /*
- * How fast parts are and what work they do is given; how many there are, where they stand and how
- * they are set up is the learner's.  A part of the design is held against the part of world.lab
- * with its name, or else against any of its kind, or else against the defaults.
+ * Checks that a design does not make components faster or reduce their work. The brief fixes those
+ * properties, while the learner chooses the number, placement and configuration of the components.
+ *
+ * Each component of the design is compared with its model: the component in world.lab with the same
+ * name, or else any of the same kind, or else the defaults.
  */
 #include "lab/course/brief/internal.h"
 
@@ -9,7 +11,7 @@ enum rule {
     RULE_NO_LESS,
     RULE_NO_MORE,
     RULE_SAME,
-    RULE_SAME_IF_SAID, /* by world.lab */
+    RULE_SAME_IF_SAID, /* Only if world.lab sets it explicitly. */
     RULE_STAYS_ON
 };
 
@@ -27,19 +29,20 @@ static const struct {
     {RULE_SAME, "calls_optional"},
     {RULE_STAYS_ON, "sessions calls gc"}};
 
-/* A price says cores and memory: the rest of a machine is as the brief's are. */
+/* Prices cover only cores and memory, so these other host settings must match the brief's. */
 static const char hardware[] = "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
                                "baseline-bandwidth network-credit cpu-speed";
 
-/* A setting of a part of the design, and the same of the part that it is held against. */
+/* A setting of a design's component, and the same setting of its model in world.lab. */
 struct pair {
     const struct comparing *both;
-    uint32_t id, model; /* model 0: there is none */
+    uint32_t id, model; /* `model` is 0 if there is none. */
     unsigned parameter, of_model;
     const struct parameter *row;
 };
 
-/* By a line of world.lab, and not by the choice of a stack. */
+/* Returns whether world.lab sets the model's parameter explicitly, rather than through the
+ * preset of a stack. */
 static bool is_said(const struct pair *pair)
 {
     const struct world *given = pair->both->given;
@@ -57,7 +60,8 @@ static uint64_t initial(const struct parameter *row)
     return value;
 }
 
-/* The most of a list: a call with 0ms beside the one that takes its time is no fault. */
+/* Returns the parameter's value, or the maximum if it is a list. This allows a 0ms call in
+ * addition to the call that takes the required time. */
 static uint64_t most_of(const struct world *world, uint32_t id, unsigned parameter)
 {
     uint64_t value = parameter_get(world, id, parameter), most = 0, item;
@@ -76,7 +80,7 @@ static bool bound_holds(const struct pair *pair, enum rule rule)
     const struct comparing *both = pair->both;
     uint64_t model = pair->model ? most_of(both->given, pair->model, pair->of_model) : UINT64_MAX;
     uint64_t bound = initial(pair->row), value = most_of(both->design, pair->id, pair->parameter);
-    /* What `set NAME stack=` leaves of the stack before is no fault, either. */
+    /* A value that `set NAME stack=` leaves over from the previous stack is also allowed. */
     if (is_said(pair) || (!design_preset(both->design, pair->id, pair->parameter, &bound) &&
                           rule == RULE_NO_LESS && model < bound))
         bound = model;
@@ -86,7 +90,8 @@ static bool bound_holds(const struct pair *pair, enum rule rule)
     return design_differs(both, pair->id, pair->parameter, words);
 }
 
-/* How many things a setting names; of `calls` also the one that Sentinels name. */
+/* Counts the items in a list setting. For `calls`, a target that is reached through Sentinels
+ * counts too. */
 static unsigned things(const struct world *world, uint32_t id, unsigned parameter)
 {
     char words[SETTING_BYTES], word[NAME_BYTES];
@@ -139,7 +144,8 @@ static bool setting_holds(const struct pair *pair)
     return true;
 }
 
-/* `given: worker.work=200ms` says it of a kind that world.lab may not have. */
+/* Checks constraints such as `given: worker.work=200ms`, which can apply to a kind that
+ * world.lab does not contain. */
 static bool stated_holds(const struct comparing *both, uint32_t id)
 {
     char word[SETTING_BYTES], is[SETTING_BYTES];
@@ -183,7 +189,7 @@ static bool is_quietly_like(const struct comparing *both, uint32_t id, uint32_t 
     return is_like(&(struct comparing){both->brief, both->given, both->design, &quiet}, id, model);
 }
 
-/* One database may take the place of another. */
+/* Returns whether `model` can be the model for this component. Any database may replace another. */
 static bool is_model(const struct comparing *both, uint32_t id, uint32_t model)
 {
     const struct kind *a = component_kind(both->design, id),
@@ -208,7 +214,7 @@ static bool part_holds(const struct comparing *both, uint32_t id)
     return is_like(both, id, first);
 }
 
-/* Some part of the design does what this server or worker of world.lab does. */
+/* Checks that some component of the design does the work of this server or worker in world.lab. */
 static bool work_is_done(const struct comparing *both, uint32_t model)
 {
     const struct component *part = component_at(both->given, model);

@@ -1,4 +1,7 @@
-/* One run of a trial.  Its needs are looked at each second, and count where they stand. */
+/*
+ * Executes one run of a trial. Its requirements are sampled every simulated second, and the sample
+ * at the time of the `need` line decides the result.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/brief/internal.h"
@@ -6,9 +9,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define TERMS_MOST 64 /* of one sum */
-/* A design that asks in a loop without a pause is refused: in a second, and in a whole run.  A run
- * of the chat for 50,000 has about 8 million. */
+#define TERMS_MOST 64 /* The maximum number of metrics in one sum. */
+/* Event limits per simulated second and per run, which reject a design that sends requests in a
+ * tight loop. A run of the chat for 50,000 users has about 8 million events. */
 #define EVENTS_A_SECOND 2000000
 #define EVENTS_A_RUN    50000000
 
@@ -25,13 +28,13 @@ struct running_trial {
     struct brief_run *run;
     struct brief_finding *findings;
     struct session *session;
-    struct world *world; /* NULL while it is built */
+    struct world *world; /* NULL while the world is being built. */
     uint32_t design_lines;
     uint64_t looked_ns, looked_events;
     struct watch watches[BRIEF_NEEDS];
 };
 
-/* The words with a part in the place of EACH. */
+/* Appends the text with a component's name substituted for EACH. */
 static void each_add(struct text *to, const char *words, const char *part)
 {
     for (const char *each; (each = strstr(words, "EACH")) != NULL; words = each + strlen("EACH")) {
@@ -51,7 +54,7 @@ char *run_script(const struct brief *brief, const char *design, const struct bri
     return script.at;
 }
 
-/* --- what a need names ------------------------------------------------------------------------ */
+/* --- Resolving the metrics of a requirement --------------------------------------------------- */
 
 static bool term_add(struct world *world, struct watch *watch, const char *name,
                      struct error *error)
@@ -67,7 +70,7 @@ static bool term_add(struct world *world, struct watch *watch, const char *name,
                          world_metric_row(world, watch->terms[0])->name, name);
     if (watch->count == TERMS_MOST)
         return error_set(error, ERROR_LESSON_MOST, 0, "+", "64");
-    if (metric.form == METRIC_PEAK) { /* of the sum */
+    if (metric.form == METRIC_PEAK) { /* Track the peak of the sum, rather than of each term. */
         watch->peak = true;
         metric.form = METRIC_NOW;
     }
@@ -77,7 +80,8 @@ static bool term_add(struct world *world, struct watch *watch, const char *name,
            error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
 }
 
-/* *.METRIC: of all servers; where they have no such metric, of all parts that do. */
+/* Expands *.METRIC to all servers or, if servers have no such metric, to all components that
+ * have it. */
 static bool all_add(struct world *world, struct watch *watch, const char *rest, struct error *error)
 {
     char metric[64], name[4 * NAME_BYTES];
@@ -112,7 +116,7 @@ static bool watch_read(struct running_trial *trial, const struct brief_need *nee
            language_number(need->value, watch->unit, &watch->condition.number, error);
 }
 
-/* --- looking ---------------------------------------------------------------------------------- */
+/* --- Sampling --------------------------------------------------------------------------------- */
 
 bool need_is_worse(const struct brief_need *need, int64_t a, int64_t b)
 {
@@ -159,7 +163,7 @@ static void look(struct running_trial *trial)
     }
 }
 
-/* Needs are looked at before the `mark` or the `run` that follows them. */
+/* Samples the requirements before the `mark` or `run` command that follows them. */
 static bool before_line(void *user, const struct command *command)
 {
     struct running_trial *trial = user;
@@ -183,7 +187,7 @@ static void acted(void *user, uint64_t time_ns, const struct command *command)
     text_add(&TEXT(run->broken), run->part[0] ? run->part : part);
 }
 
-/* --- the run ---------------------------------------------------------------------------------- */
+/* --- Running ---------------------------------------------------------------------------------- */
 
 static bool say_error(const struct running_trial *trial, uint32_t line, const struct error *error,
                       const struct saying *saying)
@@ -241,7 +245,8 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
     return NULL;
 }
 
-/* The design has ended by itself what the trial was to end, or started what it was to start. */
+/* Returns whether a trial's command failed only because its target was already in that state:
+ * the design had already stopped what the trial stops, or started what it starts. */
 static bool came_too_late(const struct running_trial *trial)
 {
     const struct command *command = session_failed_command(trial->session);

@@ -1,4 +1,4 @@
-/* All runs of a design, in threads or in slices: the result is the same. */
+/* Executes all runs of a design, either in threads or in time slices. Both give the same result. */
 #include "lab/course/brief/internal.h"
 
 #include <stdio.h>
@@ -11,12 +11,12 @@
 
 struct outcome {
     struct brief_finding findings[BRIEF_NEEDS];
-    char why[WHY_BYTES]; /* it was refused */
+    char why[WHY_BYTES]; /* The reason if the run was rejected. */
 };
 
 struct brief_worker {
     uint32_t index;
-    struct running_trial *trial; /* NULL between runs */
+    struct running_trial *trial; /* NULL between runs. */
 };
 
 struct brief_trying {
@@ -25,9 +25,9 @@ struct brief_trying {
     enum language language;
     uint64_t seed;
     char *script;
-    struct outcome *outcomes; /* of each run */
+    struct outcome *outcomes; /* One for each run. */
     struct runner *runner;
-    const char *refusal; /* of the first run that was refused, or NULL */
+    const char *refusal; /* The reason for the first rejected run, or NULL. */
 };
 
 static bool is_meant(const struct brief_trial *trial, const struct kind *kind)
@@ -61,7 +61,8 @@ static void runs_plan(struct brief_result *result, const struct brief *brief,
     }
 }
 
-/* A need whose trial has no part to try has no value, and does not hold. */
+/* Combines a requirement's findings from all runs. If its trial has no component to test, the
+ * requirement has no value and fails. */
 static struct brief_finding need_sum(const struct brief_trying *trying, uint32_t need)
 {
     const struct brief_need *asked = &trying->brief->needs[need];

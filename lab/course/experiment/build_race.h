@@ -1,4 +1,7 @@
-/* Turns one version of a stepper's code into a race that can be played or searched. */
+/*
+ * Builds a race from one version of a stepper's code, so that its execution orders can be played or
+ * searched.
+ */
 #ifndef LAB_COURSE_EXPERIMENT_BUILD_RACE_H
 #define LAB_COURSE_EXPERIMENT_BUILD_RACE_H
 
@@ -6,17 +9,19 @@
 
 #define RACE_EDITS_BYTES 1024
 
-/* Everything on which the orders depend. */
+/* All inputs that determine the possible execution orders. */
 struct race_version {
     struct experiment_plan plan;
-    uint32_t actions;             /* Those that are moves, if the plan meets their `when=`. */
+    /* The set of actions that are available as moves, if the plan meets their `when=`. */
+    uint32_t actions;
     char edits[RACE_EDITS_BYTES]; /* The learner's commands, each of which ends with a newline. */
 };
 
 bool race_version_equals(const struct experiment *experiment, const struct race_version *a,
                          const struct race_version *b);
 
-/* Returns false with the error and its line. In either case, the caller closes `race->start`. */
+/* On failure, returns false and sets the error with its line. The caller must close
+ * `race->start` in either case. */
 bool experiment_build_race(struct race *race, const struct experiment *experiment,
                            const struct race_version *version, struct error *error);
 /* Returns the last `request` line of this side that the plan meets, or NULL. */
@@ -27,7 +32,7 @@ const struct experiment_request *experiment_find_request(const struct experiment
 const struct experiment_invariant *experiment_get_invariant(const struct experiment *experiment,
                                                             const struct experiment_plan *plan,
                                                             int index);
-/* Reads the experiment's metrics and conditions as they are now. */
+/* Reads the current values of the experiment's metrics and conditions. */
 struct experiment_result experiment_measure_race(const struct experiment *experiment,
                                                  const struct race_run *run);
 

@@ -20,18 +20,19 @@ struct experiment_check {
     enum language language;
     experiment_report *report;
     void *user;
-    uint32_t lines[MAX_MISTAKES]; /* Many runs meet the same mistake, so each line has one. */
+    /* Many runs hit the same mistake, so each line is reported only once. */
+    uint32_t lines[MAX_MISTAKES];
     uint32_t count, warned_lines[MAX_MISTAKES], warning_count;
     struct caption_check captions;
-    uint32_t states; /* How many the sweep runs. */
-    /* A metric, a condition or an action has to work under one value at least. The errors say why
-     * it failed under the first. */
+    uint32_t states; /* The number of states that the sweep runs. */
+    /* Each metric, condition and action must be valid under at least one value. The errors
+     * record why it failed under the first value. */
     bool valid_probes[EXPERIMENT_PROBES], valid_conditions[EXPERIMENT_CONDITIONS];
     uint32_t valid_actions;
     struct error probe_errors[EXPERIMENT_PROBES], condition_errors[EXPERIMENT_CONDITIONS];
 };
 
-/* Returns false if the line is known already, or if the list is full. */
+/* Returns false if the line is already recorded, or if the list is full. */
 static bool remember_line(uint32_t lines[MAX_MISTAKES], uint32_t *count, uint32_t line)
 {
     for (uint32_t i = 0; i < *count; i++)
@@ -143,7 +144,7 @@ static struct experiment_plan make_base_plan(const struct experiment *experiment
     return plan;
 }
 
-/* An action that no value allows is run all the same, because the simulator's error says why. */
+/* An action that no value allows is run anyway, so that the simulator's error can explain why. */
 static void report_unusable_action(struct experiment_check *check, int action)
 {
     const struct experiment *experiment = check->experiment;
@@ -169,7 +170,7 @@ static void visit_each_setting_value(struct experiment_check *check,
         for (int value = 0; value < experiment->controls[control].value_count; value++) {
             struct experiment_plan plan = base;
             plan.values[control] = (uint8_t)value;
-            /* With its default value, the run is one that an earlier control has had. */
+            /* Skip the default value, because that plan has already been visited. */
             if (value != experiment->defaults.values[control])
                 visit(check, &plan);
         }
@@ -257,7 +258,8 @@ static void print_inconclusive_reason(const struct experiment_check *check,
     check->report(check->user, line);
 }
 
-/* A file may show a bug on purpose, so it passes. Without a tour, nothing says that it does. */
+/* An unsafe race is not an error, because a file may demonstrate a bug deliberately. Without a
+ * tour, nothing indicates that intent, so it gets a warning. */
 static void warn_unless_race_is_safe(const struct experiment_check *check,
                                      const struct order_counts *counts)
 {
@@ -379,8 +381,8 @@ static void check_tour_stop_execution_order(struct experiment_check *check,
     free(run);
 }
 
-/* The stop has only the moves that its lesson shows at first. Its expects apply to its own order,
- * or else to the shortest win. */
+/* The stop has only the moves that its lesson shows at first. Its `expect` lines apply to its
+ * own execution order, or else to the shortest order that wins the challenge. */
 static void check_stepper_tour_stop(struct experiment_check *check,
                                     const struct experiment_tour *tour,
                                     const struct experiment_stop *stop)

@@ -11,9 +11,10 @@ typedef void experiment_report(void *user, const char *line);
 bool experiment_check_builds(const struct experiment *experiment, enum language language,
                              struct text *why);
 
-/* These are the rules of `outage check`, which also runs each value with each fault, and each stop
- * of the tours. They report each mistake once, and return how many there are. A lesson or a file
- * without an experiment has none. `states` is the size of the sweep (check_captions.h). */
+/* These functions apply the rules of `outage check`, which also runs each value with each fault,
+ * and each stop of the tours. They report each mistake once, and return the number of mistakes,
+ * which is 0 for a lesson or a file without an experiment. `states` is the size of the sweep
+ * (check_captions.h). */
 uint32_t experiment_check_lesson(const char *folder, uint32_t states, enum language language,
                                  experiment_report *report, void *user);
 uint32_t experiment_check_file(const char *path, uint32_t states, enum language language,

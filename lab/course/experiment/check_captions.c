@@ -1,4 +1,7 @@
-/* See check_captions.h. */
+/*
+ * Checks an experiment's captions by running combinations of its values and faults. See
+ * check_captions.h.
+ */
 #include "lab/course/experiment/check_captions.h"
 
 #include <string.h>
@@ -6,7 +9,7 @@
 #include "lab/course/experiment/headline.h"
 #include "sim/engine/minmax.h"
 
-#define FAULT_STEP_NS (100 * MS_NS) /* A key press is rounded to this. */
+#define FAULT_STEP_NS (100 * MS_NS) /* The time of a key press is rounded to this step. */
 
 static const struct error_code lacks_condition = {
     .message = {{"this headline follows a fault, so it needs an `if=` that measures what it claims",
@@ -45,7 +48,7 @@ void captions_check_run(struct caption_check *check, const struct experiment_run
     const struct experiment *experiment = check->experiment;
     char keys[EXPERIMENT_FAULTS + 1];
     headline_list_fault_keys(keys, experiment, &run->plan, &run->result);
-    /* A file without any headline has chosen the generated captions. */
+    /* A file without any headline relies on the generated captions. */
     for (int tab = 0; experiment->headline_count && tab < experiment->control_count; tab++) {
         if (!plan_has_control(experiment, &run->plan, tab))
             continue;

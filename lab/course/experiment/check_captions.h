@@ -13,15 +13,15 @@ struct caption_check {
     experiment_mistake_handler *handler;
     void *user;
     bool reached_headlines[EXPERIMENT_HEADLINES];
-    uint32_t effective_actions; /* Those that have changed a column. */
+    uint32_t effective_actions; /* The set of actions that have changed a column's value. */
 };
 
-/* Reports each headline that follows a fault without a condition. */
+/* Reports each headline that applies after a fault but has no `if=` condition. */
 void captions_check_conditions(const struct caption_check *check);
 /* Reports a finished run with one fault that no headline describes. */
 void captions_check_run(struct caption_check *check, const struct experiment_run *run);
-/* Runs a seeded sample of the combinations of values with up to two faults. Only after
- * CAPTIONS_ALL_STATES can it report the headlines and the faults that never mattered. */
+/* Runs a seeded sample of the combinations of values with up to two faults. Unused headlines and
+ * ineffective faults are reported only if `count` is CAPTIONS_ALL_STATES. */
 void captions_sweep_states(struct caption_check *check, uint32_t count);
 
 #endif

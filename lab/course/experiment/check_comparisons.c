@@ -68,7 +68,7 @@ static void check_scene_rows_differ(struct comparison_check *check,
     report_comparison_error(check, &error, scene->line);
 }
 
-/* A sentence's condition need not hold, but it has to make sense. */
+/* A sentence's condition may be false, but it must be valid. */
 static void check_claim(const struct comparison_check *check, const struct tradeoffs *table,
                         const struct experiment_result *results[][TRADEOFFS_COLUMNS],
                         const struct tradeoffs_claim *claim, bool must_hold)

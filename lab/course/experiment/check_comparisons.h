@@ -4,7 +4,7 @@
 
 #include "lab/course/experiment/experiment.h"
 
-/* The error has its line. `plan` is the run that revealed it, or NULL. */
+/* The error includes its line number. `plan` is the run that revealed it, or NULL. */
 typedef void experiment_mistake_handler(void *user, const struct error *error,
                                         const struct experiment_plan *plan);
 

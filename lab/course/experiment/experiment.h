@@ -1,7 +1,7 @@
 /*
- * An experiment: a world, the settings and faults that a learner may try on it, and what is
- * measured. docs/contributing/lessons.md describes the lines. In the code a setting is a `control`,
- * and a fault is an `action`, as in the file.
+ * An experiment consists of a world, the settings and faults that a learner may try on it, and the
+ * metrics to measure. docs/contributing/lessons.md describes the file format. As in the file, the
+ * code calls a setting a `control` and a fault an `action`.
  */
 #ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 #define LAB_COURSE_EXPERIMENT_EXPERIMENT_H
@@ -9,15 +9,16 @@
 #include "lab/search/interleavings/race.h"
 #include "lab/session/language/script_fields.h"
 
-/* What one screen shows. */
+/* The limits for one screen. */
 #define EXPERIMENT_VISIBLE_CONTROLS 5
 #define EXPERIMENT_LISTED_VALUES    6
 #define EXPERIMENT_VISIBLE_ACTIONS  6
 #define EXPERIMENT_VISIBLE_MEASURES 3
 
-/* What one file holds. A set of values fits into a byte, and a set of probes into a uint64_t. */
+/* The limits for one file. A set of values fits into a byte, and a set of probes into a
+ * uint64_t. */
 #define EXPERIMENT_CONTROLS      12
-#define EXPERIMENT_VALUES        8 /* The last one may be typed. */
+#define EXPERIMENT_VALUES        8 /* The last value may be a number that the user types. */
 #define EXPERIMENT_ACTIONS       12
 #define EXPERIMENT_MEASURES      16
 #define EXPERIMENT_PROBES        64
@@ -39,19 +40,21 @@
 #define EXPERIMENT_PLOTS         12
 #define EXPERIMENT_ROLES         32
 #define EXPERIMENT_QUESTIONS     8
-#define EXPERIMENT_FAULTS        24 /* In one run, including its repairs. */
+#define EXPERIMENT_FAULTS        24 /* The maximum per run, including repairs. */
 
-/* In a plan, a repair has this in place of an action. */
+/* The action index that marks a repair in a plan. */
 #define EXPERIMENT_REPAIR (EXPERIMENT_ACTIONS + 1)
 
-/* In a set of last actions, this plus an action stands for the repair of that action. */
+/* In a set of last actions, this plus an action's index denotes the repair of that action. */
 #define EXPERIMENT_REPAIR_OF (EXPERIMENT_REPAIR + 1)
 
-#define EXPERIMENT_NONE       (-1)
-#define EXPERIMENT_NO_NUMBER  INT64_MIN
-#define EXPERIMENT_MAX_EVENTS 20000000 /* A run fails beyond this, after some seconds of work. */
+#define EXPERIMENT_NONE      (-1)
+#define EXPERIMENT_NO_NUMBER INT64_MIN
+/* A run fails after this many events, which takes several seconds. */
+#define EXPERIMENT_MAX_EVENTS 20000000
 
-/* When the caption concludes after a fault. Any other moment is a time after that fault. */
+/* Special values for the moment at which the caption shows its conclusion after a fault. Any
+ * other value is a time after that fault. */
 #define EXPERIMENT_MOMENT_END      TIME_NEVER
 #define EXPERIMENT_MOMENT_RECOVERY (TIME_NEVER - 1)
 
@@ -65,7 +68,8 @@ static inline bool bitset_contains(uint64_t set, int index)
     return (set >> index & 1) != 0;
 }
 
-/* A run as data. The live run, the rows, undo and links are all derived from it. */
+/* The description of one run: its values and its faults. The live run, the rows, undo and links
+ * are all derived from it. */
 struct experiment_plan {
     uint8_t values[EXPERIMENT_CONTROLS];
     int64_t numbers[EXPERIMENT_CONTROLS]; /* For typed values, or EXPERIMENT_NO_NUMBER. */
@@ -74,9 +78,11 @@ struct experiment_plan {
         int action;
         int repaired; /* The action that a repair undoes, or EXPERIMENT_NONE for the latest. */
         uint64_t time_ns;
-    } faults[EXPERIMENT_FAULTS]; /* In the order of time. */
-    uint64_t moment_ns; /* Unless it is 0, the figures are read here instead of after `settle`. */
-    /* Such a plan varies the users that this probe counts, in place of a single run. */
+    } faults[EXPERIMENT_FAULTS]; /* In chronological order. */
+    /* If nonzero, the metrics are read at this time instead of after `settle`. */
+    uint64_t moment_ns;
+    /* Instead of a single run, such a plan searches over the number of users that this probe
+     * counts. */
     bool searches_capacity;
     int capacity_probe;
 };
@@ -87,7 +93,7 @@ struct experiment_filter {
     uint32_t tabs;
 };
 
-/* Sets of the things that a screen hides or shows. */
+/* Sets of the items that a screen hides or shows. */
 struct experiment_mask {
     uint32_t controls, actions, measures;
     uint8_t values[EXPERIMENT_CONTROLS];
@@ -95,17 +101,17 @@ struct experiment_mask {
 
 struct experiment_value {
     const char *name;
-    struct words label; /* Of a typed value, it is the text after the number. */
-    const char *real;   /* How the real program spells it, or NULL. */
+    struct words label; /* For a typed value, this is the text after the number. */
+    const char *real;   /* The real program's spelling of the value, or NULL. */
     bool is_typed;
-    int64_t min, max; /* Of a typed value. */
+    int64_t min, max; /* The range of a typed value. */
 };
 
 struct experiment_control {
     const char *name;
     struct words label;
     struct experiment_filter when;
-    struct experiment_filter listed; /* Unlike `when`, it hides only the tab. */
+    struct experiment_filter listed; /* Unlike `when`, this hides only the tab. */
     struct experiment_value values[EXPERIMENT_VALUES];
     int value_count;
     bool changes_code; /* One of its values defines or edits a route. */
@@ -117,7 +123,7 @@ struct experiment_condition {
     uint32_t line;
 };
 
-/* The `if=` words of a line, all of which have to hold. */
+/* The `if=` conditions of a line, all of which must be true. */
 struct experiment_guard {
     int conditions[EXPERIMENT_GUARD_TERMS];
     int count;
@@ -125,32 +131,36 @@ struct experiment_guard {
 
 struct experiment_action {
     char key[2];
-    struct words label;        /* Each role in it has its default name. */
-    struct words role_label;   /* The same with its {ROLE} placeholders. */
+    struct words label;        /* The label with each role replaced by its default name. */
+    struct words role_label;   /* The label with its {ROLE} placeholders. */
     struct words repair_label; /* NULL without an `action-repair` line. */
     bool has_repair_commands;  /* Otherwise a repair reverses the action's own commands. */
     struct experiment_filter when;
-    uint32_t tabs;   /* The settings on whose tabs it is offered. An empty set means all. */
-    bool once;       /* It cannot happen again until it is repaired. */
-    bool is_harmful; /* One of its commands is a fault, unlike those of a promotion. */
-    /* In a stepper, it is a move. These are as in struct race_move. */
+    uint32_t tabs; /* The settings on whose tabs it is offered. An empty set means all. */
+    bool once;     /* The action cannot be repeated until it is repaired. */
+    /* At least one of its commands is a fault, which is not true of a promotion, for example. */
+    bool is_harmful;
+    /* In a stepper, an action is a move. These members are as in struct race_move. */
     int during;
     struct experiment_condition condition;
     uint64_t wait_ns;
     uint32_t line;
 };
 
-/* The commands of a value or an action. They keep their line, so that errors have its columns. */
+/* The commands of a value or an action. The source line is kept, so that errors can report its
+ * columns. */
 struct experiment_commands {
     const char *source;
     uint32_t line;
     unsigned first_word;
-    int control, value, action; /* Either the first two or the last are EXPERIMENT_NONE. */
+    /* Either `control` and `value`, or `action`, are EXPERIMENT_NONE. */
+    int control, value, action;
     bool is_repair;
     struct experiment_filter when;
 };
 
-/* One candidate for a role. The first that applies has the role, or else the last of its name. */
+/* One candidate for a role. The role goes to the first candidate that applies, or else to the
+ * last candidate with that name. */
 struct experiment_role {
     const char *name, *component, *host;
     struct words label;
@@ -161,7 +171,7 @@ struct experiment_role {
 enum plot_slot { PLOT_LOST, PLOT_LATENCY, PLOT_CAPACITY, PLOT_STRIP };
 #define PLOT_CHARTS PLOT_STRIP
 
-/* A `plot` or `strip` line. The last one of a slot that applies is drawn. */
+/* A `plot` or `strip` line. For each slot, the last line that applies is drawn. */
 struct experiment_plot {
     enum plot_slot slot;
     int probe;           /* EXPERIMENT_NONE omits the chart. */
@@ -174,15 +184,16 @@ struct experiment_plot {
 /* A metric that every run reads, for a column or for a sentence. */
 struct experiment_probe {
     const char *metric;
-    bool before; /* It is read just before the first fault. */
+    bool before; /* The metric is read just before the first fault. */
     uint32_t line;
 };
 
-/* A stepper has these three. Of the requests of one side, the last that the plan meets applies. */
+/* The next three structs are for steppers. For each side, the last request whose filter the plan
+ * meets applies. */
 struct experiment_request {
     int side;
     const char *process, *route;
-    struct words label; /* NULL without one. */
+    struct words label; /* NULL if there is no label. */
     bool is_retry;
     struct experiment_filter when;
     uint32_t line;
@@ -190,7 +201,9 @@ struct experiment_request {
 
 struct experiment_invariant {
     struct experiment_condition condition;
-    struct words label; /* What the orders that break it do: "Lose an update". NULL without one. */
+    /* Describes the execution orders that violate the invariant, as in "Lose an update". May be
+     * NULL. */
+    struct words label;
     int probe;
     struct experiment_filter when;
 };
@@ -204,7 +217,7 @@ struct experiment_measure {
     struct words label;
     struct experiment_filter when;
     int red;       /* The condition under which its cell is red, or EXPERIMENT_NONE. */
-    int blank;     /* Likewise, the condition under which the figure means nothing. */
+    int blank;     /* The condition under which the figure is meaningless, or EXPERIMENT_NONE. */
     bool is_limit; /* The figure is only a lower bound if no `until` line has ended the run. */
 };
 
@@ -216,13 +229,13 @@ struct experiment_timing {
     uint64_t time_ns;
 };
 
-/* A comparison on the path of the main button. */
+/* One of the comparisons that the main button steps through. */
 struct experiment_scene {
     struct words button;
-    struct experiment_plan plan; /* With the first of `values`. */
-    uint32_t controls;           /* Those that the line sets. */
+    struct experiment_plan plan; /* The plan with the first of `values`. */
+    uint32_t controls;           /* The set of controls that the line sets. */
     int tab;
-    uint8_t values; /* Those that the main button plays. */
+    uint8_t values; /* The set of values that the main button plays. */
     uint32_t line;
 };
 
@@ -244,26 +257,26 @@ struct experiment_headline {
 
 struct experiment_stop {
     struct experiment_text text;
-    struct words button; /* It leads to the next stop, so the last stop has none. */
+    struct words button; /* The button that leads to the next stop. The last stop has none. */
     struct experiment_plan plan;
     int tab;                      /* EXPERIMENT_NONE while the tour has shown no setting. */
     struct experiment_mask shown; /* The controls, values and actions that the tour has reached. */
     int next_control, next_value; /* The row that shows `?`, or EXPERIMENT_NONE. */
     const char *detail;           /* The part of the view that is revealed, or NULL. */
-    uint64_t moment_ns;           /* Where the picture stops. TIME_NEVER means the default. */
+    uint64_t moment_ns; /* The time at which the picture pauses. TIME_NEVER selects the default. */
     struct experiment_condition expects[EXPERIMENT_STOP_EXPECTS];
     int expect_count;
     /* Only a stepper's stops have these. */
-    const char *order; /* The stop plays it by itself. May be NULL. */
-    bool is_challenge; /* The learner has to break the invariant. */
-    bool is_safe;      /* `outage check` requires that no order breaks it. */
+    const char *order; /* The execution order that the stop plays automatically. May be NULL. */
+    bool is_challenge; /* The learner has to violate the invariant. */
+    bool is_safe;      /* `outage check` requires that no execution order violates the invariant. */
     struct words hint;
     uint32_t line;
 };
 
 struct experiment_tour {
     const char *name;
-    const char *view;              /* NULL: the experiment's own. */
+    const char *view;              /* NULL selects the experiment's own view. */
     struct experiment_mask later;  /* Hidden until the tour's lesson is finished. */
     struct experiment_mask hidden; /* Never shown in the tour's lesson. */
     struct experiment_stop stops[EXPERIMENT_STOPS];
@@ -276,7 +289,7 @@ struct experiment_question {
     const char *name;
     struct tradeoffs *table;
     struct experiment *included;
-    struct experiment_filter when; /* Where `]` opens this question first. */
+    struct experiment_filter when; /* The settings under which `]` opens this question first. */
     bool has_filter;
 };
 
@@ -303,12 +316,13 @@ struct experiment {
     struct experiment_invariant invariants[RACE_INVARIANTS];
     struct experiment_column columns[EXPERIMENT_COLUMNS];
     int request_count, invariant_count, column_count;
-    struct experiment_headline phases[EXPERIMENT_PHASES]; /* The captions before a conclusion. */
+    /* The captions shown before a conclusion. */
+    struct experiment_headline phases[EXPERIMENT_PHASES];
     struct experiment_plot plots[EXPERIMENT_PLOTS];
     struct experiment_role roles[EXPERIMENT_ROLES];
     int phase_count, plot_count, role_count;
     struct experiment_plan defaults;
-    struct experiment_mask later; /* What the file itself marks as `later`. */
+    struct experiment_mask later; /* The items that the file itself marks as `later`. */
     struct experiment_mask unlisted;
     struct experiment_scene scenes[EXPERIMENT_SCENES];
     struct experiment_timing timings[EXPERIMENT_TIMINGS];
@@ -319,21 +333,24 @@ struct experiment {
     int scene_count, timing_count, ending_count;
     struct experiment_question questions[EXPERIMENT_QUESTIONS]; /* See questions.h. */
     int question_count;
-    struct tradeoffs *tradeoffs; /* The selected one of its own tables, or NULL if it has none. */
-    struct experiment *parent;   /* The experiment that includes it, or NULL. */
+    /* The selected table among its own tables, or NULL if it has none. */
+    struct tradeoffs *tradeoffs;
+    struct experiment *parent; /* The experiment that includes it, or NULL. */
     struct script_fields fields;
     const char *source; /* The file before its fields were expanded, or NULL without fields. */
-    size_t world_bytes; /* Where the world ends in it. */
-    uint64_t seed;      /* Unless it is 0, it replaces the world's seed. */
-    uint64_t moment_ns; /* When the caption concludes after a fault. */
-    uint64_t warm_up_ns, settle_ns; /* For the plans that no timing matches. */
+    size_t world_bytes; /* The offset in `source` where the world ends. */
+    uint64_t seed;      /* If nonzero, this replaces the world's seed. */
+    uint64_t moment_ns; /* The time after a fault at which the caption shows its conclusion. */
+    uint64_t warm_up_ns, settle_ns; /* The defaults for plans that match no timing line. */
     bool has_no_stalls;
-    uint64_t last_scheduled_ns; /* The last command that each run has to cover, or 0. */
-    struct error warnings[EXPERIMENT_WARNINGS]; /* About lines that seem to be misplaced. */
+    /* The time of the last scheduled command that each run must cover, or 0. */
+    uint64_t last_scheduled_ns;
+    /* Warnings about lines that seem to be misplaced. */
+    struct error warnings[EXPERIMENT_WARNINGS];
     int warning_count;
-    uint64_t length_ns; /* The timeline shows half of it, and a run lasts at least so long. */
+    uint64_t length_ns; /* The minimum length of a run. The timeline shows half of it. */
     uint64_t speed;     /* In thousandths of real time. */
-    char **strings;     /* It owns all the strings above. */
+    char **strings;     /* Owns all the strings above. */
     uint32_t string_count;
 };
 
@@ -351,8 +368,8 @@ static inline bool experiment_is_stepper(const struct experiment *experiment)
  * earlier. Returns NULL with "FILE:LINE:COLUMN: ..." in `why`. */
 struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
                                     enum language language, struct text *why);
-/* Reads the file again with these values. The experiment stays where it is, but its strings and
- * tables are new, so no run of it may be open. On an error, nothing changes. */
+/* Parses the file again with these field values. The experiment keeps its address, but its
+ * strings and tables are replaced, so no run of it may be open. On an error, nothing changes. */
 bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
                            enum language language, struct text *why);
 /* Also frees its parent, and all that the parent includes. Accepts NULL. */
@@ -366,7 +383,7 @@ int experiment_find_measured_metric(const struct experiment *experiment, const c
 const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
                                                    const char *name);
 
-/* Returns where the live run pauses, which is also the latest time of a fault. */
+/* Returns the time at which the live run pauses, which is also the latest time for a fault. */
 uint64_t experiment_get_run_length_ns(const struct experiment *experiment);
 
 /* Returns whether the file offers the action on this tab, which may be EXPERIMENT_NONE. */
@@ -377,7 +394,8 @@ uint64_t experiment_find_scheduled_ns(const struct command *line);
 /* Returns when the last `... for DURATION` of the line ends, counted from the line, or 0. */
 uint64_t experiment_find_fault_end_ns(const struct command *line);
 
-/* Reads an order such as "AAxBB". Whether its moves are possible shows only when it is played. */
+/* Parses an execution order such as "AAxBB". Whether its moves are possible is known only when
+ * it is played. */
 bool experiment_parse_execution_order(const struct experiment *experiment, const char *word,
                                       char order[ORDER_BYTES], struct error *error);
 
@@ -392,15 +410,16 @@ void experiment_detect_built_in(struct experiment *experiment);
 /* Opens a file of SHELF_EXPERIMENTS. These functions return NULL with the reason in `why`. */
 struct experiment *experiment_open_listed(const char *path, enum language language,
                                           struct text *why);
-/* `*tour` receives the lesson's tour, or NULL if it has none. The lesson must be read whole. */
+/* `*tour` receives the lesson's tour, or NULL if it has none. The lesson must be fully loaded. */
 struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
                                           enum language language, struct text *why);
 /* Returns true if the lesson's tour or its table is in this listed experiment. */
 bool experiment_is_named_by_lesson(const struct experiment *experiment,
                                    const struct lesson *lesson);
-/* Opens a listed experiment, a lesson's or a file, and always gives a reason. A word from a link
- * is not `trusted`, so it never names a path. `*tour` is the tour that Explore offers. */
+/* Opens a listed experiment, a lesson's experiment or a file, and always gives a reason on
+ * failure. A word from a link is not `trusted`, so it is never treated as a path. `*tour`
+ * receives the tour that Explore offers. */
 struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
                                                    const struct experiment_tour **tour,
                                                    enum language language, struct text *why);

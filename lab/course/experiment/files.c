@@ -173,7 +173,7 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
         experiment_free(experiment);
         return NULL;
     }
-    /* A mistake in an option is reported now, and not only at the end of the lesson. */
+    /* Report a mistake in an option now, rather than at the end of the lesson. */
     size_t reported = why->used;
     struct experiment *other = open_tradeoffs_option(lesson, language, why);
     if (why->used == reported)

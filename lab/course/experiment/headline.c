@@ -1,4 +1,4 @@
-/* See headline.h. */
+/* Matches `headline` and `phase` lines against the faults and results of a run. */
 #include "lab/course/experiment/headline.h"
 
 #include <string.h>

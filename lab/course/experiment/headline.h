@@ -8,7 +8,7 @@
 void headline_list_fault_keys(char keys[EXPERIMENT_FAULTS + 1], const struct experiment *experiment,
                               const struct experiment_plan *plan,
                               const struct experiment_result *result);
-/* Returns the index of the last of them in the plan, or EXPERIMENT_NONE. */
+/* Returns the plan index of the last fault that really happened, or EXPERIMENT_NONE. */
 int headline_find_latest_fault(const struct experiment_plan *plan,
                                const struct experiment_result *result);
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys);

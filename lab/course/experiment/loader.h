@@ -1,5 +1,7 @@
-/* What the files that read an experiment share. Each function that returns false has set the
- * loader's error. */
+/*
+ * The parser state and functions shared by the files that read an experiment. Every function that
+ * returns false has set the loader's error.
+ */
 #ifndef LAB_COURSE_EXPERIMENT_LOADER_H
 #define LAB_COURSE_EXPERIMENT_LOADER_H
 
@@ -9,8 +11,8 @@
 struct experiment_loader {
     struct experiment *experiment;
     const char *source;     /* The current line. */
-    struct command command; /* Its words. */
-    unsigned word;          /* The next one to read. */
+    struct command command; /* The words of the current line. */
+    unsigned word;          /* The index of the next word to read. */
     const char *usage;
     struct error error;
     bool is_in_control;               /* The last control may still get values. */
@@ -21,13 +23,13 @@ struct experiment_loader {
     uint32_t stepper_line;            /* The last line that only a stepper can have, or 0. */
     uint32_t plans_line;              /* The first `scene` or `tradeoffs` line, or 0. */
     size_t world_bytes;               /* Where the world ends in the source. */
-    struct tradeoffs *table;          /* The one that `tradeoffs` lines add to, or NULL. */
+    struct tradeoffs *table;          /* The table that `tradeoffs` lines add to, or NULL. */
     enum language language;
-    struct text *why;    /* An included file reports its mistake here, in place of `error`. */
-    bool is_included;    /* Such a file cannot include another. */
-    bool keeps_included; /* The file is read again, and its included files are not. */
+    struct text *why;    /* An included file reports its error here instead of in `error`. */
+    bool is_included;    /* An included file cannot include another. */
+    bool keeps_included; /* The file is being parsed again, but its included files are kept. */
     bool has_settle;
-    bool has_button; /* The tour's last stop has one. */
+    bool has_button; /* The tour's last stop has a button. */
 };
 
 /* Moves the error to the start of an earlier line (read.c). */
@@ -44,7 +46,7 @@ bool loader_read_line(struct experiment_loader *loader);
 /* Checks that the last control has values, and applies its `default=`. */
 bool loader_finish_control(struct experiment_loader *loader);
 
-/* --- What is shown (read_display.c) ----------------------------------------------------------- */
+/* --- Display lines (read_display.c) ----------------------------------------------------------- */
 
 bool loader_read_measure(struct experiment_loader *loader);
 bool loader_read_strip(struct experiment_loader *loader);
@@ -55,8 +57,9 @@ bool loader_read_phase(struct experiment_loader *loader);
 
 /* --- The other lines (read_world.c) ----------------------------------------------------------- */
 
-/* Works like script_next_line(), but leaves the experiment's own lines unsplit. They are most of a
- * file, home reads every file, and only loader_read_line() needs their words. */
+/* Works like script_next_line(), but does not split the experiment's own lines into words. This
+ * saves time, because those lines are most of a file, the home screen reads every file, and only
+ * loader_read_line() needs their words. */
 bool loader_next_line(struct script_cursor *cursor, struct script_line *line);
 /* Rejects an unknown command at once, before a later line fails because of it. */
 bool loader_check_world_command(struct experiment_loader *loader, const char *source,
@@ -73,7 +76,7 @@ bool loader_fail_with_error(struct experiment_loader *loader, const struct error
                             const char *a, const char *b);
 /* Moves an error that a parser has written to `loader->error` to the word that was read last. */
 bool loader_fail_at_last_word(struct experiment_loader *loader);
-/* Fails if a list of `count` entries, each written as `what`, already has its `max`. */
+/* Fails if a list of `count` entries has reached `max`. `what` names the entries in the error. */
 bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
                                 const char *what);
 bool loader_expect_end_of_line(struct experiment_loader *loader);
@@ -106,7 +109,7 @@ int loader_add_measured_metric(struct experiment_loader *loader, const char *met
 /* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
 bool loader_read_condition(struct experiment_loader *loader, const char *text,
                            struct experiment_condition *condition);
-/* Also makes every run evaluate it. `*index` receives its place among the conditions. */
+/* Also makes every run evaluate the condition. `*index` receives its index among the conditions. */
 bool loader_add_condition(struct experiment_loader *loader, const char *text, int *index);
 /* These read the options that come next, if any: `if=`; `when=`; `limit`, `red=` and `blank=`. */
 bool loader_read_guard(struct experiment_loader *loader, struct experiment_guard *guard);

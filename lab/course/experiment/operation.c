@@ -72,8 +72,8 @@ static bool read_next_file_command(struct operation_cursor *cursor, struct comma
     return true;
 }
 
-/* The table of verbs names each recovery, for the sandbox too. A fault with `for` ends by itself,
- * and a dropped table needs a backup that only the author can name. */
+/* The verb table names each fault's recovery command, which the sandbox uses too. A fault with
+ * `for` ends by itself, and a dropped table needs a backup that only the author can name. */
 static bool reverse_command(struct command *command)
 {
     const struct verb *verb = verb_find(command_word(command, 0));

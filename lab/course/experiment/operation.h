@@ -1,4 +1,7 @@
-/* An operation is an action or a repair as one run carries it out, with its roles resolved. */
+/*
+ * Iterates over the commands of an operation, which is an action or a repair as one run executes
+ * it, with its roles resolved.
+ */
 #ifndef LAB_COURSE_EXPERIMENT_OPERATION_H
 #define LAB_COURSE_EXPERIMENT_OPERATION_H
 
@@ -6,7 +9,7 @@
 #include "lab/session/language/chain.h"
 
 struct plan_operation {
-    int action; /* EXPERIMENT_NONE stands for the plan's values. */
+    int action; /* EXPERIMENT_NONE selects the commands of the plan's values. */
     uint32_t roles;
     bool is_repair;
     /* A repair without commands of its own reverses this set of the action's commands. */

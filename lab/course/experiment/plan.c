@@ -180,7 +180,8 @@ uint64_t plan_get_end_ns(const struct experiment *experiment, const struct exper
     uint64_t from_ns =
         plan->fault_count ? plan_get_last_fault_ns(plan) : plan_get_warm_up_ns(experiment, plan);
     uint64_t settle_ns = plan_get_settle_ns(experiment, plan);
-    /* An early command, such as one that starts the load, has time enough to show its effect. */
+    /* An early command, such as one that starts the load, already has enough time to show its
+     * effect. */
     if (experiment->last_scheduled_ns > from_ns + settle_ns / 2)
         from_ns = experiment->last_scheduled_ns;
     return from_ns + settle_ns;
@@ -290,7 +291,8 @@ static bool parse_time_up_to(const char *word, uint64_t max_ns, uint64_t *time_n
     return *time_ns <= max_ns || error_set(error, ERROR_OUT_OF_RANGE, 0, word, "0s", max);
 }
 
-/* The result of a fault at the very end of a run comes later than that end. */
+/* The moment may be later than the run's length, because a fault at the very end still needs
+ * time to settle. */
 bool plan_parse_moment(const struct experiment *experiment, struct experiment_plan *plan,
                        const char *time, struct error *error)
 {
@@ -385,8 +387,9 @@ void plan_append_fault_key(struct text *to, const struct experiment *experiment,
 void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
                                      const struct experiment_plan *plan, char separator)
 {
-    /* A control that does not exist still decides the rows in which it does. The controls on which
-     * it depends are then named too, because a reader would otherwise make it exist. */
+    /* An inactive control still affects the rows in which it is active, so its value is written.
+     * The controls that it depends on are then written too, because the parser would otherwise
+     * change them to activate it. */
     uint32_t named = 0;
     for (int i = experiment->control_count; i-- > 0;) {
         if (!plans_have_same_value(experiment, plan, &experiment->defaults, i))

@@ -1,4 +1,7 @@
-/* The values and faults of one run of an experiment, and their spelling in commands and links. */
+/*
+ * A plan is the values and faults of one run of an experiment. These functions query and change
+ * plans, and convert them to and from the syntax of commands and links.
+ */
 #ifndef LAB_COURSE_EXPERIMENT_PLAN_H
 #define LAB_COURSE_EXPERIMENT_PLAN_H
 
@@ -28,11 +31,11 @@ bool plan_has_same_faults(const struct experiment_plan *a, const struct experime
 /* Returns false while a typed value has no number. */
 bool plan_has_all_typed_numbers(const struct experiment *experiment,
                                 const struct experiment_plan *plan);
-/* Both keep the faults in the order of time, and return false if the plan is full. */
+/* Both functions keep the faults in chronological order, and return false if the plan is full. */
 bool plan_insert_fault(struct experiment_plan *plan, struct experiment_fault fault);
 bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns);
 void plan_drop_faults_after(struct experiment_plan *plan, uint64_t time_ns);
-uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan); /* 0 without a fault. */
+uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan); /* 0 if there is no fault. */
 /* `last` is NULL for a run without faults. */
 bool plan_matches_last_action(uint32_t last_actions, const struct experiment_fault *last);
 uint64_t plan_get_warm_up_ns(const struct experiment *experiment,
@@ -65,7 +68,7 @@ int plan_parse_control_name(const struct experiment *experiment, const char *nam
                             struct error *error);
 int plan_parse_action_key(const struct experiment *experiment, const char *key,
                           struct error *error);
-/* Changes as few values as it takes for the plan to meet the filter. */
+/* Changes as few values as necessary for the plan to meet the filter. */
 void plan_adjust_to_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
                                 const struct experiment_filter *filter);
 
@@ -77,10 +80,10 @@ void plan_append_settings(struct text *to, const struct experiment *experiment,
                           const struct experiment_plan *plan, uint32_t controls);
 void plan_append_fault_key(struct text *to, const struct experiment *experiment,
                            const struct experiment_fault *fault);
-/* Appends the words that lead from the defaults to the plan, each after a `separator`. */
+/* Appends the words that turn the defaults into this plan, each after a `separator`. */
 void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
                                      const struct experiment_plan *plan, char separator);
-/* Appends a time exactly and in seconds: "42.6s". */
+/* Appends an exact time in seconds, such as "42.6s". */
 void plan_append_time(struct text *to, uint64_t time_ns);
 
 #endif

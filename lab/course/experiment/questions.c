@@ -1,4 +1,4 @@
-/* See questions.h. */
+/* Lists and selects the questions of an experiment. See questions.h. */
 #include "lab/course/experiment/questions.h"
 
 #include <assert.h>

@@ -1,4 +1,4 @@
-/* Separates a file into its world and the lines of its experiment, and checks the whole. */
+/* Splits an experiment file into its world and its experiment lines, and validates the result. */
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
@@ -66,7 +66,7 @@ bool experiment_lists_action(const struct experiment *experiment, int action, in
            (!tabs || tab == EXPERIMENT_NONE || bitset_contains(tabs, tab));
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- Parsing and validating the file ---------------------------------------------------------- */
 
 bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line)
 {
@@ -75,7 +75,7 @@ bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line)
     return false;
 }
 
-/* With EXPERIMENT_NONE as the control, it tells whether the filter depends on no control. */
+/* If `control` is EXPERIMENT_NONE, returns whether the filter depends on no control. */
 static bool filter_requires_setting_value(const struct experiment_filter *when, int control,
                                           int value)
 {
@@ -190,7 +190,7 @@ static void read_experiment_title(struct experiment_loader *loader, const struct
     }
 }
 
-/* Lines that only report or write files are left out, because every row would repeat them. */
+/* Lines that only report or write files are omitted, because every row would repeat them. */
 static bool is_world_building_line(const struct script_line *line)
 {
     const char *name = command_word(&line->command, 0);
@@ -225,7 +225,7 @@ static char *find_long_line_split_point(struct experiment_loader *loader, char *
 }
 
 /* A value may build a whole cluster, which takes more words than a command can have. The rest of
- * such a line is read as an `also` line, in place, so that errors keep their columns. */
+ * such a line is parsed in place as an `also` line, so that errors report the right columns. */
 static bool read_source_line(struct experiment_loader *loader, char *text, uint32_t line)
 {
     loader->source = text;
@@ -244,7 +244,8 @@ static bool read_source_line(struct experiment_loader *loader, char *text, uint3
     return !line_is_of_experiment(text) || loader_read_line(loader);
 }
 
-/* Blanks each line of `world` that does not build the system, so that errors keep their lines. */
+/* Blanks each line of `world` that does not build the system, so that errors report the right
+ * line numbers. */
 static bool read_all_lines(struct experiment_loader *loader, const char *source, char *world)
 {
     struct script_line line;

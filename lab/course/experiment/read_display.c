@@ -1,4 +1,4 @@
-/* Reads the lines that say what the screen shows: columns, charts, pictures and captions. */
+/* Parses the lines that define what the screen shows: columns, charts, pictures and captions. */
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"
@@ -34,7 +34,8 @@ bool loader_read_measure(struct experiment_loader *loader)
             !loader_read_measure_options(loader, &measure))
             return false;
     }
-    /* A metric has one figure in a row, in sentences and in JSON, so it has one moment. */
+    /* A metric has the same value in a row, in sentences and in JSON, so it is read at only one
+     * moment. */
     for (int i = 0; i < experiment->measure_count; i++)
         if (experiment->measures[i].probe == measure.probe &&
             experiment->probes[measure.probe].before != before)
@@ -151,7 +152,8 @@ static bool read_caption_line(struct experiment_loader *loader, struct experimen
             !loader_read_last_actions(loader, "last", &line->last_actions) ||
             !loader_read_guard(loader, &line->guard))
             return false;
-        /* Released files have this option, but a caption always describes the present. */
+        /* This option is accepted for compatibility with released files, but ignored, because a
+         * caption always describes the present. */
         const char *moment = loader_accept_option(loader, "moment");
         if (moment && !loader_parse_moment(loader, moment, &(uint64_t){0}))
             return false;

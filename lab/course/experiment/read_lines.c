@@ -1,4 +1,7 @@
-/* Reads each line that declares a setting or a fault, and hands the other lines on. */
+/*
+ * Parses the lines that declare settings and faults, and dispatches all other lines to their
+ * parsers.
+ */
 #include <assert.h>
 #include <string.h>
 
@@ -266,7 +269,8 @@ static bool read_action_line(struct experiment_loader *loader)
     if (experiment_find_action(experiment, key) != EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, key, NULL);
     action.key[0] = key[0];
-    if (key[0] == 'r') /* Released files use this key, so the repair yields it. */
+    /* Released files use this key for an action, so the repair moves to another key. */
+    if (key[0] == 'r')
         experiment->actions[EXPERIMENT_REPAIR].key[0] = 'F';
     if (!loader_read_label(loader, &action.role_label))
         return false;
@@ -334,7 +338,8 @@ static bool read_role_line(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
-/* The fields have been read before all other lines, but only those that start a line. */
+/* Fields are parsed before all other lines, but only if they are not indented, so an unknown
+ * field here is an indented one. */
 static bool check_field_line(struct experiment_loader *loader)
 {
     const char *name;

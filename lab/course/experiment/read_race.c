@@ -4,7 +4,7 @@
 #include "lab/course/experiment/loader.h"
 
 #define STEPPER_KEYS      "abehp"
-#define STEPPER_SETTLE_NS SECOND_NS /* A longer time would let the TTL of a stale key run out. */
+#define STEPPER_SETTLE_NS SECOND_NS /* A longer time would let a stale key's TTL expire. */
 #define MIN_WARM_UP_NS    SECOND_NS /* The connection pools fill in this time. */
 #define MAX_WAIT_NS       (3600 * SECOND_NS)
 
@@ -144,7 +144,7 @@ bool experiment_parse_execution_order(const struct experiment *experiment, const
     return error_set(error, ERROR_RACE_ORDER, 0, word, GROUPED(ORDER_MAX_MOVES));
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
 static bool fail_with_stepper_error(struct experiment_loader *loader, const struct error_code *id,
                                     const char *word, uint32_t line)

@@ -1,4 +1,7 @@
-/* Reads the `scene` lines, which are the path of the main button outside a tour. */
+/*
+ * Parses the `scene` lines, which define the comparisons that the main button steps through outside
+ * a tour.
+ */
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"

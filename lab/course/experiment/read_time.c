@@ -1,4 +1,4 @@
-/* Reads the lines that say how long a run lasts, and how its picture plays. */
+/* Parses the lines that set the duration of a run and the playback of its picture. */
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"

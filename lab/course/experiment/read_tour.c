@@ -179,7 +179,7 @@ static bool read_tour_button_line(struct experiment_loader *loader)
     loader->has_button = true;
     if (!loader_read_label(loader, &stop->button))
         return false;
-    /* In a stepper, the next stop may only set another task. */
+    /* In a stepper, the next stop may just set another task without changing anything. */
     return loader->word < loader->command.count || experiment_is_stepper(loader->experiment)
                ? read_next_stop_changes(loader)
                : loader_read_word(loader, &missing);

@@ -16,7 +16,7 @@
 
 /* --- The question and the options ------------------------------------------------------------- */
 
-/* All options must meet the same faults, so only a column has any. */
+/* All options must be tested with the same faults, so only a column may specify faults. */
 static bool read_settings_without_faults(struct experiment_loader *loader,
                                          struct experiment_plan *plan, uint32_t *controls,
                                          int *last_control)
@@ -77,7 +77,7 @@ static bool read_tradeoffs_question(struct experiment_loader *loader, struct tra
            read_settings_without_faults(loader, &table->base, &(uint32_t){0}, &(int){0});
 }
 
-/* A file may come from a stranger, so it can name only files beside or below itself. */
+/* A file may be untrusted, so it can include only files in its own folder or a subfolder. */
 static bool open_included_file(struct experiment_loader *loader, const char *name,
                                struct experiment_question *question)
 {
@@ -278,7 +278,7 @@ static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeof
     return loader_read_guard(loader, &note->guard) && loader_read_label(loader, &note->text);
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
 bool loader_read_tradeoffs_line(struct experiment_loader *loader)
 {

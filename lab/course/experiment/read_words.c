@@ -1,4 +1,7 @@
-/* Reads the words that several lines of an experiment have: names, labels, filters and metrics. */
+/*
+ * Parses the elements that several kinds of experiment lines share: names, labels, filters and
+ * metrics.
+ */
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
@@ -57,7 +60,7 @@ bool loader_read_word(struct experiment_loader *loader, const char **word)
     return true;
 }
 
-/* A name appears in links, which are read without regard to case. */
+/* Names appear in links, which are case-insensitive. */
 bool loader_read_name(struct experiment_loader *loader, const char **name)
 {
     if (!loader_read_word(loader, name))
@@ -118,7 +121,7 @@ static size_t count_cells_without_fields(struct experiment_loader *loader, const
     return cells;
 }
 
-/* Pairs of backticks become the marks of code, as in a lesson's prose. */
+/* Pairs of backticks become code marks, as in a lesson's prose. */
 static bool validate_and_copy_text(struct experiment_loader *loader, const char *words,
                                    size_t max_cells, enum language language, const char **kept)
 {

@@ -1,5 +1,7 @@
-/* Examines the lines that are not the experiment's own, for those that would make its table
- * mislead: a command that was meant for one row, that is ignored, or that comes too late. */
+/*
+ * Checks the world lines of an experiment file for commands that would make its table misleading:
+ * those that were meant for a single row, are ignored, or come too late.
+ */
 #include <string.h>
 
 #include "lab/base/words/words.h"
@@ -23,7 +25,8 @@ bool loader_check_world_command(struct experiment_loader *loader, const char *so
     const char *name = command_word(&loader->command, 0);
     if (!name[0] || lab_command_find(name) || verb_find(name))
         return true;
-    /* The screen and the manual use these two words for what the file calls otherwise. */
+    /* The screens and the manual say "fault" and "setting", but the file's keywords are `action`
+     * and `control`. */
     if (word_listed(name, "fault setting"))
         return error_set(&loader->error, ERROR_UNKNOWN_COMMAND, 0, name,
                          strcmp(name, "fault") == 0 ? "action" : "control");
@@ -71,8 +74,8 @@ static bool has_other_value_without_commands(const struct experiment *experiment
     return values != bitset_make_single(experiment->controls[control].value_count) - 1;
 }
 
-/* Such a command runs in every row. That may be meant if it is not indented, and it may be harmless
- * if each other value overrides it, so these two cases only get a warning. */
+/* Such a command runs in every row. That may be intended if it is not indented, and it may be
+ * harmless if every other value overrides it, so these two cases only get a warning. */
 static bool check_detached_commands(struct experiment_loader *loader, const char *source,
                                     size_t world_bytes)
 {
@@ -121,7 +124,7 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
 
 /* --- Commands that a run would not reach ------------------------------------------------------ */
 
-/* A file with actions may well have other faults for `outage run`. */
+/* A file that has actions may legitimately contain other faults for `outage run`. */
 static void warn_about_ignored_lines(struct experiment *experiment, const char *source)
 {
     struct script_line line;
@@ -187,7 +190,8 @@ static void cover_scheduled_line(struct experiment *experiment, const struct com
         experiment->last_scheduled_ns = max_u64(experiment->last_scheduled_ns, time_ns);
 }
 
-/* Rows are comparable only if they last equally long, so one value's command counts for all. */
+/* Rows are comparable only if they have the same duration, so one value's scheduled command
+ * extends all of them. */
 static void cover_scheduled_commands(struct experiment *experiment)
 {
     struct script_line line;

@@ -1,4 +1,4 @@
-/* See roles.h. */
+/* Expands the {ROLE} placeholders in labels and commands. See roles.h. */
 #include "lab/course/experiment/roles.h"
 
 #include <string.h>

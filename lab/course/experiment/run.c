@@ -1,4 +1,4 @@
-/* Runs a plan. See run.h. */
+/* Runs an experiment's plan in a session and measures its results. See run.h. */
 #include "lab/course/experiment/run.h"
 
 #include <assert.h>
@@ -53,7 +53,7 @@ static void store_measured_metric_values(struct experiment_run *run, bool before
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[i];
-        /* A `before` figure follows the run until the first fault, and then stays. */
+        /* A `before` metric is updated until the first fault, and then keeps its value. */
         if (probe->before ? run->next_fault > 0 : before)
             continue;
         run->result.known &= ~(UINT64_C(1) << i);
@@ -130,13 +130,14 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
                                   session_error(run->session));
     if (!run_operation_commands(run, (struct plan_operation){.action = EXPERIMENT_NONE}))
         return false;
-    /* A peak is tracked only from the first time that it is asked for. */
+    /* A peak is tracked only from the first time that it is read. */
     for (int i = 0; i < experiment->probe_count; i++)
         session_figure(run->session, experiment->probes[i].metric, &(struct value){0});
     return true;
 }
 
-/* A budget can end between two events of one instant, so the last instant is run whole. */
+/* An event budget can run out between two events of one instant, so the last instant is always
+ * run completely. */
 static bool advance_session_to_time(struct experiment_run *run, uint64_t time_ns,
                                     uint64_t max_events)
 {
@@ -317,7 +318,7 @@ void experiment_append_error(struct text *to, const struct experiment *experimen
                              const struct error *error, enum language language)
 {
     const struct error *cause = find_cause_of_error(experiment, error);
-    /* No line of the file is to blame when the browser refuses memory. */
+    /* If the browser runs out of memory, the error has no line in the file. */
     if (error->id == ERROR_PAGE_MEMORY)
         error_add(to, error, language);
     else

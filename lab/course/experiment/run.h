@@ -1,6 +1,7 @@
 /*
- * Runs a plan in a session: its values before time starts, each fault at its time, and the metrics
- * at the end. The same run is also available as a script for `outage run`.
+ * Runs a plan in a session. It applies the values before time starts, injects each fault at its
+ * time, and reads the metrics at the end. The same run can also be written as a script for `outage
+ * run`.
  */
 #ifndef LAB_COURSE_EXPERIMENT_RUN_H
 #define LAB_COURSE_EXPERIMENT_RUN_H
@@ -23,10 +24,12 @@ struct experiment_result {
     bool conditions[EXPERIMENT_CONDITIONS]; /* Whether each is true at the end. */
     uint64_t ended_early_ns;                /* When an `until` line ended the run, or 0. */
     uint32_t skipped;                       /* The plan's faults that could not happen. */
-    uint64_t growing; /* The probes that are a downtime which would have gone on growing. */
-    struct plan_operation operations[EXPERIMENT_FAULTS]; /* What each of the other faults did. */
-    struct experiment_damage damage, baseline; /* They differ by the latest fault's own cost. */
-    struct capacity_search capacity; /* A plan that searches for it has nothing else but `error`. */
+    uint64_t growing; /* The probes that measure a downtime which was still growing at the end. */
+    /* The operation that each fault ran, unless it was skipped. */
+    struct plan_operation operations[EXPERIMENT_FAULTS];
+    /* Their difference is the damage that the latest fault caused. */
+    struct experiment_damage damage, baseline;
+    struct capacity_search capacity; /* For a capacity search, only this and `error` are set. */
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
 
@@ -42,7 +45,7 @@ struct experiment_run {
     /* An earlier fault has scheduled a command on each of these hosts, such as a restart. */
     struct busy_host {
         uint32_t machine;
-        bool blocks_faults; /* Otherwise the fault merely ends by itself. */
+        bool blocks_faults; /* If false, the scheduled command only ends the earlier fault. */
         uint64_t until_ns;
     } busy_hosts[4 * EXPERIMENT_FAULTS];
     int busy_host_count;
@@ -54,9 +57,9 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
 /* Simulates about `max_events` events, or any number if that is 0. Returns true if the clock is at
  * `until_ns` and its faults have happened, or if the run has failed. */
 bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events);
-/* Advances likewise, to plan_get_end_ns() or until an `until` line holds. */
+/* Advances in the same way, to plan_get_end_ns() or until an `until` condition is true. */
 bool experiment_run_advance_to_end(struct experiment_run *run, uint64_t max_events);
-/* Makes the result describe the present. It does not change the run. */
+/* Updates the result with the current values. It does not change the simulation. */
 void experiment_run_measure_results(struct experiment_run *run);
 bool experiment_run_meets_condition(const struct experiment_run *run, int condition);
 bool experiment_run_meets_guard(const struct experiment_run *run,
@@ -80,7 +83,7 @@ bool experiment_run_targets_component(const struct experiment_run *run,
                                       struct plan_operation operation, uint32_t component);
 /* Returns whether a fault has yet to end by itself, or to run a delayed command. */
 bool experiment_run_has_pending_commands(const struct experiment_run *run);
-/* Notes that the plan's next fault is about to run as this operation. */
+/* Records that the plan's next fault is about to run as this operation. */
 void experiment_run_record_operation(struct experiment_run *run, struct plan_operation operation);
 
 /* --- Capacity (run_capacity.c) ---------------------------------------------------------------- */
@@ -101,7 +104,7 @@ void experiment_search_capacity(const struct experiment *experiment,
 
 /* --- Results and scripts ---------------------------------------------------------------------- */
 
-/* `condition` may be EXPERIMENT_NONE, which never holds. */
+/* `condition` may be EXPERIMENT_NONE, which is never met. */
 bool experiment_result_meets_condition(const struct experiment_result *result, int condition);
 bool experiment_result_meets_guard(const struct experiment_result *result,
                                    const struct experiment_guard *guard);
@@ -112,7 +115,7 @@ bool experiment_results_differ(const struct experiment *experiment,
                                const struct experiment_plan *plan, int tab,
                                const struct experiment_result *a,
                                const struct experiment_result *b);
-/* Returns whether the probe is a downtime that had not ended with the run. */
+/* Returns whether the probe measures a downtime that was still ongoing when the run ended. */
 bool experiment_result_is_still_down(const struct experiment_result *result, int probe);
 
 /* Appends "FILE:LINE:COLUMN: ..." for a run that has failed. */

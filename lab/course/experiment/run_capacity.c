@@ -30,7 +30,7 @@ void experiment_run_finish_trial(struct experiment_run *run, struct capacity_tri
     if (!error.id) {
         capacity_search_record(search, &trial->verdict);
     } else {
-        /* A browser may lack the memory for more users, but what has passed is still true. */
+        /* A browser may lack the memory for more users, but the trials that passed remain valid. */
         search->is_done = true;
         search->failed.users = 0;
         if (!search->passed)

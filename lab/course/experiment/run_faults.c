@@ -92,7 +92,8 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
         if (checks_state && (conflicts_with_scheduled_command(run, verb, target) ||
                              (!has_changed_state && !can_apply_command_to_component(verb, target))))
             return false;
-        /* After a stop or a start, the next commands meet another state than this one. */
+        /* After a stop or a start, the following commands see a different state from the current
+         * one. */
         if (verb_has(verb, VERB_STARTS | VERB_INTERRUPTS) && !verb_has(verb, VERB_PARTITIONS))
             has_changed_state = true;
     }
@@ -156,7 +157,8 @@ bool experiment_run_targets_component(const struct experiment_run *run,
         else
             has_own_target = true;
     }
-    /* A link that fails along with one of its hosts is no fault of the other host. */
+    /* If a link fails along with one of its hosts, that does not count as a fault of the other
+     * host. */
     return is_on_link && !has_own_target;
 }
 

@@ -1,10 +1,14 @@
-/* The plans of a trade-off table's cells, and the claims about them. See tradeoffs.h. */
+/*
+ * Builds the plans of a trade-off table's cells, and verifies the claims about them. See
+ * tradeoffs.h.
+ */
 #include "lab/course/experiment/tradeoffs.h"
 
 #include <assert.h>
 #include <string.h>
 
-/* An outage that never ends is longer than any other, and still leaves room for arithmetic. */
+/* The value for an outage that never ends. It exceeds any real duration, but leaves room for
+ * arithmetic. */
 #define ENDLESS_DOWNTIME_NS (INT64_C(86400) * (int64_t)SECOND_NS)
 
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name)
@@ -106,7 +110,7 @@ bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell c
                           const struct experiment_result *result, struct error *error)
 {
     *error = result->error;
-    /* An option that is spared the fault would look like the best one. */
+    /* An option whose fault was skipped would wrongly look like the best one. */
     if (!error->id && result->skipped) {
         error_set(error, ERROR_TRADEOFFS_SKIPPED, 0, table->options[cell.option].name);
         error->line = table->columns[cell.column].line;

@@ -8,13 +8,14 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/run.h"
 
-#define TRADEOFFS_LISTED          5 /* A screen shows this many options, and as many columns. */
+/* A screen shows at most this many options, and as many columns. */
+#define TRADEOFFS_LISTED          5
 #define TRADEOFFS_OPTIONS         6
 #define TRADEOFFS_COLUMNS         6
 #define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
 #define TRADEOFFS_SENTENCES       8
 #define TRADEOFFS_RECOMMENDATIONS 12
-#define TRADEOFFS_NOTES           8 /* Of one column. */
+#define TRADEOFFS_NOTES           8 /* The maximum per column. */
 #define TRADEOFFS_CLAIMS          48
 #define TRADEOFFS_CAVEATS         8
 
@@ -25,24 +26,26 @@ struct tradeoffs_cell {
 struct tradeoffs_option {
     const char *name;
     struct words label, suits;
-    const char *settings; /* What to write in the real programs, as whole lines. May be NULL. */
+    const char *settings; /* The configuration lines for the real programs. May be NULL. */
     struct experiment_plan plan;
-    uint32_t controls; /* Those that its line sets. */
-    int tab;           /* The last of them, or EXPERIMENT_NONE. */
+    uint32_t controls; /* The set of controls that its line sets. */
+    int tab;           /* The last of those controls, or EXPERIMENT_NONE. */
     uint32_t line;
 };
 
 struct tradeoffs_column {
     const char *name;
-    /* The last two show the same search: whether its own load passes, and its limit. */
+    /* The last two kinds show the same capacity search: whether the configured load passes, and
+     * the maximum load. */
     enum { TRADEOFFS_METRIC, TRADEOFFS_VERDICT, TRADEOFFS_CAPACITY } kind;
     struct experiment_measure measure;
     int good; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE. */
     bool is_higher_better;
     bool is_unranked; /* Every figure is a cost, so even the best one is not marked as good. */
-    struct experiment_plan plan; /* Only its faults and the values of `controls` count. */
+    struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
     uint32_t controls;
-    int tab; /* The setting on which Explore opens a cell, or EXPERIMENT_NONE for the option's. */
+    /* The setting on which Explore opens a cell, or EXPERIMENT_NONE to use the option's. */
+    int tab;
     struct tradeoffs_note {
         struct experiment_guard guard;
         struct words text;
@@ -66,9 +69,9 @@ struct tradeoffs_claim {
         TRADEOFFS_BY_CAUSE
     } compared;
     enum capacity_cause cause;
-    uint16_t comparison; /* enum condition_operator */
-    const char *number;  /* It stays text, because only a run knows the metric's unit. */
-    int64_t tolerance;   /* Of `~=`, in UNIT_PERCENT. */
+    uint16_t comparison; /* An enum condition_operator. */
+    const char *number;  /* Kept as text, because the metric's unit is known only in a run. */
+    int64_t tolerance;   /* The tolerance of `~=`, in UNIT_PERCENT. */
     uint32_t line;
 };
 
@@ -85,7 +88,7 @@ struct tradeoffs {
     struct experiment_plan base;      /* The settings of all cells. */
     struct tradeoffs_option options[TRADEOFFS_OPTIONS];
     struct tradeoffs_column columns[TRADEOFFS_COLUMNS];
-    /* The first recommendation that holds is shown, and then every answer that holds. */
+    /* The first recommendation whose conditions are met is shown, followed by every such answer. */
     struct tradeoffs_sentence recommendations[TRADEOFFS_RECOMMENDATIONS];
     struct tradeoffs_sentence answer[TRADEOFFS_SENTENCES];
     struct tradeoffs_claim claims[TRADEOFFS_CLAIMS];
@@ -93,7 +96,7 @@ struct tradeoffs {
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
     /* These include the `unlisted` ones, which follow the others and appear only in JSON. */
     int option_total, column_total;
-    int selected_option; /* Where the cursor starts. */
+    int selected_option; /* The option at which the cursor starts. */
     uint32_t line;
 };
 
@@ -111,13 +114,14 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
 
 struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
                                            struct tradeoffs_cell cell);
-/* Returns the run that Explore plays for the cell, which for a capacity is that of its own load. */
+/* Returns the plan that Explore plays for the cell. For a capacity cell, it uses the configured
+ * load. */
 struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
                                                    struct tradeoffs_cell cell);
 /* Returns the setting whose rows Explore shows with the cell's run. */
 int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell cell);
 
-/* Returns false if the cell has no figure. That of a verdict is the number of users. */
+/* Returns false if the cell has no value. A verdict's value is the number of users. */
 bool tradeoffs_get_value(const struct tradeoffs_column *column,
                          const struct experiment_result *result, struct value *value);
 bool tradeoffs_is_failure(const struct tradeoffs_column *column,

@@ -19,7 +19,7 @@ struct warning_search {
     struct experiment_warning_output output;
 };
 
-/* The warnings about one system, at their places in the experiment's file. */
+/* The warnings about one system, with their positions in the experiment's file. */
 struct build_warnings {
     struct build_warning {
         struct warning warning;
@@ -227,7 +227,7 @@ static uint64_t find_shortest_time_after(const struct experiment *experiment, in
     return shortest_ns;
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- Entry point ------------------------------------------------------------------------------ */
 
 static void warn_about_value(const struct warning_search *search, int control, int value)
 {

@@ -1,4 +1,7 @@
-/* Finds what would make the table of a user's experiment mislead, although the file is valid. */
+/*
+ * Finds problems that would make the table of a user's experiment misleading, even though the file
+ * is valid.
+ */
 #ifndef LAB_COURSE_EXPERIMENT_WARNINGS_H
 #define LAB_COURSE_EXPERIMENT_WARNINGS_H
 
@@ -6,8 +9,8 @@
 
 struct experiment_warning_output {
     enum language language;
-    bool omits_world;          /* The caller has printed what `outage run` warns about. */
-    experiment_report *report; /* It receives "FILE:LINE:COLUMN: warning: ...". */
+    bool omits_world;          /* The caller has already printed the warnings of `outage run`. */
+    experiment_report *report; /* Receives "FILE:LINE:COLUMN: warning: ...". */
     void *user;
 };
 

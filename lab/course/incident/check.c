@@ -1,9 +1,9 @@
-/* `outage check` of an incident: the order of its rules. */
+/* Implements `outage check` for an incident by running the text, world and run checks in order. */
 #include "lab/course/incident/check.h"
 
 #include "lab/course/incident/authoring.h"
 
-#define SEED_FIRST 1 /* of the other seeds */
+#define SEED_FIRST 1 /* The first seed to try after the world's own. */
 
 struct spot incident_spot(const struct incident_check *check, uint32_t line, const char *word)
 {

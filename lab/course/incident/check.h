@@ -1,6 +1,4 @@
-/*
- * Inside of checking an incident: what the files check_*.c share.
- */
+/* Internal declarations shared by the incident checks in check_*.c. */
 #ifndef LAB_COURSE_INCIDENT_CHECK_H
 #define LAB_COURSE_INCIDENT_CHECK_H
 
@@ -8,18 +6,20 @@
 #include "lab/course/lesson/check.h"
 
 struct incident_check {
-    struct check check; /* how failures are reported */
+    struct check check; /* Reports and counts failures. */
     const struct incident *incident;
 };
 
-/* A line of world.lab. */
+/* Returns the error location for a line of world.lab. */
 struct spot incident_spot(const struct incident_check *check, uint32_t line, const char *word);
 
-/* Both texts: whole, alike in their numbers, and none tells the cause (check_texts.c). */
+/* Checks that both texts are complete, have the same numbers, and do not reveal the cause
+ * (check_texts.c). */
 void incident_check_texts(struct incident_check *check);
-/* What world.lab has, without running it (check_world.c). */
+/* Checks world.lab without running it (check_world.c). */
 void incident_check_world(struct incident_check *check);
-/* The page, the signs and the ways, with one seed; 0: the world's own (check_runs.c). */
+/* Runs the incident with one seed, and checks the page, the signs and the mitigations
+ * (check_runs.c). Seed 0 selects the world's own. */
 void incident_check_run(struct incident_check *check, uint64_t seed);
 
 #endif

@@ -1,4 +1,7 @@
-/* Checks that run an incident: the phone rings, the signs are there, and each way ends as said. */
+/*
+ * Runs an incident to check that the page fires, that the signs are visible, and that each
+ * mitigation ends as the author claims.
+ */
 #include "lab/base/errors.h"
 #include "lab/course/incident/check.h"
 
@@ -7,15 +10,16 @@
 
 #define RINGS_WITHIN_NS (300 * SECOND_NS)
 #define ANSWER_BYTES    65536
-#define EVENTS_MOST     (2 * LESSON_EVENTS_A_WAIT) /* to open it takes about a second */
+/* Opening an incident with this many events takes about a second. */
+#define EVENTS_MOST (2 * LESSON_EVENTS_A_WAIT)
 
-/* One seed of it. */
+/* The state for checking an incident with one seed. */
 struct night {
     struct incident_check *check;
     const struct incident *incident;
     char seed[24];
-    struct session *page;  /* as it stands when the phone rings */
-    struct session *quiet; /* the same instant without the fault */
+    struct session *page;  /* The session at the moment of the page. */
+    struct session *quiet; /* The session at the same instant without the fault. */
     uint64_t fault_ns;
 };
 
@@ -25,7 +29,7 @@ static void fail(const struct night *night, uint32_t line, const char *word,
     check_fail(&night->check->check, incident_spot(night->check, line, word), id, a, b, NULL);
 }
 
-/* --- running it ------------------------------------------------------------------------------- */
+/* --- Running the incident --------------------------------------------------------------------- */
 
 static void run_failed(const struct night *night, struct session *session, const struct error *why,
                        const struct command *at)
@@ -41,7 +45,7 @@ static void run_failed(const struct night *night, struct session *session, const
     check_fail_error(&night->check->check, spot, why);
 }
 
-/* How much of the script stands before its fault. */
+/* Returns the length of the script before its fault. */
 static size_t before_fault(const struct incident *incident)
 {
     const char *at = incident->script;
@@ -50,7 +54,7 @@ static size_t before_fault(const struct incident *incident)
     return (size_t)(at - incident->script);
 }
 
-/* The ordinary minutes. */
+/* Runs the normal period before the fault. */
 static bool quiet_run(struct night *night, uint64_t seed)
 {
     struct session_options options = {.language = night->check->check.language,
@@ -68,7 +72,7 @@ static bool quiet_run(struct night *night, uint64_t seed)
     return false;
 }
 
-/* From there a second world goes on with the fault, to the page. */
+/* Continues a copy of that session through the fault, up to the page. */
 static bool page_run(struct night *night)
 {
     struct session_options options = {.language = night->check->check.language,
@@ -93,7 +97,7 @@ static bool page_run(struct night *night)
     return true;
 }
 
-/* --- the page --------------------------------------------------------------------------------- */
+/* --- The page --------------------------------------------------------------------------------- */
 
 static bool figure(struct session *session, const char *part, const char *metric,
                    struct value *value)
@@ -108,7 +112,8 @@ static bool is_alert(const struct world *world, uint32_t id)
     return strcmp(component_kind(world, id)->name, "alert") == 0;
 }
 
-/* The alerts: one rang for the fault, none did before or without it, one is always on. */
+/* Checks that an alert paged for the fault, that none paged without it, and that one fires even
+ * without it, as noise. */
 static void alerts_check(const struct night *night)
 {
     const struct world *world = session_variant(night->page, 0)->world;
@@ -144,7 +149,7 @@ static void late_check(const struct night *night)
     fail(night, night->incident->page_line, NULL, ERROR_INCIDENT_LATE, after, night->seed);
 }
 
-/* --- the signs -------------------------------------------------------------------------------- */
+/* --- The signs -------------------------------------------------------------------------------- */
 
 static void answer_take(void *user, int variant, const char *words)
 {
@@ -152,7 +157,8 @@ static void answer_take(void *user, int variant, const char *words)
     text_add(user, words);
 }
 
-/* Does the sign's command say its word?  Looked at in a copy: asking may change something. */
+/* Returns whether the output of the sign's command contains its word. The command runs in a copy
+ * of the session, because it may have side effects. */
 static bool sign_there(const struct night *night, const struct session *session,
                        const struct incident_sign *sign)
 {
@@ -189,9 +195,9 @@ static void signs_check(const struct night *night)
         fail(night, incident->signs[0].line, NULL, ERROR_INCIDENT_ALWAYS, night->seed, NULL);
 }
 
-/* --- the ways --------------------------------------------------------------------------------- */
+/* --- The mitigations -------------------------------------------------------------------------- */
 
-/* The first goal that is missed, NULL none. */
+/* Returns the first goal that is missed, or NULL. */
 static const struct incident_goal *missed(const struct incident *incident,
                                           const struct incident_losses *losses)
 {
@@ -238,7 +244,8 @@ static void way_check(const struct night *night, const struct incident_row *row,
     }
 }
 
-/* Can each condition be asked at all?  In the ordinary minutes every part is there. */
+/* Checks that each goal's condition can be evaluated. All components still exist before the
+ * fault. */
 static void conditions_check(const struct night *night)
 {
     for (uint32_t i = 0; i < night->incident->goal_count; i++) {
@@ -252,7 +259,8 @@ static void conditions_check(const struct night *night)
     }
 }
 
-/* Each way as the author wrote it: first somebody looks, and that time counts. */
+/* Runs each mitigation as the author wrote it. The losses during the initial investigation count
+ * too. */
 static void ways_check(const struct night *night)
 {
     const struct incident *incident = night->incident;

@@ -1,4 +1,4 @@
-/* Checks of an incident's two texts. */
+/* Checks an incident's English and Korean texts. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/check.h"
@@ -17,13 +17,13 @@ static void fail(struct incident_check *check, enum language language, uint32_t 
                NULL);
 }
 
-/* The last line of the front matter stands for what is not there. */
+/* Returns the line of a section. A missing section is reported at the title in the front matter. */
 static uint32_t line_of_part(const struct lesson_text *text, unsigned part)
 {
     return text->step_line[part] ? text->step_line[part] : text->front[FRONT_TITLE].line;
 }
 
-/* --- whole ------------------------------------------------------------------------------------ */
+/* --- Completeness ----------------------------------------------------------------------------- */
 
 static void parts_check(struct incident_check *check, enum language language)
 {
@@ -84,7 +84,7 @@ static void ways_check(struct incident_check *check, enum language language)
                  incident->ways[i].name, NULL);
 }
 
-/* --- alike ------------------------------------------------------------------------------------ */
+/* --- Consistency between languages ------------------------------------------------------------ */
 
 static char *part_words(const struct lesson_text *text, unsigned part)
 {
@@ -99,7 +99,7 @@ static char *part_words(const struct lesson_text *text, unsigned part)
     return words;
 }
 
-/* Each number of one language stands in the same part of the other. */
+/* Checks that each number also appears in the same section of the other language. */
 static void numbers_check(struct incident_check *check, enum language language)
 {
     const struct lesson_text *text = &check->incident->text[language];
@@ -119,9 +119,10 @@ static void numbers_check(struct incident_check *check, enum language language)
     }
 }
 
-/* --- silent ----------------------------------------------------------------------------------- */
+/* --- Spoilers --------------------------------------------------------------------------------- */
 
-/* Where the word begins in the text, case aside; inside of another word it says nothing. */
+/* Finds a secret word in the text, ignoring case. A match that starts inside another word does
+ * not count. */
 static const char *secret_in(const char *words, const char *secret)
 {
     size_t bytes = strlen(secret);
@@ -152,7 +153,7 @@ static void secrets_check(struct incident_check *check, enum language language)
     for (unsigned key = 0; key < FRONT_KEYS; key++)
         if (text->front[key].words)
             told(check, language, text->front[key].line, text->front[key].words);
-    /* The ways are read when the questions are through, as the cause is. */
+    /* Skip the `ways` section, because like the cause, it is shown only after the questions. */
     for (unsigned part = 0; part < INCIDENT_WAYS; part++)
         for (uint32_t i = 0; i < text->block_count[part]; i++)
             told(check, language, text->blocks[part][i].line, text->blocks[part][i].words);

@@ -1,4 +1,4 @@
-/* Checks of an incident's world.lab that need no run. */
+/* Checks an incident's world.lab without running it. */
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
 #include "lab/course/incident/check.h"
@@ -17,7 +17,7 @@ static uint32_t first_way(const struct incident *incident)
     return incident->way_count ? incident->ways[0].line : 1;
 }
 
-/* How many lines of each kind there are at least. */
+/* Checks that there are enough lines of each kind. */
 static void lines_check(struct incident_check *check)
 {
     const struct incident *incident = check->incident;
@@ -44,7 +44,7 @@ static void lines_check(struct incident_check *check)
                  rows[i].least);
 }
 
-/* The part that a command looks at: tell NAME, print NAME.METRIC. */
+/* Extracts the component that a command inspects, as in `tell NAME` or `print NAME.METRIC`. */
 static void part_of(const char *line, char part[NAME_BYTES])
 {
     struct command command;
@@ -86,7 +86,8 @@ static void signs_check(struct incident_check *check)
         fail(check, incident->signs[0].line, first, ERROR_INCIDENT_SAME_PART, first, NULL);
 }
 
-/* Two right ways that begin with the same command are one. */
+/* Checks that the correct mitigations do not all start with the same command, which would make
+ * them a single mitigation. */
 static void beginnings_check(struct incident_check *check)
 {
     const struct incident *incident = check->incident;
@@ -109,7 +110,7 @@ static void beginnings_check(struct incident_check *check)
         fail(check, first->line, NULL, ERROR_INCIDENT_SAME_BEGIN, begins[0], NULL);
 }
 
-/* A part's name is on every screen. */
+/* Checks that no name contains a secret word, because names appear on every screen. */
 static void names_check(struct incident_check *check)
 {
     const struct incident *incident = check->incident;

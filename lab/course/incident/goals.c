@@ -1,4 +1,7 @@
-/* Goals as sentences, and how long a command takes on call. */
+/*
+ * Formats an incident's goals as sentences, and computes how long a command takes to apply during
+ * an incident.
+ */
 #include "lab/course/incident/incident.h"
 
 #include <stdio.h>
@@ -36,14 +39,14 @@ bool incident_goal_reads(const struct incident_goal *goal, const char *metric)
            strncmp(goal->condition, metric, strlen(metric)) == 0;
 }
 
-/* The whole word, or the part of `worker.rate`. */
+/* Matches the whole word, or the component name in a word such as `worker.rate`. */
 static bool word_begins(const char *word, const char *with)
 {
     size_t bytes = strlen(with);
     return strncmp(word, with, bytes) == 0 && (word[bytes] == 0 || word[bytes] == '.');
 }
 
-/* Does the command begin with these words? */
+/* Returns whether the command starts with the words of `with`. */
 static bool begins(const struct command *command, const struct command *with)
 {
     for (unsigned i = 0; i < with->count; i++)
@@ -52,7 +55,8 @@ static bool begins(const struct command *command, const struct command *with)
     return command->count >= with->count;
 }
 
-/* The part that `set` changes; 0: another command, or no such part. */
+/* Returns the component that a `set` command changes, or 0 for another command or an unknown
+ * component. */
 static uint32_t set_part(const struct world *world, const struct command *command)
 {
     char name[NAME_BYTES];
@@ -63,7 +67,7 @@ static uint32_t set_part(const struct world *world, const struct command *comman
     return component_find(world, name);
 }
 
-/* What only a larger machine has more of. */
+/* Returns whether increasing this setting requires a larger host. */
 static bool is_size(const char *key)
 {
     static const char *const keys[] = {"cores",     "ram",      "disk",    "fsync",
@@ -97,7 +101,7 @@ uint64_t incident_takes(const struct incident *incident, const struct world *wor
         return 3 * MINUTE_NS;
     uint32_t part = set_part(world, command);
     if (part && component_kind(world, part)->role == ROLE_USER)
-        return 10 * MINUTE_NS; /* a new release */
+        return 10 * MINUTE_NS; /* A client change needs a new app release. */
     bool machine = part && strcmp(component_kind(world, part)->name, "machine") == 0;
     return machine && is_resize(command) ? 3 * MINUTE_NS : 0;
 }

@@ -1,4 +1,4 @@
-/* An incident's folder: reading it and giving it back. */
+/* Loads and frees an incident. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/seal.h"
@@ -32,9 +32,9 @@ void *incident_grow(void *array, uint32_t count, size_t item_bytes)
     return larger;
 }
 
-/* --- texts ------------------------------------------------------------------------------------ */
+/* --- Texts ------------------------------------------------------------------------------------ */
 
-/* Without the marks of **strong** and `code`. */
+/* Returns a copy of the text without the marks of **strong** and `code`. */
 static char *plain_words(const char *from, const char *end)
 {
     size_t bytes = (size_t)(end - from) + 1;
@@ -44,7 +44,8 @@ static char *plain_words(const char *from, const char *end)
     return words.at;
 }
 
-/* "NAME: sentence" of the list under `## ways`. NAME is a variant or a goal's metric. */
+/* Parses a "NAME: sentence" item of the list under `## ways`. NAME is a variant or a goal's
+ * metric. */
 static void way_words(struct incident *incident, enum language language, const char *item)
 {
     const char *colon = strchr(item, ':');
@@ -83,7 +84,7 @@ static void lists_take(struct incident *incident, enum language language)
             way_words(incident, language, text->blocks[INCIDENT_WAYS][i].words);
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- Loading and freeing ---------------------------------------------------------------------- */
 
 struct incident *incident_read(const char *path, const struct incident_files *files,
                                enum language language, struct text *why)
@@ -115,7 +116,7 @@ void incident_files_release(struct incident_files *files)
     memset(files, 0, sizeof *files);
 }
 
-/* A file that is too large is told as that, whatever else follows from it. */
+/* Reports error `id`, unless the real cause is that the file is too large. */
 static bool file_fail(const char *path, const struct error_code *id, struct error *error,
                       enum language language, struct text *why)
 {
@@ -147,7 +148,7 @@ bool incident_files_read(const char *path, struct incident_files *files, enum la
     size_t bytes;
     memset(files, 0, sizeof *files);
     struct error error = {0};
-    char *sealed = reading_file(path, &bytes, &error); /* a folder is no file */
+    char *sealed = reading_file(path, &bytes, &error); /* This fails if the path is a folder. */
     if (error.id == ERROR_FILE_HUGE)
         return file_fail(path, ERROR_FILE_HUGE, &error, language, why);
     const struct error_code *wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;

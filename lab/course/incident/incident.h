@@ -1,9 +1,10 @@
 /*
- * An incident: something that really happened, as a world to be on call for.
+ * An incident is a real outage, recreated as a world for which the learner is on call.
  *
- * on-call/NN-name/{world.lab,ko.md,en.md}, or a sealed file of them (seal.h).  Up to its first
- * `variant` the world is the learner's: ordinary minutes, `mark fault`, the fault, and a `run` that
- * ends when the phone rings.  Below it stand the ways, each a variant with its commands.
+ * It is stored in on-call/NN-name/{world.lab,ko.md,en.md}, or in a sealed file (seal.h). The
+ * learner's script is the world up to its first `variant`: a period of normal operation, `mark
+ * fault`, the fault, and a `run` that ends when the page fires. The rest defines the mitigations,
+ * called ways, each of which is a variant with its commands.
  */
 #ifndef LAB_COURSE_INCIDENT_INCIDENT_H
 #define LAB_COURSE_INCIDENT_INCIDENT_H
@@ -11,58 +12,64 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/session.h"
 
-/* The headings of the texts, in their order: text[language].blocks[part]. */
+/* The sections of the texts, in order. Each is stored in text[language].blocks[part]. */
 enum incident_part {
-    INCIDENT_PAGE,    /* what users suffer, a paragraph; the title is its one sentence */
-    INCIDENT_SERVICE, /* what belongs to the service, and what is usual */
-    INCIDENT_HINTS,   /* a list of three questions */
-    INCIDENT_WAYS,    /* a list: "NAME: sentence", read into struct incident_way */
+    INCIDENT_PAGE,    /* A paragraph on the user impact, which the title sums up in one sentence. */
+    INCIDENT_SERVICE, /* The components of the service and its normal behavior. */
+    INCIDENT_HINTS,   /* A list of three questions. */
+    /* A list of "NAME: sentence" items, which are parsed into struct incident_way. */
+    INCIDENT_WAYS,
     INCIDENT_CAUSE,
-    INCIDENT_CHANGED, /* what the real people changed */
+    INCIDENT_CHANGED, /* The changes that the real team made. */
     INCIDENT_SOURCES,
     INCIDENT_PARTS
 };
 
 #define INCIDENT_HINT_COUNT 3
 
-/* What a way costs, counted from an instant on. */
+/* The kinds of loss that a mitigation incurs, counted from a given instant. */
 enum incident_loss {
-    INCIDENT_LOST,   /* writes that got an OK and are gone */
-    INCIDENT_FAILED, /* requests refused or timed out; connects, of connections that stay */
-    INCIDENT_DARK,   /* ns in which fewer than half of the requests got their OK */
+    INCIDENT_LOST, /* Acknowledged writes that were lost. */
+    /* Requests that were refused or timed out, and failed connection attempts of clients with
+     * persistent connections. */
+    INCIDENT_FAILED,
+    INCIDENT_DARK, /* Downtime in ns, during which fewer than half of the requests succeeded. */
     INCIDENT_LOSSES
 };
 #define INCIDENT_GOALS 32
 struct incident_losses {
     int64_t of[INCIDENT_LOSSES];
-    uint32_t unmet; /* a bit for each goal whose condition does not hold at the end */
+    uint32_t unmet; /* A bit for each goal whose condition is false at the end. */
 };
 
-/* `goal world.acked_lost <= 500` counts only the losses after the page.
- * `goal redis-2.master_link_status == up`: must hold when the way or the night ends. */
+/* A goal is a limit on a loss or a condition. `goal world.acked_lost <= 500` counts only the
+ * losses after the page. `goal redis-2.master_link_status == up` must be true when the
+ * mitigation or the incident ends. */
 struct incident_goal {
-    char *condition;        /* NULL: a loss */
+    char *condition;        /* NULL if the goal limits a loss. */
     char *words[LANGUAGES]; /* The description of the condition, or NULL. */
     enum incident_loss loss;
     int64_t most;
-    uint32_t index; /* its bit */
-    uint32_t line;  /* of world.lab */
+    uint32_t index; /* Its bit in incident_losses.unmet. */
+    uint32_t line;  /* The line in world.lab. */
 };
 
-/* `sign "DOWN" tell lb-1 show stat`: this command's answer has this word when the phone rings. */
+/* A diagnostic clue. `sign "DOWN" tell lb-1 show stat` means that the command's output contains
+ * this word when the page fires. */
 struct incident_sign {
     char *word, *command;
     uint32_t line;
 };
 
-/* `takes 15min power-on`: a command that begins with these words acts so much later. */
+/* A command delay. `takes 15min power-on` means that a command starting with these words takes
+ * effect after this time. */
 struct incident_price {
     struct command words;
     uint64_t time_ns;
     uint32_t line;
 };
 
-/* One command of a way, so long after the way's beginning. */
+/* One command of a mitigation, and its time relative to the mitigation's start. */
 struct incident_act {
     struct command command;
     uint64_t after_ns;
@@ -70,94 +77,104 @@ struct incident_act {
 
 struct incident_way {
     char name[32];
-    char *words[LANGUAGES];    /* its sentence; NULL: that text has none */
-    bool right;                /* the author says that it meets every goal */
-    struct incident_act *acts; /* none: waiting */
+    char *words[LANGUAGES];    /* Its description, or NULL if that language's text has none. */
+    bool right;                /* The author claims that it meets every goal. */
+    struct incident_act *acts; /* A mitigation without commands just waits. */
     uint32_t act_count;
-    uint32_t line; /* of its `variant` */
+    uint32_t line; /* The line of its `variant`. */
 };
 
 struct incident {
-    char id[48];   /* "01-error-pages": the last name of its path */
-    uint64_t seed; /* as the world says */
-    char *path;    /* as errors name the world */
-    char *world;   /* the whole of world.lab, for `outage run` */
-    char *script;  /* the learner's: up to the first `variant`, without comments, expects and
-                      what is for authors; its lines keep their numbers */
+    char id[48];   /* The base name of its path, such as "01-error-pages". */
+    uint64_t seed; /* The seed in world.lab. */
+    char *path;    /* The path of the world in error messages. */
+    char *world;   /* The full text of world.lab, for `outage run`. */
+    /* The learner's script: the world up to the first `variant`, without comments, expects and
+     * author-only lines. Line numbers are preserved. */
+    char *script;
     struct lesson_text text[LANGUAGES];
-    char *hints[LANGUAGES][INCIDENT_HINT_COUNT]; /* NULL: fewer were written */
+    char *hints[LANGUAGES][INCIDENT_HINT_COUNT]; /* NULL if fewer hints were written. */
     struct incident_goal *goals;
     uint32_t goal_count;
-    char counted[INCIDENT_LOSSES][72]; /* the metrics behind the losses: world.acked_lost, ... */
-    bool lost_in_all; /* `goal ... in-all`: writes that were lost before the page count, too */
+    /* The metric for each kind of loss, such as world.acked_lost. */
+    char counted[INCIDENT_LOSSES][72];
+    /* With `goal ... in-all`, writes that were lost before the page also count. */
+    bool lost_in_all;
     struct incident_sign *signs;
     uint32_t sign_count;
     struct incident_price *prices;
     uint32_t price_count;
-    char **secrets; /* words that no text before the cause may have */
+    char **secrets; /* Words that must not appear in the texts shown before the cause. */
     uint32_t secret_count;
     struct incident_way *ways;
     uint32_t way_count;
-    uint32_t fault_line,
-        page_line;      /* `mark fault`, and the `run` that ends with the page; 0 none */
-    uint64_t look_ns;   /* how long the author looks at the page before the first command */
-    uint64_t length_ns; /* how long a way is followed from that command on */
+    /* The lines of `mark fault` and of the `run` that ends with the page, or 0 if absent. */
+    uint32_t fault_line, page_line;
+    uint64_t look_ns; /* The investigation time between the page and the author's first command. */
+    uint64_t length_ns; /* How long a mitigation is simulated from that command on. */
 };
 
-/* A folder or a sealed file.  NULL with "FILE:LINE:COLUMN: ..." in `why`. */
+/* Opens a folder or a sealed file. On failure, returns NULL and writes "FILE:LINE:COLUMN: ..."
+ * to `why`. */
 struct incident *incident_open(const char *path, enum language language, struct text *why);
 void incident_close(struct incident *incident);
 
-/* Is there an incident in this folder?  Asked by its texts' front matter and headings. */
+/* Returns whether the folder contains an incident, which is recognized by a `## page` heading in
+ * either text. */
 bool incident_is_folder(const char *path);
 
-/* How long a command takes before it acts: as the world says, else the lab's own: a new or a
- * larger machine 3 min, a release of an app 10, a call to the building 15, all else nothing. */
+/* Returns how long a command takes to apply. The world's `takes` lines have priority. The
+ * defaults are 3 min for adding or resizing a host, adding a component or editing a route, 10
+ * min for an app release, 15 min for powering on a host, and 0 for everything else. */
 uint64_t incident_takes(const struct incident *incident, const struct world *world,
                         const struct command *command);
 
-/* A goal as a sentence: "At most 500 requests failed". */
+/* Appends a goal as a sentence, such as "At most 500 failed requests". */
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language);
 /* Returns whether the goal is a condition on this metric. */
 bool incident_goal_reads(const struct incident_goal *goal, const char *metric);
 bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses);
 
-/* --- what it costs ---------------------------------------------------------------------------- */
+/* --- Measuring losses ------------------------------------------------------------------------- */
 
-/* The losses up to now, and which conditions hold; what was lost from an instant on is the
- * difference of two. */
+/* Measures the losses so far, and which conditions are met. The losses since an instant are the
+ * difference between two measurements. */
 void incident_count(const struct incident *incident, struct session *session,
                     struct incident_losses *losses);
-/* The same as the instant from which losses count.  With `in-all` no write is lost by then: it is
- * the way that decides which ones come back. */
+/* Measures the baseline from which losses are counted. With `in-all`, the baseline has no lost
+ * writes, because the mitigation decides which of them are recovered. */
 void incident_count_from(const struct incident *incident, struct session *session,
                          struct incident_losses *losses);
 void incident_since(struct incident_losses *losses, const struct incident_losses *before);
 
-/* Every way of the author, tried from one instant on. */
+/* The result of one of the author's mitigations in a trial, which runs all of them from the same
+ * instant. */
 struct incident_row {
     const struct incident_way *way;
-    bool done;                     /* else it has not come to its turn, or is under way */
-    bool met;                      /* every goal */
-    struct incident_losses losses; /* from the instant on */
-    uint32_t refused_line;         /* of world.lab: its first command that could not act; 0 none */
+    bool done; /* False while the mitigation is waiting for its turn or still running. */
+    bool met;  /* Every goal was met. */
+    struct incident_losses losses; /* The losses since the start of the trial. */
+    uint32_t refused_line; /* The line in world.lab of its first command that failed, or 0. */
     struct error refused;
 };
 struct incident_trial;
 
-/* `from` stands at any instant behind the page; it is copied, and may go on or be closed.  Each way
- * begins there and is followed for length_ns (0: as long as the author does).  A command takes as
- * long as for the player, and what stands behind it waits for it. */
+/* `from` may be at any instant after the page. It is copied, so the caller may continue or close
+ * it. Each mitigation starts there and runs for length_ns, or for the author's duration if that
+ * is 0. A command takes as long as it would for the player, and later commands wait for it. */
 struct incident_trial *incident_trial_open(const struct incident *incident,
                                            const struct session *from, uint64_t length_ns,
                                            enum language language, struct error *error);
-/* Asks only which ways keep their goals, with what was lost `already`: a way that is not said to be
- * right ends as soon as it has missed one for good, and its row's losses are those up to there. */
+/* Makes the trial determine only which mitigations meet their goals, given the losses `already`
+ * incurred. A mitigation that is not marked `right` stops as soon as it has irreversibly missed
+ * a goal, and its row has the losses up to that point. */
 void incident_trial_verdicts(struct incident_trial *trial, const struct incident_losses *already);
-/* Goes on by about so many events (0: to the end).  False: every way is done. */
+/* Advances by about `budget` events, or to the end if that is 0. Returns false when every
+ * mitigation is done. */
 bool incident_trial_go_on(struct incident_trial *trial, uint64_t budget);
 unsigned incident_trial_percent(const struct incident_trial *trial);
 const struct incident_row *incident_trial_row(const struct incident_trial *trial, uint32_t way);
-void incident_trial_close(struct incident_trial *trial); /* at any time: what is under way ends */
+/* May be called at any time, and aborts the mitigation that is running. */
+void incident_trial_close(struct incident_trial *trial);
 
 #endif

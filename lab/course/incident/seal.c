@@ -1,4 +1,4 @@
-/* Sealed files: three texts become letters, and letters texts. */
+/* Encodes an incident's three files as a sealed file, and decodes them. */
 #include "lab/course/incident/seal.h"
 
 #include <stdlib.h>
@@ -9,9 +9,10 @@
 #include "lab/cli/batch.h"
 #include "sim/engine/hash.h"
 
-#define COLUMNS         76
-#define LINES_TO_READ   5
-#define SEAL_BYTES_MOST (4u << 20) /* a world and its texts have some ten thousand */
+#define COLUMNS       76
+#define LINES_TO_READ 5
+/* A typical world and its texts have a few tens of thousands of bytes. */
+#define SEAL_BYTES_MOST (4u << 20)
 
 static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 static const char head[] = SEALED;
@@ -22,7 +23,7 @@ static char **file_at(struct incident_files *files, unsigned i)
     return i == 0 ? &files->world : &files->text[i == 1 ? LANGUAGE_EN : LANGUAGE_KO];
 }
 
-/* --- sealing ---------------------------------------------------------------------------------- */
+/* --- Sealing ---------------------------------------------------------------------------------- */
 
 static void letters_write(FILE *file, const char *at, size_t bytes)
 {
@@ -66,9 +67,9 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
     free(packed);
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Opening ---------------------------------------------------------------------------------- */
 
-/* The bytes of the letters up to `end`; NULL when one of them is none. */
+/* Decodes the base64 text up to `end`. Returns NULL if it contains an invalid character. */
 static char *letters_read(const char *at, const char *end, size_t *bytes)
 {
     char *packed = malloc((size_t)(end - at) + 1);
@@ -93,7 +94,8 @@ static char *letters_read(const char *at, const char *end, size_t *bytes)
     return packed;
 }
 
-/* "NAME BYTES\n" and so many bytes, three times; nothing behind them. */
+/* Unpacks three files, each as "NAME BYTES" on a line followed by that many bytes. No data may
+ * follow them. */
 static bool files_take(const char *packed, size_t bytes, struct incident_files *files)
 {
     size_t at = 0;
@@ -113,7 +115,7 @@ static bool files_take(const char *packed, size_t bytes, struct incident_files *
     return at == bytes;
 }
 
-/* Behind the lines that people read; NULL: they are cut off. */
+/* Returns the position after the human-readable header lines, or NULL if they are truncated. */
 static const char *letters_find(const char *at, const char *end)
 {
     for (unsigned line = 0; at && line < LINES_TO_READ; line++) {

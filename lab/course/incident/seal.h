@@ -1,17 +1,17 @@
 /*
- * A sealed file: an incident as one text for a friend.  An envelope, not a safe.
+ * A sealed file packs an incident into a single text for sharing. It is encoded to prevent
+ * spoilers, but not encrypted. Its lines are:
  *
- *     outage sealed 1                      the form; a later one has another number
- *     Pages fail to load. / ...            the page's sentence in both languages
- *     4 min                                from the page to the end
- *     seed 12
- *     This is an envelope, not a safe: ... / ...
+ * - `outage sealed 1`, where the number is the format version.
+ * - The incident's title in both languages, such as `Pages fail to load. / ...`.
+ * - The time from the page to the end, such as `4 min`.
+ * - The seed, such as `seed 12`.
+ * - A notice in both languages that the file is not encrypted, and a blank line.
+ * - The payload in base64 (RFC 4648), with 76 characters per line.
+ * - `end 0123456789abcdef`, with the FNV-1a hash of the decoded payload.
  *
- *     d29ybGQubGFi...                      base64 (RFC 4648), 76 letters a line
- *     end 0123456789abcdef                 FNV-1a of the bytes before they became letters
- *
- * The letters are three files, one after the other: a line "NAME BYTES", then so many bytes.
- * `base64 -d` reads them, too.
+ * The payload is three files in sequence, each as a line "NAME BYTES" followed by that many bytes.
+ * `base64 -d` can also decode it.
  */
 #ifndef LAB_COURSE_INCIDENT_SEAL_H
 #define LAB_COURSE_INCIDENT_SEAL_H
@@ -20,15 +20,16 @@
 
 #include "lab/course/incident/reading.h"
 
-/* Each gets its own words (argv[0] is the subcommand's name); the exit status. */
+/* The `seal` and `open` subcommands. argv[0] is the subcommand's name, and the result is the
+ * exit status. */
 int seal_command(int argc, char **argv, enum language language);
 int open_command(int argc, char **argv, enum language language);
 
 /* Writes the sealed text. */
 void seal_write(FILE *file, const struct incident *incident, const struct incident_files *files);
 
-/* The files in a sealed text; the caller frees them with incident_files_release.  ERROR_NONE, or
- * what is wrong with it. */
+/* Extracts the files from a sealed text, and returns ERROR_NONE or the error. The caller frees
+ * them with incident_files_release. */
 const struct error_code *seal_read(const char *words, size_t bytes, struct incident_files *files);
 
 #endif

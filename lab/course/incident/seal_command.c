@@ -1,4 +1,7 @@
-/* outage seal, outage open: from a folder or a world to one text for a friend, and back. */
+/*
+ * Implements `outage seal`, which packs an incident folder or a world into one shareable text, and
+ * `outage open`, which unpacks it.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/file_system.h"
 #include "lab/base/words/printable.h"
@@ -17,7 +20,7 @@
 #include "lab/base/paths/content_paths.h"
 
 #define PATH_BYTES 4096
-#define SEEDS      2 /* before it leaves the house; `outage check` tries more */
+#define SEEDS      2 /* The number of seeds to check before sealing. `outage check` tries more. */
 
 static int fail(const char *path, const struct error_code *id, const char *a,
                 enum language language)
@@ -28,7 +31,7 @@ static int fail(const char *path, const struct error_code *id, const char *a,
     return STATUS_WRONG;
 }
 
-/* What is there already is never written over. */
+/* Creates a file, but never overwrites an existing one. */
 static struct output_file *file_new(const char *path, enum language language)
 {
     struct error error;
@@ -47,7 +50,8 @@ static bool file_end(struct output_file *file, const char *path, enum language l
     return false;
 }
 
-/* The last name of a path, up to its last dot: a/error-pages.txt is error-pages. */
+/* Appends the base name of a path without its extension, such as error-pages for
+ * a/error-pages.txt. */
 static void name_of(const char *path, struct text *name)
 {
     char last[256] = "";
@@ -57,9 +61,9 @@ static void name_of(const char *path, struct text *name)
     text_add_bytes(name, last, dot && dot > last ? (size_t)(dot - last) : whole.used);
 }
 
-/* --- sealing ---------------------------------------------------------------------------------- */
+/* --- Sealing ---------------------------------------------------------------------------------- */
 
-/* A world alone gets texts that say its title. */
+/* Loads a world that has no texts, and generates texts that contain only its title. */
 static bool world_alone(const char *path, struct incident_files *files, enum language language)
 {
     char title[200] = "", words[400];
@@ -138,7 +142,7 @@ int seal_command(int argc, char **argv, enum language language)
     return sealed ? batch_flush(STATUS_HELD, language) : STATUS_WRONG;
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Opening ---------------------------------------------------------------------------------- */
 
 static bool file_make(const char *folder, const char *name, const char *words,
                       enum language language)
@@ -155,7 +159,7 @@ static bool file_make(const char *folder, const char *name, const char *words,
     return true;
 }
 
-/* Half an incident is none. */
+/* Removes a partially extracted incident. */
 static void folder_unmake(const char *folder)
 {
     static const char *const names[] = {"world.lab", "en.md", "ko.md"};

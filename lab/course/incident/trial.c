@@ -1,31 +1,32 @@
-/* The ways out of an incident, each tried from the same instant on. */
+/* Measures an incident's losses, and runs each of its mitigations from the same instant. */
 #include "lab/course/incident/incident.h"
 #include "lab/base/files/alloc.h"
 
 #include <stdlib.h>
 
-/* How often a way is asked whether it has missed a goal. */
+/* How often a running mitigation is checked for a missed goal. */
 #define VERDICT_EVERY_NS (5 * SECOND_NS)
 
 struct incident_trial {
     const struct incident *incident;
     struct session_options options;
-    struct session *from; /* a copy of where all begin */
+    struct session *from; /* A copy of the session from which every mitigation starts. */
     struct incident_losses before;
     uint64_t start_ns, length_ns;
     struct incident_row *rows;
-    uint32_t way;        /* under way */
-    uint32_t act;        /* of it, the next one */
-    uint64_t acted_ns;   /* when the one before it acted */
-    struct session *run; /* of it; NULL: it has not begun */
+    uint32_t way;        /* The index of the running mitigation. */
+    uint32_t act;        /* The index of its next command. */
+    uint64_t acted_ns;   /* The time at which its previous command took effect. */
+    struct session *run; /* Its session, or NULL if it has not started. */
     bool verdict_only;
-    struct incident_losses already; /* lost before the ways began: counts for the verdict */
+    /* The losses before the trial started, which count toward the verdict. */
+    struct incident_losses already;
 };
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Measuring losses ------------------------------------------------------------------------- */
 
-/* Of people whose connections stay, each connect that came to nothing is a failure, too; an
- * author's goal names what it counts. */
+/* For clients with persistent connections, each failed connection attempt also counts as a
+ * failure. If the author has a goal for failures, only that goal's metric counts. */
 static int64_t failed_connects(const struct incident *incident, struct session *session)
 {
     struct world *world = session_variant(session, 0)->world;
@@ -57,7 +58,7 @@ void incident_count(const struct incident *incident, struct session *session,
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         const struct incident_goal *goal = &incident->goals[i];
         struct value found;
-        struct error error; /* of a part that is gone: then it does not hold */
+        struct error error; /* If the component no longer exists, the condition is not met. */
         bool held = false;
         if (goal->condition &&
             !(session_holds(session, goal->condition, &held, &found, &error) && held))
@@ -77,7 +78,7 @@ void incident_since(struct incident_losses *losses, const struct incident_losses
 {
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
         losses->of[loss] -= before->of[loss];
-        if (losses->of[loss] < 0) /* what was lost came back with its store */
+        if (losses->of[loss] < 0) /* Lost writes reappeared when their data store recovered. */
             losses->of[loss] = 0;
     }
 }
@@ -88,7 +89,7 @@ bool incident_goal_met(const struct incident_goal *goal, const struct incident_l
                            : losses->of[goal->loss] <= goal->most;
 }
 
-/* --- one way ---------------------------------------------------------------------------------- */
+/* --- Running one mitigation ------------------------------------------------------------------- */
 
 static void row_end(struct incident_trial *trial)
 {
@@ -104,7 +105,8 @@ static void row_end(struct incident_trial *trial)
     trial->way++;
 }
 
-/* What a player changed before may leave nothing to do for a command: the way goes on. */
+/* Records the first failed command. The mitigation continues, because the player's earlier
+ * changes may have made the command redundant. */
 static void refused(struct incident_row *row, const struct command *command,
                     const struct error *error)
 {
@@ -115,7 +117,7 @@ static void refused(struct incident_row *row, const struct command *command,
     row->refused.column = language_column(command, error);
 }
 
-/* When its next command acts; TIME_NEVER: there is none. */
+/* Returns the time at which the next command takes effect, or TIME_NEVER if there is none. */
 static uint64_t next_act(const struct incident_trial *trial)
 {
     const struct incident_way *way = &trial->incident->ways[trial->way];
@@ -140,7 +142,8 @@ static void acts_do(struct incident_trial *trial)
     }
 }
 
-/* To its next command, its end, or the next look at its goals. */
+/* Returns the time of the next command, the end of the mitigation or the next goal check,
+ * whichever comes first. */
 static uint64_t next_stop(const struct incident_trial *trial)
 {
     uint64_t act_ns = next_act(trial), end_ns = trial->start_ns + trial->length_ns;
@@ -151,9 +154,10 @@ static uint64_t next_stop(const struct incident_trial *trial)
     return look_ns < stop_ns ? look_ns : stop_ns;
 }
 
-/* Has the way missed a goal for good?  What failed and what was dark stays so, but lost writes may
- * come back with their store.  Commands to come may yet be refused, and of a way that is said to be
- * right the whole loss is told: those go on. */
+/* Returns whether the mitigation has irreversibly missed a goal. Failures and downtime are
+ * permanent, but lost writes may reappear when their data store recovers. A mitigation keeps
+ * running if it has commands left, which may still fail, or if it is marked `right`, because its
+ * full losses are reported. */
 static bool is_decided(const struct incident_trial *trial)
 {
     const struct incident *incident = trial->incident;
@@ -172,7 +176,7 @@ static bool is_decided(const struct incident_trial *trial)
     return false;
 }
 
-/* False: the budget is used up. */
+/* Returns false if the event budget runs out. */
 static bool way_go_on(struct incident_trial *trial, uint64_t budget)
 {
     while (session_now(trial->run) < trial->start_ns + trial->length_ns) {
@@ -185,12 +189,12 @@ static bool way_go_on(struct incident_trial *trial, uint64_t budget)
         if (!there && state != SESSION_FAILED)
             return false;
         if (state == SESSION_FAILED && session_error(trial->run)->id == ERROR_NO_MEMORY)
-            break; /* it ends here: what was lost so far counts */
+            break; /* End the mitigation here, with the losses so far. */
     }
     return true;
 }
 
-/* --- all of them ------------------------------------------------------------------------------ */
+/* --- Running all mitigations ------------------------------------------------------------------ */
 
 struct incident_trial *incident_trial_open(const struct incident *incident,
                                            const struct session *from, uint64_t length_ns,
@@ -229,7 +233,8 @@ bool incident_trial_go_on(struct incident_trial *trial, uint64_t budget)
             trial->act = 0;
             trial->acted_ns = 0;
         }
-        if (!trial->run) { /* no memory for a second world: this way is not tried */
+        /* There is no memory for another session, so this mitigation is skipped. */
+        if (!trial->run) {
             trial->rows[trial->way++].refused = error;
             continue;
         }

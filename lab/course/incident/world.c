@@ -1,4 +1,7 @@
-/* The lines of an incident's world: what is the learner's, and what is for authors. */
+/*
+ * Parses an incident's world.lab, and separates the learner's script from the author-only lines and
+ * the mitigations.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/course/incident/reading.h"
@@ -12,10 +15,11 @@
 
 struct world_reading {
     struct incident *incident;
-    struct command command; /* the present line */
+    struct command command; /* The current line. */
     struct error error;
-    uint64_t offset_ns;   /* since the first variant */
-    struct command right; /* its line: the variants come later */
+    uint64_t offset_ns; /* The simulated time since the first variant. */
+    /* The `right` line, which is resolved after the variants have been parsed. */
+    struct command right;
 };
 
 static const char *word(const struct world_reading *reading, unsigned i)
@@ -23,9 +27,9 @@ static const char *word(const struct world_reading *reading, unsigned i)
     return command_word(&reading->command, i);
 }
 
-/* --- what is for authors ---------------------------------------------------------------------- */
+/* --- Author-only lines ------------------------------------------------------------------------ */
 
-/* `<= 500`, or `== 0`. */
+/* Parses a limit, which is `<= N` or `== 0`. */
 static bool read_most(struct world_reading *reading, unsigned at, enum unit unit, int64_t *most)
 {
     const char *sign = word(reading, at);
@@ -127,7 +131,7 @@ static bool read_secret(struct world_reading *reading)
     return true;
 }
 
-/* The variants that it names stand further down. */
+/* Saves the line for later, because the variants that it names are defined further down. */
 static bool read_right(struct world_reading *reading)
 {
     reading->right = reading->command;
@@ -140,7 +144,8 @@ static bool read_nothing(struct world_reading *reading)
     return true;
 }
 
-/* Lines that the learner's world does not have: they are for authors, or tell how it ends. */
+/* The lines that are removed from the learner's script, because they are for authors or reveal
+ * the outcome. */
 static const struct {
     const char *name;
     bool (*read)(struct world_reading *reading);
@@ -148,9 +153,10 @@ static const struct {
             {"secret", read_secret}, {"right", read_right},    {"expect", read_nothing},
             {"print", read_nothing}, {"report", read_nothing}, {"show", read_nothing}};
 
-/* --- the learner's part ----------------------------------------------------------------------- */
+/* --- The learner's script --------------------------------------------------------------------- */
 
-/* A fault is what stands between `mark fault` and the next run; the last run ends with the page. */
+/* Handles a line before the first variant. The fault is the commands between `mark fault` and
+ * the next `run`, and the last `run` ends with the page. */
 static bool learners_line(struct world_reading *reading, struct text *script)
 {
     struct incident *incident = reading->incident;
@@ -170,7 +176,7 @@ static bool learners_line(struct world_reading *reading, struct text *script)
     return true;
 }
 
-/* --- the ways --------------------------------------------------------------------------------- */
+/* --- Mitigations ------------------------------------------------------------------------------ */
 
 static struct incident_way *way_find(struct incident *incident, const char *name, size_t bytes)
 {
@@ -181,14 +187,15 @@ static struct incident_way *way_find(struct incident *incident, const char *name
     return NULL;
 }
 
-/* The command from its word `from` on, `after D` taken into the time. */
+/* Adds the command that starts at word `from` to a mitigation. An `after D` prefix is added to
+ * its time. */
 static bool act_add(struct world_reading *reading, struct incident_way *way, unsigned from)
 {
     struct incident_act act = {.after_ns = reading->offset_ns};
     uint64_t later_ns = 0;
     const struct lab_command *row = lab_command_find(word(reading, from));
     if (row && !(row->flags & COMMAND_CHANGES))
-        return true; /* it looks, and changes nothing */
+        return true; /* Skip commands that only inspect the system. */
     if (strcmp(word(reading, from), "at") == 0)
         return error_set(&reading->error, ERROR_INCIDENT_AT, (uint16_t)from, NULL);
     if (strcmp(word(reading, from), "after") == 0) {
@@ -202,7 +209,8 @@ static bool act_add(struct world_reading *reading, struct incident_way *way, uns
     act.command.line = reading->command.line;
     way->acts = incident_grow(way->acts, way->act_count, sizeof act);
     uint32_t i = way->act_count++;
-    for (; i > 0 && way->acts[i - 1].after_ns > act.after_ns; i--) /* by time, then as written */
+    /* Sort by time, then by file order. */
+    for (; i > 0 && way->acts[i - 1].after_ns > act.after_ns; i--)
         way->acts[i] = way->acts[i - 1];
     way->acts[i] = act;
     return true;
@@ -248,7 +256,8 @@ static bool ways_line(struct world_reading *reading)
     return true;
 }
 
-/* The time before the first command of all ways is for looking: it belongs to none of them. */
+/* Makes the mitigations start at the earliest command of any of them. The time before that is
+ * for investigation, and belongs to none of them. */
 static void ways_begin_at_once(struct incident *incident, uint64_t length_ns)
 {
     uint64_t first_ns = length_ns;
@@ -277,7 +286,7 @@ static bool right_ways(struct world_reading *reading)
     return true;
 }
 
-/* --- all lines -------------------------------------------------------------------------------- */
+/* --- Parsing the file ------------------------------------------------------------------------- */
 
 static bool line_read(struct world_reading *reading, const char *at, size_t bytes, uint32_t number,
                       struct text *script)
@@ -298,7 +307,7 @@ bool incident_world_read(struct incident *incident, enum language language, stru
     static const char *const counted[INCIDENT_LOSSES] = {"world.acked_lost", "world.failed",
                                                          "world.dark"};
     struct world_reading reading = {.incident = incident};
-    size_t room = strlen(incident->world) * 2 + 2; /* a word may need quotes */
+    size_t room = strlen(incident->world) * 2 + 2; /* Quoting may make words longer. */
     struct text script = {xmalloc(room), room, 0, false};
     uint32_t number = 1;
     text_clear(&script);

@@ -1,11 +1,12 @@
 /*
- * What the screens read from a lesson beyond its questions and goals: the optional lines, the Fix
- * options, and the parts of an explanation.
+ * Accessors for what the screens need from a lesson besides its questions and goals: the optional
+ * lines, the Fix options, and the parts of an explanation.
  *
- * Every function takes the text of one language.  `step` and `part` address a `### part` of that
- * step, as in struct block; lesson_act_part() finds it for a question.  Returned pointers live as
- * long as the lesson.  Prose has the marks of struct block, and its {places} are not filled in.
- * scale=, button=, label= and counter= are fields of struct question.
+ * Every function takes the text of one language. `step` and `part` identify a `### part` of that
+ * step, as in struct block, and lesson_act_part() finds it for a question. Returned pointers are
+ * valid for the lifetime of the lesson. Prose contains the marks of struct block, and its
+ * {placeholders} are not filled in. scale=, button=, label= and counter= are fields of struct
+ * question.
  */
 #ifndef LAB_COURSE_LESSON_ANNOTATIONS_H
 #define LAB_COURSE_LESSON_ANNOTATIONS_H
@@ -48,8 +49,9 @@ bool lesson_step_empty(const struct lesson_text *text, enum lesson_step step);
 /* Returns the text of the home screen's card, which is the hook if there is no `teaser:`. */
 const char *lesson_teaser(const struct lesson_text *text);
 
-/* Appends the paragraphs of a part, joined by spaces.  A part of Predict without any takes those
- * of Brief.  A part of Review gives only those before its question, because the rest answer it. */
+/* Appends the paragraphs of a part, joined by spaces. A part of Predict without paragraphs uses
+ * those of Brief. For a part of Review, only the paragraphs before its question are used,
+ * because the rest give the answer. */
 void lesson_facts(struct text *to, const struct lesson_text *text, enum lesson_step step,
                   uint32_t part);
 /* Returns the length of the first sentence in bytes, without the space that follows it. */
@@ -57,7 +59,8 @@ size_t lesson_sentence_length(const char *prose);
 
 /* --- Watch and Review ------------------------------------------------------------------------- */
 
-/* These return the caption that applies at a time, and the caption of the result, or NULL. */
+/* These return the caption that applies at a time, and the caption of the result. Each returns
+ * NULL if there is none. */
 const struct annotation *lesson_caption(const struct lesson_text *text, enum lesson_step step,
                                         uint32_t part, uint64_t now_ns);
 const struct annotation *lesson_result_caption(const struct lesson_text *text,
@@ -89,7 +92,7 @@ bool lesson_callout(const struct lesson_text *text, uint32_t part, uint32_t inde
                     struct lesson_callout *callout);
 /* Reads the limit= of a chart in the unit of its metric.  Returns false if it has no valid one. */
 bool lesson_chart_limit(const struct annotation *chart, enum unit unit, int64_t *limit);
-/* A sentence of a paragraph, which is not terminated.  Its length is 0 if there is none. */
+/* A sentence within a paragraph. It is not NUL-terminated, and its length is 0 if there is none. */
 struct sentence {
     const char *start;
     size_t length;
@@ -109,15 +112,16 @@ struct lesson_option {
     char commands[COMMAND_BYTES]; /* The line without its comment; `&&` joins several commands. */
     bool has_label;               /* It has a comment. */
     const char *why, *real;       /* Each is NULL if the option has no such line. */
-    const char *name; /* Scripts and stored progress use it. It is NULL without a `name` line. */
+    /* The name that scripts and stored progress use, or NULL if the option has no `name` line. */
+    const char *name;
     const char *former_hashes; /* The list of its `was=`, or NULL. */
     uint32_t line;
 };
 
 #define LESSON_OPTION_NAME_CHARS "abcdefghijklmnopqrstuvwxyz0123456789-"
 
-/* These return the index of the option with this name, which need not be terminated, or with this
- * hash in its `was=`.  They return -1 if there is none. */
+/* These return the index of the option with this name, which need not be NUL-terminated, or with
+ * this hash in its `was=`. They return -1 if there is none. */
 int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length);
 int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t hash);
 bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option);

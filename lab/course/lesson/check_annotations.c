@@ -103,7 +103,7 @@ static void check_annotation(struct check *check, const struct annotation *annot
     if (annotation->kind != ANNOTATION_CHART)
         return;
     check_metric(check, run, annotation->line, annotation->text);
-    /* Fix samples its own metrics, but Why plots what the run has recorded. */
+    /* The Fix step samples its own metrics, but the Why step plots what the run has recorded. */
     if (check->failed != failed || annotation->step != STEP_EXPLAIN)
         return;
     check_chart_limit(check, run, annotation);
@@ -114,7 +114,8 @@ static void check_annotation(struct check *check, const struct annotation *annot
         check_warn(check, spot, ERROR_LESSON_WATCHED_LATE, annotation->text, GROUPED(LOOK_CHARTS));
 }
 
-/* Options used to add up, so in a released lesson one may depend on an earlier one. */
+/* Warns if an option fails on its own. Options used to be cumulative, so in a released lesson
+ * one may depend on an earlier one. */
 static void check_options_alone(struct check *check)
 {
     const struct lesson_text *text = check_text(check);

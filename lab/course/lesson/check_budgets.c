@@ -1,5 +1,7 @@
-/* Warns about text that is too long to be read at a glance.  Words are counted only in English,
- * because a Korean word carries more; widths apply to both languages. */
+/*
+ * Warns about text that is too long to be read at a glance. Words are counted only in English,
+ * because a Korean word conveys more. Width limits apply to both languages.
+ */
 #include "lab/base/errors.h"
 #include "lab/course/lesson/check.h"
 

@@ -1,4 +1,7 @@
-/* Checks that the callouts of Explain point at something that Why can draw. */
+/*
+ * Checks that each callout in a lesson's Explain section points at something that the Why screen
+ * can draw.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
@@ -63,8 +66,8 @@ static bool all_apply_to(const struct lesson_callout *callouts, uint32_t count, 
     return true;
 }
 
-/* Why draws one collision, so the first example of some kind must have the steps of all callouts.
- */
+/* The Why screen draws a single collision, so the first example of some anomaly kind must
+ * contain the steps of all callouts. */
 static void check_collision_parts(struct check *check, struct session *run,
                                   const struct lesson_callout *callouts, uint32_t count)
 {

@@ -1,5 +1,7 @@
-/* The learner's own settings: finds where a script gives a setting, and writes the script with
- * another value there. */
+/*
+ * Applies the learner's own settings by finding where a script sets each one and rewriting the
+ * value there.
+ */
 #include "lab/course/lesson/learner_settings.h"
 
 #include <stdlib.h>
@@ -7,7 +9,7 @@
 
 #include "lab/base/errors.h"
 
-/* --- what is offered -------------------------------------------------------------------------- */
+/* --- Offered settings ------------------------------------------------------------------------- */
 
 static const struct question *number_asked(const struct lesson_text *text, uint32_t part)
 {
@@ -26,7 +28,8 @@ struct own own_of(const struct lesson_text *text, uint32_t part)
     struct text metric = TEXT(own.metric);
     const struct lesson_part *explained = text->parts[STEP_EXPLAIN];
     const char *name = text->parts[STEP_PREDICT][part].name;
-    bool all = text->part_count[STEP_EXPLAIN] == 1 && !explained[0].name[0]; /* of every act */
+    /* One explanation covers every act. */
+    bool all = text->part_count[STEP_EXPLAIN] == 1 && !explained[0].name[0];
     for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++) {
         const struct block *block = &text->blocks[STEP_EXPLAIN][i];
         if (block->kind == BLOCK_OWN && (all || strcmp(explained[block->part].name, name) == 0))
@@ -43,16 +46,18 @@ struct own own_of(const struct lesson_text *text, uint32_t part)
     return own;
 }
 
-/* --- one command of a script ------------------------------------------------------------------ */
+/* --- Parsing a command ------------------------------------------------------------------------ */
 
-/* A line of the script that gives settings: the part that gets them, and their first word. */
+/* A script line that assigns settings, with the component that receives them and the index of
+ * the first setting. */
 struct giving {
     struct command command;
     char owner[2 * NAME_BYTES];
     unsigned first;
 };
 
-/* Behind `at 20s` and the like; a variant's own settings are what the lesson compares: none. */
+/* Finds the start of the command after prefixes such as `at 20s`. Returns false for a variant's
+ * command, because the lesson compares those settings. */
 static bool begins_at(const struct command *command, unsigned *word)
 {
     static const char *const before[] = {"at", "after", "every"};
@@ -75,8 +80,8 @@ static void owner_take(struct giving *giving, const char *a, size_t bytes, const
     text_printf(&TEXT(giving->owner), "%.*s%s%s", (int)bytes, a, b ? "~" : "", b ? b : "");
 }
 
-/* network k=v | machine NAME k=v | add KIND NAME on M k=v | link A B k=v | set NAME k=v | set
- * NAME.k=v */
+/* Accepts these forms: network k=v | machine NAME k=v | add KIND NAME on M k=v | link A B k=v |
+ * set NAME k=v | set NAME.k=v */
 static bool giving_read(struct giving *giving, const char *line)
 {
     struct error error;
@@ -105,7 +110,8 @@ static bool giving_read(struct giving *giving, const char *line)
     return true;
 }
 
-/* Its word that gives this setting; `value`: where the value begins in it. */
+/* Finds the word that assigns this setting. `value` receives the offset of the value in that
+ * word. */
 static bool gives(const struct giving *giving, const char *owner, const char *key, size_t bytes,
                   unsigned *word, size_t *value)
 {
@@ -124,10 +130,11 @@ static bool gives(const struct giving *giving, const char *owner, const char *ke
     return false;
 }
 
-/* --- a script --------------------------------------------------------------------------------- */
+/* --- Rewriting a script ----------------------------------------------------------------------- */
 
 struct place {
-    size_t line, bytes; /* of the script; bytes 0: it gives no such setting */
+    /* The offset and length of a script line. `bytes` is 0 if no line assigns the setting. */
+    size_t line, bytes;
 };
 
 static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
@@ -137,8 +144,8 @@ static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
     text_add_bytes(&text, line, bytes);
 }
 
-/* Returns the last line that gives the setting.  A later rate of zero only ends the load, so it is
- * not the value that the lesson is about. */
+/* Returns the last line that assigns the setting. A later rate of zero is skipped, because it
+ * only ends the load and is not the value that the lesson is about. */
 static struct place place_find(const char *script, const char *owner, const char *key,
                                size_t key_bytes, struct giving *found)
 {
@@ -159,7 +166,7 @@ static struct place place_find(const char *script, const char *owner, const char
     return place;
 }
 
-/* The command with another value of one of its words. */
+/* Appends the command with the value of one word replaced. */
 static void giving_put(struct text *to, const struct giving *giving, unsigned word, size_t key,
                        const char *value)
 {
@@ -176,7 +183,7 @@ static void giving_put(struct text *to, const struct giving *giving, unsigned wo
     }
 }
 
-/* The script with one setting changed; frees the one that it was. */
+/* Returns a copy of the script with one setting changed, and frees the original. */
 static char *setting_put(char *script, const char *owner, const char *key, size_t key_bytes,
                          const char *value)
 {
@@ -223,8 +230,9 @@ const char *own_command(const char *line, char *command, size_t bytes)
     return *end ? end + 1 : NULL;
 }
 
-/* The script with the values of such a line in the place of its own: each where the script gives it
- * last, or else before anything happens.  NULL without memory.  The caller frees. */
+/* Returns a copy of the script with the values from the learner's line. Each replaces the
+ * script's last assignment, or else is set before anything happens. Returns NULL if allocation
+ * fails. The caller frees the result. */
 static char *own_script(const char *script, const char *line)
 {
     char words[COMMAND_BYTES], *changed = strdup(script);
@@ -245,9 +253,9 @@ static char *own_script(const char *script, const char *line)
     return changed;
 }
 
-/* --- the line --------------------------------------------------------------------------------- */
+/* --- The editable line ------------------------------------------------------------------------ */
 
-/* As the script gives it, or as it is when the world is built. */
+/* Appends the setting's value as the script assigns it, or else its value in the built world. */
 static bool value_add(const char *script, struct session *built, const char *owner, const char *key,
                       struct text *to)
 {
@@ -268,7 +276,8 @@ static bool value_add(const char *script, struct session *built, const char *own
     return row >= 0;
 }
 
-/* "s1,s2,s3.quorum": the first of them is shown, and the others get its value. */
+/* Parses an offered setting such as "s1,s2,s3.quorum". The first component is shown, and the
+ * others get the same value. */
 static bool offered_read(const char *offered, char owner[2 * NAME_BYTES], const char **others,
                          const char **key)
 {
@@ -287,7 +296,7 @@ static void pair_add(struct text *to, const char *key, const char *value)
     char pair[COMMAND_BYTES];
     struct command one;
     text_printf(&TEXT(pair), "%s=%s", key, value);
-    if (!*value) { /* save="" is how people write it */
+    if (!*value) { /* An empty value is conventionally written as save="". */
         text_printf(to, " %s\"\"", pair);
         return;
     }
@@ -310,7 +319,8 @@ bool own_line(const struct lesson_run *run, const struct own *own, struct text *
             continue;
         known = value_add(run->script, built, owner, key, &TEXT_CLEARED(value)) ||
                 error_set(error, ERROR_LESSON_PLACE, 0, command_word(&names, i));
-        if (strcmp(owner, before) != 0) { /* what is one part's stands together */
+        /* Consecutive settings of one component share a `set` command. */
+        if (strcmp(owner, before) != 0) {
             text_add(to, to->used ? "; set " : "set ");
             text_add(to, owner);
             memcpy(before, owner, sizeof before);
@@ -321,7 +331,7 @@ bool own_line(const struct lesson_run *run, const struct own *own, struct text *
     return known;
 }
 
-/* Adds what the others get: the value of the part that is shown. */
+/* Appends commands that give the other components the value of the one that is shown. */
 static void others_add(const struct giving *giving, const char *offered, struct text *to)
 {
     char owner[2 * NAME_BYTES], other[NAME_BYTES];
@@ -357,9 +367,10 @@ static void line_expand(const struct own *own, const char *line, struct text *to
     }
 }
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Running and measuring -------------------------------------------------------------------- */
 
-/* Each command as the lesson's world would take it: what is wrong stands in the line itself. */
+/* Tries each command in the lesson's built world, so that an error is reported at its column in
+ * the learner's line. */
 static bool line_check(const struct lesson_run *run, const char *line, struct error *error)
 {
     struct session *built = lesson_run_built(run, error);

@@ -1,13 +1,13 @@
-/* Reads and follows the speeds of a part of Watch. */
+/* Parses a lesson's `pace` line, and looks up the playback speed at a given time. */
 #include "lab/course/lesson/pace.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define SLOWEST 1       /* thousandths: x0.001 */
-#define FASTEST 1000000 /* x1000 */
+#define SLOWEST 1       /* x0.001, in thousandths. */
+#define FASTEST 1000000 /* x1000, in thousandths. */
 
-/* "x0.2," */
+/* Parses a speed such as "x0.2". */
 static bool speed_read(const char *word, uint64_t *thousandths)
 {
     uint64_t number = 0, unit = 1000;
@@ -30,7 +30,7 @@ static bool speed_read(const char *word, uint64_t *thousandths)
     return any && number >= SLOWEST && *word == 0;
 }
 
-/* The next word in `to`, without the comma behind it; false at the end. */
+/* Copies the next word to `to`, without a trailing comma. Returns false at the end. */
 static bool next_word(const char **words, char *to, size_t bytes)
 {
     const char *from = *words + strspn(*words, " ");
@@ -67,7 +67,8 @@ bool pace_read(const char *words, struct pace *pace, unsigned *wrong)
             return false;
         last_ns = part->until_ns;
     }
-    return false; /* the last speed has no end, and there are not too many */
+    /* The last speed must have no `until`, and there must be at most PACE_PARTS speeds. */
+    return false;
 }
 
 uint64_t pace_at(const struct pace *pace, uint64_t now_ns, uint64_t *until_ns)

@@ -1,6 +1,7 @@
 /*
- * How fast a part of Watch plays: `pace x10 until 29s, x0.2 until 30.7s, x1`.  Fast up to the
- * moment that the question is about, slow through it.
+ * The playback speeds of a part of the Watch step, such as `pace x10 until 29s, x0.2 until 30.7s,
+ * x1`. A lesson typically plays fast up to the moment that the question is about, and slowly
+ * through it.
  */
 #ifndef LAB_COURSE_LESSON_PACE_H
 #define LAB_COURSE_LESSON_PACE_H
@@ -11,16 +12,17 @@
 
 struct pace {
     struct pace_part {
-        uint64_t until_ns;    /* of simulated time; of the last one TIME_NEVER */
-        uint64_t thousandths; /* of the wall's speed */
+        uint64_t until_ns;    /* In simulated time. TIME_NEVER for the last entry. */
+        uint64_t thousandths; /* The speed in thousandths of real time. */
     } parts[PACE_PARTS];
-    unsigned count; /* 0: there is none */
+    unsigned count; /* 0 if the lesson sets no pace. */
 };
 
-/* The words behind `pace`.  False: *wrong is the word that cannot be understood, from 0. */
+/* Parses the text after `pace`. On failure, returns false and sets *wrong to the 0-based index
+ * of the invalid word. */
 bool pace_read(const char *words, struct pace *pace, unsigned *wrong);
 
-/* The speed at an instant, and where it changes next. */
+/* Returns the speed at an instant, and sets *until_ns to the time of the next change. */
 uint64_t pace_at(const struct pace *pace, uint64_t now_ns, uint64_t *until_ns);
 
 #endif

@@ -51,7 +51,7 @@ static const struct syntax *syntax_of(const struct command *command)
 bool reading_is_annotation(const struct command *command)
 {
     const struct syntax *syntax = syntax_of(command);
-    /* `chart FILE.svg` is a command of worlds, and lessons may use it as one. */
+    /* `chart FILE.svg` is also a world command, which lessons may use. */
     return syntax && (syntax->kind != ANNOTATION_CHART || command->count > 2);
 }
 

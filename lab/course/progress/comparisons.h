@@ -1,11 +1,13 @@
-/* The tables of Explore that a group ran in a meeting. They are stored as text, because the
- * experiment may have changed by the time that somebody reads the notes. */
+/*
+ * The Explore tables that a group ran in a meeting. They are stored as text, because the experiment
+ * may have changed by the time that someone reads the notes.
+ */
 #ifndef LAB_COURSE_PROGRESS_COMPARISONS_H
 #define LAB_COURSE_PROGRESS_COMPARISONS_H
 
 #include "lab/course/progress/progress.h"
 
-#define COMPARISONS_MAX 32 /* For each question of a meeting. */
+#define COMPARISONS_MAX 32 /* The maximum for each question of a meeting. */
 
 struct comparison {
     char heading[LANGUAGES][512]; /* The compared setting, the other settings and the faults. */

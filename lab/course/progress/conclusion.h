@@ -27,10 +27,11 @@ bool conclusion_store(struct progress *progress, const struct saved_attempt *att
 /* Returns false and empties `conclusion` if the attempt has none. */
 bool conclusion_load(struct progress *progress, const struct saved_attempt *attempt,
                      enum language language, struct conclusion *conclusion);
-/* Returns the key of the group's question on a lesson. The next meeting has a `meeting_ms` of 0. */
+/* Returns the key of the group's question on a lesson. A `meeting_ms` of 0 means the next
+ * meeting. */
 struct saved_result conclusion_make_asked_key(uint64_t meeting_ms, const char *lesson);
-/* Stores a text of up to ASKED_BYTES unless it is there already. An empty one is stored only to
- * replace an earlier one. */
+/* Stores a text of up to ASKED_BYTES, unless it is already stored. An empty text is stored only
+ * to replace an earlier one. */
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,
                             uint64_t now_ms);
 

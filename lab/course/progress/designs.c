@@ -1,4 +1,4 @@
-/* Designs for briefs and named results, as they were kept. */
+/* Reads saved designs for briefs, and named results, from the progress database. */
 #include <stdlib.h>
 #include <string.h>
 

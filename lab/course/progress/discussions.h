@@ -9,12 +9,12 @@
 struct discussions {
     struct discussion {
         char question[ASKED_BYTES];
-        char outcome[ASKED_BYTES]; /* It is empty until the group writes one. */
+        char outcome[ASKED_BYTES]; /* Empty until the group writes one. */
     } items[DISCUSSIONS_MAX];
     uint32_t count;
 };
 
-/* The next meeting has a `meeting_ms` of 0. */
+/* A `meeting_ms` of 0 means the next meeting. */
 void discussions_store(struct progress *progress, uint64_t meeting_ms,
                        const struct discussions *discussions, uint64_t now_ms);
 void discussions_load(struct progress *progress, uint64_t meeting_ms,

@@ -1,4 +1,4 @@
-/* Nights on call, as they were kept. */
+/* Reads the saved results of on-call incidents from the progress database. */
 #include "lab/course/progress/rows.h"
 
 uint32_t progress_calls(struct progress *progress, const char *incident, struct saved_call *to,

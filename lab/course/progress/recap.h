@@ -12,7 +12,7 @@ enum recap_part {
     RECAP_SCENARIO,
     RECAP_CAUSE,  /* The first sentence of the explanation. */
     RECAP_TERM,   /* The term with its definition. */
-    RECAP_PROMPT, /* Older versions took takeaways on this question. */
+    RECAP_PROMPT, /* The question for which older versions collected takeaways. */
     RECAP_PARTS
 };
 
@@ -23,15 +23,16 @@ struct recap {
 
 /* Appends parsed prose in that form. */
 void recap_append_prose(struct text *to, const char *prose);
-/* Takes the parts from an act. A part whose {places} cannot be filled in stays empty, and `fill`
- * may be NULL. */
+/* Fills in the parts from an act of a lesson. A part whose {placeholders} cannot be filled in
+ * stays empty. `fill` may be NULL. */
 void recap_from_lesson(struct recap *recap, const struct lesson_text *text, uint32_t act,
                        lesson_fill *fill, void *user);
 bool recap_store(struct progress *progress, const struct saved_attempt *attempt,
                  enum language language, const struct recap *recap, uint64_t now_ms);
-/* Returns false if the attempt has none, as those of version 0.7.0 and earlier. */
+/* Returns false if the attempt has no recap, as in version 0.7.0 and earlier. */
 bool recap_load(struct progress *progress, const struct saved_attempt *attempt,
                 enum language language, struct recap *recap);
-const char *recap_closing_prompt(enum language language); /* It asks for the takeaways. */
+/* The question that asks for the takeaways. */
+const char *recap_closing_prompt(enum language language);
 
 #endif

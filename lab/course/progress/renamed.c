@@ -1,8 +1,8 @@
-/* Records of a lesson that has another id now. */
+/* Migrates the progress records of a lesson whose id has changed. */
 #include "lab/course/progress/rows.h"
 
-/* Copies, so that an older program still finds what it kept.  No copy belongs to a meeting: its
- * page would name the lesson twice. */
+/* The records are copied rather than moved, so that an older version still finds its data. The
+ * copies belong to no meeting, because its notes would otherwise list the lesson twice. */
 static const char *const copies[] = {
     "INSERT OR IGNORE INTO attempt SELECT ?2, started, step, seed, 0, lines, changed"
     " FROM attempt WHERE lesson=?1",

@@ -1,5 +1,7 @@
-/* The text of retired questions, because a record has neither its choices nor, without a result,
- * its wording. */
+/*
+ * Looks up the text of retired questions. A record stores neither the choices nor, unless it has a
+ * result, the wording.
+ */
 #include "lab/course/progress/retired.h"
 
 #include <string.h>

@@ -10,6 +10,7 @@ struct retired_question {
     const char *text[LANGUAGES][1 + LESSON_CHOICES]; /* The question, and then its choices. */
 };
 
-const struct retired_question *retired_find(const char *lesson, const char *name); /* Or NULL. */
+/* Returns NULL if unknown. */
+const struct retired_question *retired_find(const char *lesson, const char *name);
 
 #endif

@@ -1,4 +1,7 @@
-/* What follows a lesson's questions in the notes: the chart, notes, commands and the replay. */
+/*
+ * Writes what follows a lesson's questions in the meeting notes: the chart, notes, commands and the
+ * replay.
+ */
 #include <string.h>
 #include <unistd.h>
 
@@ -72,7 +75,7 @@ static void put_work(const struct retro *retro, const struct retro_lesson *page)
     }
 }
 
-/* Where the run could be drawn. */
+/* Embeds the run's chart, if its file was written. */
 static void put_chart(const struct retro *retro, const struct retro_lesson *page)
 {
     char path[4096];
@@ -98,7 +101,7 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
         retro_run_name(retro, page->attempt.lesson, false, words, sizeof words);
         retro_write_command(retro->file, words, "");
     } else if (retro->site && retro->site[0] == '#' && page->lesson) {
-        /* A page that was opened as a file has no address that the others could use. */
+        /* A web page that was opened from a local file has no URL that others could use. */
         fprintf(retro->file, "`outage.html#%u`\n\n", page->lesson->number);
     } else if (retro->site && page->lesson) {
         text_printf(&TEXT(words), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,

@@ -1,11 +1,11 @@
-/* The opening of a topic in a meeting's summary: the question, the answer and the table. */
+/* Writes the opening of a topic in a meeting's summary: the question, the answer and the table. */
 #include <string.h>
 
 #include "lab/base/words/markdown.h"
 #include "lab/course/progress/conclusion.h"
 #include "lab/course/progress/retro.h"
 
-/* The figures are between the options' labels and what the options suit. */
+/* The numeric columns are between the options' labels and their "suits" descriptions. */
 static void write_alignment_row(FILE *file, int columns)
 {
     for (int i = 0; i < columns; i++)

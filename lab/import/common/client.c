@@ -1,14 +1,12 @@
-/*
- * The clients of an imported world: without one it stands there, and nothing happens.
- */
+/* Adds clients to an imported world, which receives no traffic without one. */
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "lab/import/common/kinds.h"
 
-/* Is a person there who typed this very command?  A script's shell leads the process group; a pipe
- * goes on to another program. */
+/* Returns whether a user typed this command interactively. In a script, the shell leads the
+ * process group, and a pipe means that another program reads the output. */
 static bool can_ask(const struct import *import)
 {
     struct stat out;
@@ -17,7 +15,7 @@ static bool can_ask(const struct import *import)
            !S_ISFIFO(out.st_mode) && !S_ISSOCK(out.st_mode);
 }
 
-/* Enter is yes; the end of the input is no. */
+/* Enter means yes, and end of input means no. */
 static bool person_wants(const struct import *import)
 {
     char answer[16];
@@ -47,7 +45,7 @@ void import_client_as(struct import *import, const char *name, const char *machi
             machine, words);
     if (!strstr(words, "op=http"))
         return;
-    /* With the defaults, slow responses would fail in the client and not in the system. */
+    /* With the defaults, slow responses would fail in the client rather than in the system. */
     fprintf(import->world, "%sset %s connections=2000%s\n", mark, name,
             import->project ? " timeout=5s" : "");
     if (import->clients == 1)

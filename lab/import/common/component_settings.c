@@ -1,6 +1,4 @@
-/*
- * The settings that files give to one part.
- */
+/* Parses, validates and writes the settings that configuration files give to one component. */
 #include "lab/import/common/component_settings.h"
 
 #include <stdlib.h>
@@ -22,7 +20,8 @@ static bool fits(const struct parameter *row, const char *value)
     return !strpbrk(value, " \t\n\"#") && parameter_parse(NULL, row, value, &number, &error);
 }
 
-/* How the lab spells it: ON is on, and 256M of MySQL is 256MiB. */
+/* Converts a value to the lab's syntax. For example, ON becomes on, and MySQL's 256M becomes
+ * 256MiB. */
 static void spell(const struct parameter *row, const char *value, struct text *words)
 {
     size_t digits = strspn(value, "0123456789");
@@ -80,7 +79,7 @@ void given_put(const struct given *given)
     }
 }
 
-/* Without its quotes, or without the comment behind it. */
+/* Removes the quotes around a value, or else the comment after it. */
 static char *value_cut(char *value)
 {
     if (*value == '\'' || *value == '"') {

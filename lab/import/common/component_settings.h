@@ -1,6 +1,6 @@
 /*
- * The settings that files give to one part, by the names that its kind has for them.  The kind's
- * own table judges each value.
+ * Collects the settings that configuration files give to one component, under the parameter names
+ * of its kind. Each value is validated against that kind's parameter table.
  */
 #ifndef LAB_IMPORT_COMMON_COMPONENT_SETTINGS_H
 #define LAB_IMPORT_COMMON_COMPONENT_SETTINGS_H
@@ -12,34 +12,38 @@ struct given {
     struct import *import;
     struct plan *plan;
     enum kind_id kind;
-    struct variables values;  /* by the parameters' names; the caller frees them */
-    char primary[128];        /* a database: the host that it copies; "": none */
-    char standbys[256];       /* synchronous_standby_names, as written */
+    struct variables values;  /* Keyed by parameter name. The caller frees them. */
+    char primary[128];        /* For a database, the host that it replicates from, or "". */
+    char standbys[256];       /* synchronous_standby_names, as written. */
     char data_directory[256]; /* The value of datadir or data_directory, or "". */
 };
 
-/* False: the kind has no such number, choice or switch, or it cannot have this value. */
+/* Stores a setting. Returns false if the kind has no such numeric, choice or boolean parameter,
+ * or if the value is invalid. */
 bool given_try(struct given *given, const char *name, const char *value);
-/* The same; a comment at the line says why it is not taken. */
+/* Like given_try, but records a remark for the line if the setting is rejected. */
 void given_take(struct given *given, uint32_t line, const char *name, const char *value);
-/* Writes " max_connections=200 fsync=off" to the world; of one name the last counts. */
+/* Writes the settings to the world, as in " max_connections=200 fsync=off". If a name occurs
+ * twice, the last value is used. */
 void given_put(const struct given *given);
 
-/* Lines NAME = VALUE, as postgresql.conf, my.cnf, pgbouncer.ini and rabbitmq.conf have them.
- * `sections` are those that count, as "mysqld|server"; NULL: the file has none. */
+/* given_lines parses NAME = VALUE lines, as in postgresql.conf, my.cnf, pgbouncer.ini and
+ * rabbitmq.conf. `sections` lists the sections to read, such as "mysqld|server", or is NULL if
+ * the format has no sections. */
 typedef void given_taker(struct given *given, uint32_t line, const char *name, const char *value);
 void given_lines(struct given *given, const char *text, const char *sections, given_taker *take);
 
-/* --- database_conf.c -------------------------------------------------------------------------- */
+/* --- formats/database/conf.c ------------------------------------------------------------------ */
 
-/* One setting of a database, and all of its file. */
+/* These import a single database setting, and a whole configuration file. */
 void database_take(struct given *given, uint32_t line, const char *written, const char *value);
 void database_text_take(struct given *given, const char *text);
 void bouncer_text_take(struct given *given, const char *text);
-/* The host in host=db, -h db or SOURCE_HOST='db', from `text` on; "": none. */
+/* Extracts the host from host=db, -h db or SOURCE_HOST='db' in `text`, or writes "" if there is
+ * none. */
 void database_host_read(const char *text, char host[128]);
-/* Splits synchronous_standby_names: "ANY 2 " or "" into `count`; returns the list of names in it.
- */
+/* Splits synchronous_standby_names. Writes its prefix, such as "ANY 2 " or "", to `count`, and
+ * returns the list of names within `words`. */
 const char *database_standbys(char *words, char count[32]);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * ${VARIABLE:-otherwise} in a compose file, and the .env files that set variables (12-interpolation
- * and env_file of the compose specification).
+ * Expands ${VARIABLE:-default} in a Compose file, and parses the .env files that set variables. See
+ * 12-interpolation and env_file in the Compose specification.
  */
 #include "lab/import/common/expand.h"
 
@@ -15,7 +15,7 @@
 #define NAME_MOST  128
 #define GROWS_MOST 4096u
 
-/* --- a list of them --------------------------------------------------------------------------- */
+/* --- Variable lists --------------------------------------------------------------------------- */
 
 void variables_add(struct variables *variables, const char *name, const char *value)
 {
@@ -51,7 +51,7 @@ void variables_free(struct variables *variables)
     *variables = (struct variables){0};
 }
 
-/* --- $NAME ------------------------------------------------------------------------------------ */
+/* --- Expanding $NAME -------------------------------------------------------------------------- */
 
 struct expansion {
     const struct variables *variables;
@@ -59,7 +59,8 @@ struct expansion {
     size_t room;
 };
 
-/* A value may hold others that hold others, twice each: what it grows by has an end. */
+/* Writes output up to a size limit, because values that each refer twice to another could grow
+ * exponentially. */
 static void put(struct expansion *expansion, const char *text, size_t bytes)
 {
     size_t used = bytes < expansion->room ? bytes : expansion->room;
@@ -73,7 +74,7 @@ static size_t name_bytes(const char *at)
     return at[0] >= '0' && at[0] <= '9' ? 0 : bytes;
 }
 
-/* Where the } of a ${ is; what is behind `at` may have braces of its own. */
+/* Finds the } that closes a ${, allowing for nested ${...}. */
 static const char *brace_end(const char *at)
 {
     unsigned open = 1;
@@ -88,8 +89,8 @@ static const char *brace_end(const char *at)
 
 static void text_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth);
 
-/* NAME, NAME-otherwise, NAME:-otherwise, NAME+instead, NAME:+instead, NAME?why, NAME:?why.  False:
- * the variable is not set. */
+/* Expands NAME, NAME-default, NAME:-default, NAME+replacement, NAME:+replacement, NAME?error or
+ * NAME:?error. Returns false if the variable is unset and there is no fallback. */
 static bool braces_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth)
 {
     char name[NAME_MOST];
@@ -131,7 +132,7 @@ static void text_put(struct expansion *expansion, const char *text, size_t bytes
         at += taken;
         if (taken > 0)
             continue;
-        at += at[0] == '$' && at + 1 < end && at[1] == '$'; /* $$ is one */
+        at += at[0] == '$' && at + 1 < end && at[1] == '$'; /* $$ is a literal $. */
         put(expansion, at++, 1);
     }
 }
@@ -152,9 +153,10 @@ char *variables_expand(const struct variables *variables, const char *text)
     return expanded;
 }
 
-/* --- a .env file ------------------------------------------------------------------------------ */
+/* --- Parsing a .env file ---------------------------------------------------------------------- */
 
-/* What a backslash and a letter mean in double quotes; 0: both stay. */
+/* Returns the character for a backslash escape in double quotes, or 0 if the sequence is kept as
+ * written. */
 static char escaped(char letter)
 {
     switch (letter) {
@@ -172,7 +174,7 @@ static char escaped(char letter)
     }
 }
 
-/* A value in quotes, which may go over several lines; `at` goes behind them. */
+/* Reads a quoted value, which may span several lines, and advances `at` past the closing quote. */
 static void quoted_read(const char **at, char *to)
 {
     const char *from = *at + 1;
@@ -193,7 +195,7 @@ static void quoted_read(const char **at, char *to)
     *at = from + (*from == quote);
 }
 
-/* To the end of the line, or to a comment behind a blank. */
+/* Reads up to the end of the line, or to a comment that follows whitespace. */
 static void plain_read(const char **at, char *to)
 {
     const char *begin = *at, *end = begin;

@@ -1,5 +1,6 @@
 /*
- * Variables of a compose file: those of its .env, of the shell, of a container.
+ * The variables of a Compose file, which come from its .env file, the shell or a container's
+ * environment.
  */
 #ifndef LAB_IMPORT_COMMON_EXPAND_H
 #define LAB_IMPORT_COMMON_EXPAND_H
@@ -9,29 +10,32 @@
 
 struct variable {
     char *name, *value;
-    bool read;        /* of a container: it came into the world, or has a comment */
+    bool read; /* For a container's variable: it was imported into the world, or has a remark. */
     const char *file; /* Where it is set, or NULL if that is unknown. */
     uint32_t line;
 };
 
 struct variables {
-    struct variable *rows; /* of one name the last counts */
+    struct variable *rows; /* If a name occurs twice, the last row is used. */
     uint32_t count;
-    const struct variables *outer; /* what these have counts before all rows; NULL: none */
-    bool shell;                    /* and what the shell of this computer has before both */
-    bool keep_unknown;             /* ${NAME} of an unset variable stays in the text */
-    void (*from_shell)(void *user, const char *name, const char *value); /* told of each use */
+    const struct variables *outer; /* Variables that take precedence over `rows`, or NULL. */
+    bool shell;                    /* The process environment takes precedence over both. */
+    bool keep_unknown;             /* ${NAME} is left in the text if the variable is unset. */
+    /* Called whenever a value comes from the process environment. */
+    void (*from_shell)(void *user, const char *name, const char *value);
     void (*missing)(void *user, const char *name); /* Called for a ${NAME:?} that is not set. */
     void *user;
 };
 
 void variables_add(struct variables *variables, const char *name, const char *value);
-/* The lines of a .env file (the format of the compose specification). */
+/* Parses a .env file in the format of the Compose specification. */
 void variables_read(struct variables *variables, const char *text);
-const char *variables_find(const struct variables *variables, const char *name); /* NULL: unset */
+/* Returns NULL if unset. */
+const char *variables_find(const struct variables *variables, const char *name);
 void variables_free(struct variables *variables);
 
-/* ${NAME:-otherwise} and the like with their values; to be freed.  NULL: the text has no $. */
+/* Expands ${NAME:-default} and similar forms. The caller frees the result. Returns NULL if the
+ * text contains no $. */
 char *variables_expand(const struct variables *variables, const char *text);
 
 #endif

@@ -1,4 +1,4 @@
-/* The sources of an import's settings, and its assumptions. */
+/* Records and looks up the facts of an import, and writes and reads its assumptions. */
 #include "lab/import/common/facts.h"
 
 #include "lab/base/files/alloc.h"
@@ -183,7 +183,7 @@ void facts_free(struct facts *facts)
     *facts = (struct facts){0};
 }
 
-/* --- remarks --- */
+/* --- Remarks ---------------------------------------------------------------------------------- */
 
 const char *remarks_title(enum remark_type type, enum language language)
 {
@@ -199,7 +199,7 @@ const char *remark_new_file(const struct facts *facts, enum remark_type type, ui
     return strcmp(rows[index].file, previous) != 0 ? rows[index].file : NULL;
 }
 
-/* --- assumptions in a world file --- */
+/* --- Assumptions in a world file -------------------------------------------------------------- */
 
 void assumptions_write(const struct facts *facts, FILE *to, enum language language)
 {

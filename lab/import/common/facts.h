@@ -1,6 +1,6 @@
 /*
- * What an import has learned besides the world: where each setting came from, which files it read,
- * and what it had to assume.  No fact holds a value that could be a secret.
+ * The facts that an import records in addition to the world: where each setting came from, which
+ * files were read, and what had to be assumed. No fact contains a value that could be a secret.
  */
 #ifndef LAB_IMPORT_COMMON_FACTS_H
 #define LAB_IMPORT_COMMON_FACTS_H
@@ -11,32 +11,38 @@
 #include "sim/sim.h"
 
 struct source_line {
-    const char *file; /* NULL if the place is unknown. */
+    const char *file; /* NULL if the location is unknown. */
     uint32_t line;
 };
 
-/* The component that stands for the HTTP services which no address identifies. */
+/* The component that represents the HTTP services whose address is unknown. */
 #define EXTERNAL_API "external-api"
 
 /* Besides these keys, a fact can have the name of a parameter. */
-#define FACT_COMPONENT      "component" /* Its declaration.  The text names its software. */
-#define FACT_FULL_NAME      "full-name" /* The text is the name in the files, which was too long. */
-#define FACT_APP            "app"       /* It runs the owner's code. */
-#define FACT_JOBS           "jobs"      /* It runs background jobs and gets no requests. */
-#define FACT_RUNTIME        "runtime"   /* Its threads are known: "spring", "gunicorn" and so on. */
-#define FACT_SPRING         "spring"    /* It is a Spring Boot app. */
-#define FACT_REPLICAS       "replicas"  /* The number is how many pods its workload has. */
-#define FACT_EXTRA_INSTANCE "extra-instance" /* It is not the first instance of its service. */
+/* The component's declaration. The text names its software. */
+#define FACT_COMPONENT "component"
+#define FACT_FULL_NAME "full-name" /* The text is the name in the files, which was too long. */
+#define FACT_APP       "app"       /* The component runs the owner's code. */
+/* The component runs background jobs and receives no requests. */
+#define FACT_JOBS "jobs"
+/* The threading model is known: "spring", "gunicorn" and so on. */
+#define FACT_RUNTIME        "runtime"
+#define FACT_SPRING         "spring"         /* The component is a Spring Boot app. */
+#define FACT_REPLICAS       "replicas"       /* The number is the pod count of its workload. */
+#define FACT_EXTRA_INSTANCE "extra-instance" /* This is not the first instance of its service. */
 #define FACT_READ_REPLICA   "read-replica"   /* A database that callers use as a replica. */
-#define FACT_PLUMBING       "plumbing"   /* It exists only in the simulation, so it cannot fail. */
-#define FACT_HIDDEN         "hidden"     /* Plumbing that a report does not list. */
-#define FACT_UNDECLARED     "undeclared" /* It is outside, and no deployment file declares it. */
-#define FACT_OUTSIDE        "outside"    /* It runs elsewhere, with unknown settings. */
-#define FACT_OTHER_POOL     "other-pool" /* Its pool is not HikariCP, so those keys do not apply. */
-#define FACT_ROW_LOCK       "row-lock"
-#define FACT_DATASOURCE     "datasource"  /* The place is its URL in the app's own files. */
-#define FACT_POOL_PREFIX    "pool-prefix" /* Of a hand-bound "primary" or "replica" DataSource. */
-#define FACT_CORRECTION     "correction" /* The text is a command that the owner may want to apply. */
+/* The component exists only in the simulation, so it cannot fail. */
+#define FACT_PLUMBING "plumbing"
+#define FACT_HIDDEN   "hidden" /* Plumbing that a report does not list. */
+/* The component is external, and no deployment file declares it. */
+#define FACT_UNDECLARED "undeclared"
+#define FACT_OUTSIDE    "outside"    /* The component runs elsewhere, with unknown settings. */
+#define FACT_OTHER_POOL "other-pool" /* Its pool is not HikariCP, so those keys do not apply. */
+#define FACT_ROW_LOCK   "row-lock"
+#define FACT_DATASOURCE "datasource" /* The location is the URL in the app's own files. */
+/* The property prefix of a manually bound "primary" or "replica" DataSource. */
+#define FACT_POOL_PREFIX "pool-prefix"
+#define FACT_CORRECTION  "correction" /* The text is a command that the owner may want to apply. */
 /* The caller uses Redisson, and the number is its retryAttempts. */
 #define FACT_REDISSON_RETRIES "retryAttempts"
 /* These keys belong to a caller and have a target. */
@@ -55,7 +61,8 @@ struct source_line {
 
 /* --- The deployment. --- */
 
-#define FACT_UNMATCHED "unmatched" /* It runs the owner's code, but its sources were not found. */
+/* The component runs the owner's code, but its sources were not found. */
+#define FACT_UNMATCHED "unmatched"
 /* In these three and in "storage", `detail` names the directory that needs a persistent volume. */
 #define FACT_NO_VOLUME "no-volume" /* A database has no named volume or bind mount. */
 #define FACT_EMPTY_DIR "empty-dir" /* Its data is on a volume that is deleted with its pod. */
@@ -63,38 +70,37 @@ struct source_line {
 #define FACT_REDIS_ARGS                                                                            \
     "redis-args" /* A command would replace the script that loads its modules. */
 #define FACT_JOB_QUEUE                                                                             \
-    "job-queue" /* The place is a worker that takes its jobs from this Redis.                      \
-                 */
+    "job-queue" /* The location is a worker that takes its jobs from this Redis. */
 
 /* --- Spring's properties. --- */
 
 /* The text is the release, such as "3.3", and the number is 100 * major + minor. */
 #define FACT_BOOT_VERSION "boot-version"
 #define FACT_PROFILE      "profile" /* The text names the profiles that were selected. */
-/* The place is a setting that the app ignores, and the text is its name and value.  The target is
- * the backend or the parameter that it was meant for, if any.  `detail` says
- * why, `remedy` what to do instead, and `related` is the build file's version or the bean. */
+/* The location is a setting that the app ignores, and the text is its name and value. The target
+ * is the backend or the parameter that it was meant for, if any. `detail` gives the reason,
+ * `remedy` gives the fix, and `related` is the build file's version or the bean. */
 #define FACT_NO_EFFECT "no-effect"
 
 /* --- Java and Kotlin sources.  Each has a target. --- */
 
-/* The place is a call that blocks on Redis, and the number is how long in milliseconds, or 0 if
- * that is unknown.  A timeout must stay above it. */
+/* The location is a call that blocks on Redis, and the number is its duration in milliseconds,
+ * or 0 if that is unknown. A timeout must stay above it. */
 #define FACT_BLOCKING_READ "blocking-read"
-/* The place is a request that may change something, such as a POST.  It may succeed although it
- * has timed out. */
+/* The location is a request that may change something, such as a POST. It may succeed even after
+ * it has timed out. */
 #define FACT_UNSAFE_CALL "unsafe-call"
-/* The place builds an HTTP client that the call may use instead of the one at FACT_TIMEOUT. */
+/* The location builds an HTTP client that the call may use instead of the one at FACT_TIMEOUT. */
 #define FACT_OTHER_CLIENT "other-client"
 /* Only background threads make the call, so no request waits for it. */
 #define FACT_BACKGROUND_CALL "background-call"
 /* The app uses this Redis for nothing but @Cacheable. */
 #define FACT_CACHE_ONLY "cache-only"
-/* The place is code that calls the target.  The most important HTTP call is FACT_UNSAFE_CALL
+/* The location is code that calls the target. The most important HTTP call is FACT_UNSAFE_CALL
  * instead if it may change something. */
 #define FACT_USER "user"
-/* These two have no target.  The place is a direct call, `related` is its @Transactional, `detail`
- * names the method, and the number has the bits below. */
+/* These two have no target. The location is a direct call, `related` is its @Transactional,
+ * `detail` names the method, and the number has the bits below. */
 #define FACT_HTTP_IN_TRANSACTION  "http-in-transaction"
 #define FACT_SEND_IN_TRANSACTION  "send-in-transaction"
 #define IN_TRANSACTION_UNSAFE     1U
@@ -103,7 +109,7 @@ struct source_line {
 #define IN_TRANSACTION_READ_ONLY  8U
 
 enum fact_basis {
-    BASIS_READ,    /* A line of the project says so. */
+    BASIS_READ,    /* A line in the project states the value. */
     BASIS_DEFAULT, /* Nothing sets it, and this is the default of a known version. */
     BASIS_ASSUMED,
     BASIS_UNKNOWN /* An unread file, a hand-built bean or a config server could change it. */
@@ -115,15 +121,15 @@ struct fact {
     char *key, *text;
     char *file; /* Relative to the project's folder, or NULL. */
     uint32_t line;
-    uint32_t number;             /* It is 0 unless the key gives it a meaning. */
+    uint32_t number;             /* 0 unless the key gives it a meaning. */
     char *detail, *related_file; /* Both are NULL unless fact_explain has set them. */
     uint32_t related_line;
-    char *remedy; /* It is NULL unless the key gives it a meaning. */
+    char *remedy; /* NULL unless the key gives it a meaning. */
 };
 
 enum remark_type { REMARK_CHANGED, REMARK_LEFT_OUT, REMARK_TYPES };
 
-/* A line of the user's files that the world has with another value, or not at all. */
+/* A line of the user's files that was imported with a different value, or not at all. */
 struct remark {
     char *file, *name, *reason;
     uint32_t line;
@@ -156,24 +162,24 @@ struct import;
 struct fact *import_fact(struct import *import, const char *key, const char *target,
                          struct source_line source, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
-/* Adds a sentence and a second place, whose file may be NULL. */
+/* Adds an explanation and a related location, whose file may be NULL. */
 void fact_explain(const struct import *import, struct fact *fact, struct source_line related,
                   const char *detail);
-/* Records that the value of this key cannot be determined.  `source` is what could change it, and
- * `reason` says so in a short sentence.  Only facts_find_unknown returns such a fact. */
+/* Records that the value of this key cannot be determined. `source` is what could change it, and
+ * `reason` explains that in a short sentence. Only facts_find_unknown returns such a fact. */
 void import_unknown_fact(struct import *import, const char *key, const char *target,
                          struct source_line source, const char *reason);
-/* Adds a fact that has no target, text or place. */
+/* Adds a fact that has no target, text or location. */
 void import_flag(struct import *import, const char *key);
 void import_file_read(struct import *import, const char *path);
 /* Each adds one sentence. */
 void import_assume(struct import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* This assumption is void once `set` changes the parameter.  The sentence starts with `parameter=`,
- * because a saved world has nothing else to tell which parameter it is about. */
+/* This assumption no longer applies once `set` changes the parameter. The sentence must start
+ * with `parameter=`, because a saved world has no other way to identify the parameter. */
 void import_assume_setting(struct import *import, const char *parameter, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A note says what was not read, and what the user can do about it. */
+/* A note states what was not read, and what the user can do about it. */
 void import_note(struct import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* The path as the user should see it. */
@@ -199,8 +205,8 @@ const char *remark_new_file(const struct facts *facts, enum remark_type type, ui
 
 /* Writes the assumptions as comments of a world. */
 void assumptions_write(const struct facts *facts, FILE *to, enum language language);
-/* Reads them back from a world, which may have been saved and edited, and prints those that it has
- * not corrected below an answer. */
+/* Reads the assumptions back from a world, which may have been saved and edited, and prints
+ * those that it has not corrected. This output follows a command's results. */
 void assumptions_print(const char *script, FILE *to, enum language language);
 struct json;
 void assumptions_json(const char *script, struct json *json);

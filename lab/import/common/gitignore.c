@@ -1,3 +1,4 @@
+/* Parses .gitignore files and matches paths against their rules. */
 #include "lab/import/common/gitignore.h"
 
 #include <assert.h>

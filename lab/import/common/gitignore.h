@@ -1,4 +1,4 @@
-/* The rules of the .gitignore files on the way to a folder, as gitignore(5) describes them. */
+/* The rules of the .gitignore files along the path to a folder, as gitignore(5) describes them. */
 #ifndef LAB_IMPORT_COMMON_GITIGNORE_H
 #define LAB_IMPORT_COMMON_GITIGNORE_H
 
@@ -9,7 +9,7 @@
 struct gitignore {
     struct gitignore_rule *rules; /* The last one that matches decides. */
     uint32_t count;
-    uint64_t work; /* What the matches have cost so far. */
+    uint64_t work; /* The total cost of matching so far. */
 };
 
 /* Adds the rules of the folder's .gitignore, if it has one.  The folder's path is empty or ends

@@ -1,6 +1,4 @@
-/*
- * What all kinds of files do in the same way.
- */
+/* Helpers that all import formats share for reporting errors, scanning text and choosing names. */
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -64,7 +62,7 @@ void import_changed(struct import *import, uint32_t line, const char *name, cons
     remark_add(import, REMARK_CHANGED, line, name, reason);
 }
 
-/* --- texts ------------------------------------------------------------------------------------ */
+/* --- Text ------------------------------------------------------------------------------------- */
 
 bool import_is_file(struct import *import, const char *path)
 {

@@ -1,8 +1,9 @@
 /*
- * The kinds of files that `outage import` takes.  Each is one file in formats/ or project/ with two
- * functions: does a text look like it, and the world that it makes.
+ * The interface between `outage import` and the file formats that it supports. Each format is a
+ * file in formats/ or project/ with two functions: one detects the format, and the other writes the
+ * world.
  *
- * To add a kind: a row in kinds.def and its file.
+ * To add a format, add a row to kinds.def and write its file.
  */
 #ifndef LAB_IMPORT_COMMON_KINDS_H
 #define LAB_IMPORT_COMMON_KINDS_H
@@ -11,12 +12,12 @@
 
 #include "lab/import/common/facts.h"
 
-/* What is imported, and what becomes of it. */
+/* The input, options and output of an import. */
 struct import {
-    const char *file; /* as errors name it; "-" is standard input */
-    const char *text; /* UTF-8 without a byte-order mark; ends with a NUL and has none before it */
+    const char *file; /* The file name for error messages. "-" is standard input. */
+    const char *text; /* NUL-terminated UTF-8 without a byte-order mark or embedded NULs. */
     size_t bytes;
-    const char *name, *machine;  /* as --name and --on say; NULL: the kind chooses */
+    const char *name, *machine;  /* The values of --name and --on. If NULL, the format chooses. */
     struct variables more_files; /* Its names are further Compose files or manifests. */
     const char *profile;         /* --profile, or NULL. */
     struct project
@@ -27,19 +28,22 @@ struct import {
     const char *component; /* The subject of import_fact. */
     struct facts facts;
     uint32_t source_files; /* The Java and Kotlin files that were searched. */
-    bool is_typed;         /* the text is a command line, typed behind `outage import` */
-    bool with_client;      /* --with-client: the world has a client, not only a comment */
+    bool is_typed;         /* The text is a command line that was typed after `outage import`. */
+    /* With --with-client, the world gets a real client rather than a commented-out one. */
+    bool with_client;
     enum language language;
-    FILE *world; /* the lines of the world; shown when the kind is done and nothing was wrong */
-    char **world_text; /* what `world` has got, after an fflush */
-    unsigned wrong;    /* counts import_wrong */
-    unsigned clients;  /* counts import_client */
+    /* Receives the world's lines, which are shown only if the import finishes without errors. */
+    FILE *world;
+    char **world_text; /* The contents of `world`, valid after an fflush. */
+    unsigned wrong;    /* The number of calls to import_report_error. */
+    unsigned clients;  /* The number of clients added. */
 };
 
 struct import_kind {
-    const char *name;                        /* as --as says it */
-    bool (*is)(const struct import *import); /* by content alone; the first row that says yes */
-    void (*import)(struct import *import);   /* writes to import->world */
+    const char *name; /* The name for --as. */
+    /* Detects the format from the content. The first matching row is used. */
+    bool (*is)(const struct import *import);
+    void (*import)(struct import *import); /* Writes to import->world. */
 };
 
 #define KIND(name, function)                                                                       \
@@ -52,60 +56,61 @@ struct import_kind {
 bool kubernetes_has_objects(const char *text);
 bool compose_is_overlay(const char *text);
 
-/* --- for the kinds ---------------------------------------------------------------------------- */
+/* --- Helpers for the formats ------------------------------------------------------------------ */
 
-/* One line of standard error: FILE:LINE:COLUMN: what is wrong; what would be right.  Nothing of the
- * world is shown then, and the status is 2; a kind goes on, to name all that is wrong.  The column
- * counts characters from 1. */
+/* Prints "FILE:LINE:COLUMN: problem; fix" on standard error. After an error, no world is shown
+ * and the exit status is 2, but the importer should continue so that all errors are reported.
+ * Columns count characters from 1. */
 void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error);
 
-/* The same for a whole line, with an error that has one argument at most. */
+/* Like import_report_error, but for a whole line and an error with at most one argument. */
 void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
                    const char *what);
 
-/* The file has nothing that a world could have; `example` would be something. */
+/* Reports that the file has nothing to simulate. `example` is a line that would qualify. */
 void import_empty(struct import *import, const char *example);
 
-/* A line that is not in the world, with the reason in the import's language. */
+/* Records a line that was not imported, with the reason in the import's language. */
 void import_left(struct import *import, uint32_t line, const char *name, const char *reason);
 
-/* A line that is in the world with another value than it has, and why. */
+/* Records a line that was imported with a different value, and the reason. */
 void import_changed(struct import *import, uint32_t line, const char *name, const char *reason);
 
-/* Another file's text may name a device, or a pipe that never ends: is it a plain file, and
- * inside the project if there is one? */
+/* Returns whether the path is a regular file, and is inside the project if there is one. A path
+ * from another file could name a device or an endless pipe. */
 bool import_is_file(struct import *import, const char *path);
 /* Allows the import to read a path that the user has named, and anything in its folder. */
 void import_allow(struct import *import, const char *path);
 /* Returns true, and adds a note, if a symbolic link leads the path out of the allowed folders. */
 bool import_skips_link(struct import *import, const char *path);
-/* Is it text, in lines of a reasonable length?  False: import_wrong was called.  Bytes of an older
- * encoding become `?`: they stand in comments. */
+/* Checks that the input is text with lines of a reasonable length. Otherwise it reports an error
+ * and returns false. If the text is not valid UTF-8, non-ASCII bytes become `?`, because they
+ * normally occur only in comments. */
 bool import_text_good(struct import *import, char *text, size_t bytes);
 
-/* The next line of a text, without its end (LF, CR LF); NULL: there is none.  `at` begins as
+/* Returns the next line of a text without its LF or CR LF, or NULL at the end. `at` starts as
  * import->text. */
 const char *import_line(const char **at, size_t *bytes);
 /* Returns the number of the line that `at` points into, counted from 1. */
 uint32_t import_line_number(const char *text, const char *at);
 
-/* Has the text one of the words of "a|b|c" in it?  Case does not count. */
+/* Returns whether the text contains one of the words in "a|b|c", ignoring case. */
 bool import_has(const char *text, const char *words);
-/* The same, where no letter may touch the word. */
+/* Like import_has, but the word must not be adjacent to a letter. */
 bool import_has_word(const char *text, const char *words);
 
-/* Is it a word that another program fills in: $NAME, ${NAME:-1gb}, {{ name }}?  `initial` gets what
- * it is without that, "" when the word does not say. */
+/* Returns whether the word is a placeholder that another program fills in: $NAME, ${NAME:-1gb}
+ * or {{ name }}. `initial` receives its default value, or "" if it has none. */
 bool import_placeholder(const char *word, char initial[64]);
 
-/* Writes a legal name of the world that is like `from`: Cache_DB becomes cache-db; `otherwise` is
- * taken when nothing is left of it.  Names of one world must differ: `number` above 1 adds -2. */
+/* Converts `from` to a valid component name. For example, Cache_DB becomes cache-db. `otherwise`
+ * is used if nothing remains. A `number` above 1 adds a suffix such as -2, to make names unique. */
 void import_name(char name[32], const char *from, const char *otherwise, unsigned number);
 
-/* The client that writes to what was imported: `target` is "to=cache" or "via=a,b".  Lines of the
- * world with --with-client, or when a person at a terminal says so; else comments. */
+/* Adds a client that writes to the imported system. `target` is "to=cache" or "via=a,b". The
+ * lines are commented out unless --with-client was given or an interactive user agrees. */
 void import_client(struct import *import, const char *target);
-/* Any other client, on a machine of its own: `words` are its parameters. */
+/* Adds any other client on its own host. `words` are its parameters. */
 void import_client_as(struct import *import, const char *name, const char *machine,
                       const char *words);
 

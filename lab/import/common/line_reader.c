@@ -1,4 +1,4 @@
-/* Words of a configuration file's line. */
+/* Splits a line of a configuration file into words, and tracks their columns. */
 #include "lab/import/common/line_reader.h"
 
 #include <string.h>

@@ -1,4 +1,7 @@
-/* A symbolic link in someone else's project must not lead the import to the user's other files. */
+/*
+ * Restricts an import to the allowed folders, so that a symbolic link in someone else's project
+ * cannot lead it to the user's other files.
+ */
 #include <string.h>
 #include <sys/stat.h>
 

@@ -1,6 +1,4 @@
-/*
- * Names that all differ, and lines that are left out.
- */
+/* Assigns unique component names, and collects the lines that an import skips. */
 #include "lab/import/common/plan.h"
 #include "lab/base/files/alloc.h"
 
@@ -8,7 +6,7 @@
 #include <string.h>
 
 struct note {
-    uint32_t file, line, order; /* the file's place in plan->files */
+    uint32_t file, line, order; /* `file` is an index into plan->files. */
     char *name, *reason;
 };
 
@@ -22,7 +20,7 @@ struct plan {
 
 void *plan_more(void *array, uint32_t count, size_t bytes)
 {
-    bool full = (count & (count - 1)) == 0; /* it grows at each power of two */
+    bool full = (count & (count - 1)) == 0; /* The capacity doubles at each power of two. */
     size_t room = count == 0 ? 1 : (size_t)count * 2;
     void *more = full ? realloc(array, room * bytes) : array;
     if (!more)
@@ -31,7 +29,7 @@ void *plan_more(void *array, uint32_t count, size_t bytes)
     return more;
 }
 
-/* Of the file that is read now; the first one comes first. */
+/* Returns the index of the file that is being read. Files are numbered in order of first use. */
 static uint32_t file_place(struct plan *plan)
 {
     const char *file = plan->import->file;
@@ -61,7 +59,7 @@ static int by_line(const void *a, const void *b)
     return one->order < other->order ? -1 : one->order > other->order;
 }
 
-/* Was the same said of this line before? */
+/* Returns whether the same remark was already recorded for this line. */
 static bool is_again(const struct note *notes, uint32_t i)
 {
     for (uint32_t before = i; before > 0 && notes[before - 1].line == notes[i].line &&
@@ -100,7 +98,7 @@ void plan_close(struct plan *plan)
 static bool is_taken(const struct plan *plan, const char *name)
 {
     if (strcmp(name, "world") == 0 || strcmp(name, "network") == 0 || strcmp(name, "all") == 0)
-        return true; /* the lab's own */
+        return true; /* These names are reserved. */
     for (uint32_t i = 0; i < plan->name_count; i++)
         if (strcmp(plan->names[i], name) == 0)
             return true;

@@ -1,4 +1,4 @@
-/* Walks a project's folder. */
+/* Scans a project's folder for the files to import. */
 #include "lab/import/common/project.h"
 
 #include <dirent.h>

@@ -1,3 +1,4 @@
+/* Removes typographic quotes from configuration values. */
 #include "lab/import/common/quotes.h"
 
 #include <string.h>

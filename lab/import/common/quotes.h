@@ -1,4 +1,4 @@
-/* Typographic quotes, which word processors and blogs put in place of straight ones. */
+/* Handles typographic quotes, which word processors and blogs substitute for straight ones. */
 #ifndef LAB_IMPORT_COMMON_QUOTES_H
 #define LAB_IMPORT_COMMON_QUOTES_H
 

@@ -1,4 +1,7 @@
-/* The last kind of file: one that no reader accepts is named as well as possible, and refused. */
+/*
+ * The fallback for a file that no format accepts. It identifies the file's type if possible, and
+ * reports an error.
+ */
 #include "lab/base/errors.h"
 #include "lab/import/common/project.h"
 

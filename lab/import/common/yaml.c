@@ -1,8 +1,8 @@
 /*
- * libyaml's events become a tree.
+ * Builds a tree from libyaml's events.
  *
- * An alias is a value of its own that leads to what it names, so a file of a few lines may stand
- * for billions of values: what it stands for is counted as it is read.
+ * An alias is a node that refers to its anchor, so a file of a few lines can expand to billions of
+ * values. The expanded size is therefore counted and limited during parsing.
  */
 #include "lab/import/common/yaml.h"
 
@@ -17,19 +17,19 @@
 #include "lab/import/common/quotes.h"
 #include "lab/import/common/yaml_mistakes.h"
 
-#define DEEPEST     64u    /* lists and maps in one another */
-#define VALUES_MOST 50000u /* with each alias written out */
-#define MERGES_MOST 16u    /* a map that merges one that merges one ... */
+#define DEEPEST     64u    /* The maximum nesting of lists and maps. */
+#define VALUES_MOST 50000u /* Counted with every alias expanded. */
+#define MERGES_MOST 16u    /* The maximum length of a chain of merged maps. */
 
 struct yaml_node {
-    char *text; /* NULL: a list, a map, or an alias */
-    char *key;  /* of a map's value */
+    char *text; /* NULL for a list, a map, an alias or a null. */
+    char *key;  /* The key, if this is a map's value. */
     bool is_map;
     enum yaml_merge merge;
     uint32_t line, column;
-    uint32_t alias; /* the value that it stands for; 0: it is none */
+    uint32_t alias; /* The value that an alias refers to, or 0. */
     uint32_t first, next;
-    uint32_t count; /* of values in it, itself too */
+    uint32_t count; /* The number of values in this subtree, including itself. */
 };
 
 struct anchor {
@@ -39,20 +39,19 @@ struct anchor {
 
 struct yaml {
     struct import *import;
-    struct yaml_node *values; /* from 1 on */
+    struct yaml_node *values; /* Indexed from 1. */
     struct anchor *anchors;
     uint32_t value_count, anchor_count;
     uint32_t total;
     bool has_alias;
 };
 
-/* --- building -----------------------------------------------------------------------------------
- */
+/* --- Building the tree ------------------------------------------------------------------------ */
 
 struct level {
-    uint32_t value, last;  /* the list or map, and what was put into it last */
-    char *key;             /* of a map: that waits for its value */
-    uint32_t line, column; /* of the key */
+    uint32_t value, last;  /* The open list or map, and its most recent child. */
+    char *key;             /* A map key that is waiting for its value. */
+    uint32_t line, column; /* The position of the key. */
     void *keys;            /* A search tree of the map's keys, which it does not own. */
 };
 
@@ -64,7 +63,7 @@ struct builder {
     uint32_t quotes_line; /* The first line with typographic quotes around a value, or 0. */
 };
 
-/* Reports the mistake that has caused the error instead, if there is one. */
+/* Reports the error, or instead the mistake that caused it, if one is found. */
 static bool refuse_at(const struct builder *builder, uint32_t line, uint32_t column,
                       const struct error *error)
 {
@@ -105,7 +104,7 @@ static enum yaml_merge merge_of(const yaml_event_t *event)
     return tag && strcmp((const char *)tag, "!override") == 0 ? YAML_OVERRIDES : YAML_MERGES;
 }
 
-/* Puts a new value where the builder stands; of a map its first word is a key. */
+/* Adds a new value to the open list or map. In a map, it takes the pending key. */
 static uint32_t value_add(struct builder *builder, const yaml_event_t *event)
 {
     struct yaml *yaml = builder->yaml;
@@ -196,7 +195,7 @@ static void keys_forget(struct level *level)
         tdelete(*(void **)level->keys, &level->keys, by_text);
 }
 
-/* A review goes on, because the other manifests are still worth reading. */
+/* A review tolerates a duplicate key, because the other manifests are still worth reading. */
 static bool duplicate_tolerate(const struct builder *builder, const yaml_event_t *event)
 {
     struct import *import = builder->yaml->import;
@@ -260,7 +259,7 @@ static void level_end(struct builder *builder)
         values[id].count += values[i].count;
 }
 
-/* False: it was refused.  *end: the text is over. */
+/* Returns false after reporting an error. Sets *end at the end of the text. */
 static bool event_take(struct builder *builder, const yaml_event_t *event, bool *end)
 {
     if (++builder->yaml->total > VALUES_MOST)
@@ -281,7 +280,7 @@ static bool event_take(struct builder *builder, const yaml_event_t *event, bool 
         level_end(builder);
         return true;
     case YAML_DOCUMENT_END_EVENT:
-        anchors_forget(builder->yaml); /* Each document has its own. */
+        anchors_forget(builder->yaml); /* Each document has its own anchors. */
         return true;
     case YAML_STREAM_END_EVENT:
         *end = true;
@@ -291,14 +290,15 @@ static bool event_take(struct builder *builder, const yaml_event_t *event, bool 
     }
 }
 
-/* libyaml says what is wrong in English only. */
+/* Reports a parser error. libyaml's messages are only in English. */
 static bool refuse_text(const struct builder *builder, const yaml_parser_t *parser,
                         const char *text)
 {
     struct error error;
     uint32_t line = (uint32_t)parser->problem_mark.line + 1;
     uint32_t column = (uint32_t)parser->problem_mark.column + 1;
-    if (parser->error == YAML_READER_ERROR) { /* it has no mark, only the byte */
+    /* A reader error has only a byte offset, and no mark. */
+    if (parser->error == YAML_READER_ERROR) {
         line = column = 1;
         for (size_t i = 0; i < parser->problem_offset && text[i]; i++) {
             line += text[i] == '\n';
@@ -329,7 +329,7 @@ static bool document_read(struct builder *builder, const char *text)
     yaml_parser_delete(&parser);
     for (uint32_t i = 0; i <= builder->depth; i++) {
         keys_forget(&builder->levels[i]);
-        free(builder->levels[i].key); /* one that waits for its value */
+        free(builder->levels[i].key); /* A key may still be waiting for its value. */
     }
     return good;
 }
@@ -353,7 +353,8 @@ bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
 
     bool good = document_read(&builder, text);
     struct error mistake;
-    if (good && yaml_mistake_find(text, 0, &mistake)) { /* It parses, but not as it was meant. */
+    /* The text parses, but not as the author intended. */
+    if (good && yaml_mistake_find(text, 0, &mistake)) {
         struct import *import = yaml->import;
         char sentence[256];
         error_add(&TEXT_CLEARED(sentence), &mistake, import->language);
@@ -378,8 +379,7 @@ void yaml_close(struct yaml *yaml)
     free(yaml);
 }
 
-/* --- reading ------------------------------------------------------------------------------------
- */
+/* --- Accessors -------------------------------------------------------------------------------- */
 
 static const struct yaml_node *value_of(const struct yaml *yaml, yaml_value value)
 {

@@ -1,4 +1,7 @@
-/* `bit` for a page: the functions of Lua BitOp, which the native program takes from the system. */
+/*
+ * Implements the `bit` library (Lua BitOp) for the web build. The native program uses the system's
+ * library instead.
+ */
 #include <lauxlib.h>
 #include <lua.h>
 #include <stdint.h>
@@ -25,7 +28,8 @@ static const char *const names[OPERATIONS] = {"tobit",   "bnot", "bswap",  "band
                                               "bor",     "bxor", "lshift", "rshift",
                                               "arshift", "rol",  "ror",    "tohex"};
 
-/* Rounded to even, modulo 2^32: next to 1.5 * 2^52 a double's last bit is worth 1. */
+/* Returns the argument rounded to the nearest integer (ties to even), modulo 2^32. Adding 1.5 *
+ * 2^52 makes the double's last bit worth 1. */
 static uint32_t argument(lua_State *lua, int index)
 {
     double shifted = luaL_checknumber(lua, index) + 0x1.8p52;
@@ -44,7 +48,7 @@ static uint32_t shifted(enum operation operation, uint32_t bits, uint32_t by)
                                   : bits >> by | bits << back;
 }
 
-/* A negative number of digits asks for capitals. */
+/* A negative number of digits selects uppercase letters. */
 static int to_hex(lua_State *lua, uint32_t bits)
 {
     int64_t asked = lua_isnone(lua, 2) ? 8 : (int32_t)argument(lua, 2);

@@ -1,6 +1,4 @@
-/*
- * What the stores have on their simulated disks, as real files.  See disk_files.h.
- */
+/* Exports the files on the simulated disks of Redis servers as real files. */
 #include "lab/output/export/disk_files.h"
 
 #include <errno.h>
@@ -17,7 +15,7 @@ struct disk_files {
     struct session *session;
     struct folder folder;
     uint32_t files;
-    int why; /* errno of what could not be written */
+    int why; /* The errno of the failed write. */
     bool full;
 };
 
@@ -26,7 +24,7 @@ static void take(void *user, const char *bytes, size_t count)
     fwrite(bytes, 1, count, user);
 }
 
-/* NAME/dump.rdb, of a variant VARIANT/NAME/dump.rdb */
+/* Writes one file, such as NAME/dump.rdb, or VARIANT/NAME/dump.rdb for a variant. */
 static bool file_write(struct disk_files *files, const struct variant *variant, uint32_t store,
                        uint32_t file)
 {
@@ -67,7 +65,7 @@ static bool variant_write(struct disk_files *files, const struct variant *varian
     return true;
 }
 
-/* What it is, and how to look at it. */
+/* Writes a README that explains what the files are and how to inspect them. */
 static bool readme_write(struct disk_files *files)
 {
     char time[40] = "";
@@ -98,7 +96,7 @@ static bool readme_write(struct disk_files *files)
     return false;
 }
 
-/* The first store's name, for the hint when none has a file. */
+/* Returns the first Redis server's name, for the hint that is shown when no server has a file. */
 static const char *any_store(const struct session *session)
 {
     const struct world *world = session->variants[0].world;

@@ -1,14 +1,15 @@
 /*
- * What the stores have on their simulated disks, as files that real tools read: redis-check-rdb,
- * redis-check-aof, redis-server.
+ * Exports the files on the simulated disks of Redis servers as real files, which redis-check-rdb,
+ * redis-check-aof and redis-server can read.
  */
 #ifndef LAB_OUTPUT_EXPORT_DISK_FILES_H
 #define LAB_OUTPUT_EXPORT_DISK_FILES_H
 
 #include "lab/session/session_state.h"
 
-/* FOLDER/NAME/dump.rdb and FOLDER/NAME/appendonlydir/... of each store that has files, of variants
- * FOLDER/VARIANT/NAME/...; all of them or none.  False with the error. */
+/* Writes FOLDER/NAME/dump.rdb and FOLDER/NAME/appendonlydir/... for each Redis server that has
+ * files, or FOLDER/VARIANT/NAME/... if there are variants. Either all files are written or none.
+ * Returns false and sets `error` on failure. */
 bool disk_files_write(struct session *session, const char *folder, struct error *error);
 
 bool act_files(struct session *session, struct call *call);

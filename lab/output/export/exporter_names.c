@@ -1,4 +1,4 @@
-/* What the lab's metrics are called in Prometheus. */
+/* Maps the simulator's metrics to their Prometheus names. */
 #include "lab/output/export/exporter_names.h"
 
 #include <string.h>
@@ -34,7 +34,7 @@ const char *exporter_name_add(struct text *text, const struct kind *kind, unsign
     return NULL;
 }
 
-/* redis_master_link_up is 1 for up, the first word of the metric here. */
+/* redis_master_link_up is 1 for "up", which is the first choice of the simulator's metric. */
 uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t place)
 {
     return strcmp(kind->metrics[metric].name, "master_link_status") == 0 ? place == 0 : place;

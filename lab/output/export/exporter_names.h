@@ -1,17 +1,20 @@
 /*
- * What the lab's metrics are called in Prometheus: by the exporter that has them, else by the lab.
+ * Maps the simulator's metrics to Prometheus names. A metric uses the real exporter's name if there
+ * is one, and otherwise a name with the prefix outage_.
  */
 #ifndef LAB_OUTPUT_EXPORT_EXPORTER_NAMES_H
 #define LAB_OUTPUT_EXPORT_EXPORTER_NAMES_H
 
 #include "sim/engine/component.h"
 
-/* Adds "redis_db_keys", or "outage_client_acked" where no exporter has it: then `known` is false.
- * Returns the labels that it needs, as `db="db0"`; NULL: none. */
+/* Appends a name such as "redis_db_keys". If no exporter has the metric, it appends a name such
+ * as "outage_client_acked" and sets `known` to false. Returns the required labels, such as
+ * `db="db0"`, or NULL. */
 const char *exporter_name_add(struct text *text, const struct kind *kind, unsigned metric,
                               bool *known);
 
-/* The value there of one of the metric's words, by its place among them. */
+/* Returns the exporter's numeric value for an enumerated metric, given the index of its current
+ * choice. */
 uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t place);
 
 #endif

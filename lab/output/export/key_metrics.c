@@ -1,11 +1,11 @@
-/* The metrics that tell a run's story. */
+/* Selects the key metrics of a run from its script, its clients and its routes. */
 #include "lab/output/export/key_metrics.h"
 
 #include <string.h>
 
 #include "sim/route/route.h"
 
-#define CLIENTS_TOLD 4 /* clients whose metrics are offered, the first ones */
+#define CLIENTS_TOLD 4 /* Only the first clients' metrics are offered. */
 
 struct key_metrics {
     struct session *session;
@@ -13,14 +13,14 @@ struct key_metrics {
     void *user;
 };
 
-/* A name of the script without its variant. */
+/* Offers a metric name from the script, without its variant prefix. */
 static void scripted_offer(const struct key_metrics *telling, const char *name)
 {
     size_t before = strcspn(name, ":.");
     telling->offer(telling->user, name[before] == ':' ? name + before + 1 : name);
 }
 
-/* The metrics that `expect` and `goal` look at, wherever in a line they stand. */
+/* Offers the metrics after `expect` and `goal`, wherever these words appear in a line. */
 static void expected_offer(const struct key_metrics *telling)
 {
     const char *script = session_script(telling->session);
@@ -59,7 +59,7 @@ static void story_offer(const struct key_metrics *telling)
     }
 }
 
-/* The counters of the wrong data that the steps of the routes can cause. */
+/* Offers the counters of the data anomalies that the routes' steps can cause. */
 static void routes_offer(const struct key_metrics *telling)
 {
     static const char *const counters[STEP_TYPES] = {[STEP_UPDATE] = "lost_updates",

@@ -1,14 +1,14 @@
 /*
- * The metrics that tell a run's story, for who names none: what its `expect` and `goal` lines look
- * at, what became of what each client asked for, and what the script watches.
+ * Selects the key metrics of a run, for use when the user names none: those in its `expect` and
+ * `goal` lines, the outcome of each client's requests, and those that the script watches.
  */
 #ifndef LAB_OUTPUT_EXPORT_KEY_METRICS_H
 #define LAB_OUTPUT_EXPORT_KEY_METRICS_H
 
 #include "lab/session/session.h"
 
-/* Offers their names one after the other, some twice, and some that may be no metric of this
- * world.  The world is built. */
+/* Calls `offer` with each metric name. A name may be repeated, and may not exist in this world.
+ * The world must already be built. */
 void key_metrics_offer(struct session *session, void (*offer)(void *user, const char *name),
                        void *user);
 

@@ -1,4 +1,7 @@
-/* A run as samples for Prometheus: one table of numbers a part, a row of it at each sample. */
+/*
+ * Records a run for the OpenMetrics export. Each component has a table of values, which gains a row
+ * at each sample.
+ */
 #include "lab/output/export/openmetrics.h"
 
 #include <math.h>
@@ -12,17 +15,17 @@
 #include "sim/monitor/samples.h"
 #include "sim/route/route.h"
 
-/* A part in one variant.  Column 0 is `up`, then come the kind's metrics, a histogram with all its
- * buckets; NAN: no value. */
+/* The samples of one component in one variant. Column 0 is `up`, and the kind's metrics follow,
+ * with one column per bucket for a histogram. NAN means no value. */
 struct table {
     char variant[32], name[NAME_BYTES];
     const struct kind *kind;
-    uint32_t first; /* the sample of its first row */
+    uint32_t first; /* The sample index of its first row. */
     uint32_t rows, row_limit;
     uint32_t columns;
-    uint32_t *column; /* of each metric */
+    uint32_t *column; /* The first column of each metric. */
     double *values;
-    char (*outcomes)[64]; /* of a route: the label of each of its own metrics */
+    char (*outcomes)[64]; /* For a route, the label of each of its outcome metrics. */
 };
 
 struct openmetrics {
@@ -30,7 +33,8 @@ struct openmetrics {
     uint32_t time_count, time_limit;
     struct table *tables;
     uint32_t table_count, table_limit;
-    uint32_t next; /* where the next part is looked for first: they mostly come in the same order */
+    /* Where the next table search starts, because components usually come in the same order. */
+    uint32_t next;
 };
 
 struct openmetrics *openmetrics_open(void)
@@ -52,7 +56,7 @@ void openmetrics_close(struct openmetrics *metrics)
     free(metrics);
 }
 
-/* --- while it runs ---------------------------------------------------------------------------- */
+/* --- Sampling --------------------------------------------------------------------------------- */
 
 static struct table *table_new(struct openmetrics *metrics, const char *variant, const char *name,
                                const struct kind *kind)
@@ -88,7 +92,8 @@ static struct table *table_of(struct openmetrics *metrics, const char *variant, 
     return table_new(metrics, variant, name, kind);
 }
 
-/* The row of this sample; of those that it missed nothing is known. */
+/* Returns the row for the current sample. The rows of any samples that the table missed are
+ * filled with NAN. */
 static double *row_add(struct openmetrics *metrics, struct table *table)
 {
     while (table->first + table->rows < metrics->time_count) {
@@ -114,7 +119,7 @@ static void part_sample(struct openmetrics *metrics, const char *variant, struct
         text_printf(&TEXT(table->outcomes[i]), "outcome=\"%s\"",
                     table->kind->own_metric(world, id, i));
         for (char *hyphen; (hyphen = strchr(table->outcomes[i], '-'));)
-            *hyphen = '_'; /* as in exported alerts, where a hyphen would be a minus sign */
+            *hyphen = '_'; /* This matches exported alerts, where a hyphen would be a minus sign. */
     }
     row[0] = count > 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -152,9 +157,9 @@ void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
     }
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- Writing the file ------------------------------------------------------------------------- */
 
-/* The shortest that reads back as the same number. */
+/* Writes 15 significant digits, or 17 if that is needed to read back the same number. */
 static void number_put(FILE *file, double number)
 {
     char words[32];
@@ -199,7 +204,8 @@ static bool ends_with(const char *words, const char *end)
     return bytes > last && strcmp(words + bytes - last, end) == 0;
 }
 
-/* A counter's name has to end with _total there; what does not is of an unknown type. */
+/* Writes the TYPE and HELP lines. OpenMetrics requires a counter's name to end with _total, so
+ * other counters get the type "unknown". */
 static void head_put(FILE *file, const struct metric *row, const char *name)
 {
     bool total = ends_with(name, "_total"), histogram = metric_is_histogram(row);
@@ -219,7 +225,8 @@ static void head_put(FILE *file, const struct metric *row, const char *name)
     putc('\n', file);
 }
 
-/* Two metrics of the lab may be one outside: only the first is written. */
+/* Builds the exported name. Returns false if an earlier metric has the same exported name,
+ * because only the first is written. */
 static bool name_first(const struct kind *kind, unsigned metric, struct text *name,
                        const char **labels)
 {

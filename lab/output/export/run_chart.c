@@ -1,4 +1,4 @@
-/* The samples of a run's chart: which figures, and how they are kept. */
+/* Chooses the metrics for a run's chart, and samples and stores their values. */
 #include "lab/output/export/run_chart_state.h"
 #include "lab/base/files/alloc.h"
 
@@ -41,9 +41,10 @@ uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns)
     return every_ns;
 }
 
-/* --- which figures ---------------------------------------------------------------------------- */
+/* --- Choosing the metrics --------------------------------------------------------------------- */
 
-/* "orders.acked", or "blue:orders.acked" of one variant. */
+/* Adds a row for a watched metric, such as "orders.acked", or "blue:orders.acked" for one
+ * variant only. */
 static void row_watch(struct run_chart *chart, const char *name)
 {
     struct chart_row *row = &chart->rows[chart->row_count++];
@@ -71,7 +72,8 @@ static void row_of_part(struct run_chart *chart, const char *part, const struct 
     }
 }
 
-/* The first figure of each part, then the second ones: of the users, then of all others. */
+/* Adds the first default metric of each component, then the second of each, and so on. `users`
+ * selects either the clients or all other components. */
 static void rows_of_parts(struct run_chart *chart, const struct world *world, bool users)
 {
     bool more = true;
@@ -105,14 +107,14 @@ static void rows_choose(struct run_chart *chart, struct session *session)
     rows_of_parts(chart, world, false);
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Sampling values -------------------------------------------------------------------------- */
 
 static enum unit drawn_unit(enum unit unit)
 {
     return unit == UNIT_REDIS || unit == UNIT_JVM ? UNIT_SIZE : unit;
 }
 
-/* False: there is no such part now, or it has no value. */
+/* Returns false if the component does not currently exist or has no value. */
 static bool row_read(struct run_chart *chart, struct chart_row *row, struct world *world,
                      int64_t *sum)
 {
@@ -142,14 +144,14 @@ static bool row_read(struct run_chart *chart, struct chart_row *row, struct worl
     return known;
 }
 
-/* How much it grew in the last second.  False: a tenth of a second is not over, or half a second is
- * not known yet. */
+/* Computes a counter's rate over the last second. Returns false if less than 0.1 s has passed
+ * since the previous rate sample, or if there is less than 0.5 s of history. */
 static bool rate_of(struct chart_track *track, uint64_t now_ns, int64_t count, int64_t *rate)
 {
     uint32_t last = (track->counted + CHART_TENTHS - 1) % CHART_TENTHS;
     if (track->counted && now_ns < track->times_ns[last] + SECOND_NS / 10)
         return false;
-    if (track->counted && count < track->counts[last]) /* its process began anew */
+    if (track->counted && count < track->counts[last]) /* The counter was reset by a restart. */
         memset(track->counts, 0, sizeof track->counts);
     uint32_t at = track->counted++ % CHART_TENTHS;
     track->counts[at] = count;
@@ -200,7 +202,7 @@ static void track_sample(struct run_chart *chart, struct chart_track **track, st
         slot_add(slot, value);
 }
 
-/* --- a longer run ----------------------------------------------------------------------------- */
+/* --- Downsampling long runs ------------------------------------------------------------------- */
 
 static void track_widen(struct chart_track *track)
 {
@@ -219,7 +221,7 @@ static void track_widen(struct chart_track *track)
     }
 }
 
-/* Two slots become one, and samples are taken half as often. */
+/* Merges each pair of slots and doubles the sampling interval, up to its maximum. */
 static void widen(struct run_chart *chart, struct session *session)
 {
     for (uint32_t i = 0; i < CHART_ROWS; i++) {
@@ -233,9 +235,9 @@ static void widen(struct run_chart *chart, struct session *session)
                                                                          : RUN_CHART_MOST_NS);
 }
 
-/* --- variants --------------------------------------------------------------------------------- */
+/* --- Variants --------------------------------------------------------------------------------- */
 
-/* A variant begins with what the world was before. */
+/* A variant starts with a copy of the samples from before the fork. */
 static void lane_open(struct run_chart *chart)
 {
     struct chart_track **lane = chart->lanes[chart->lane_count++];
@@ -244,7 +246,8 @@ static void lane_open(struct run_chart *chart)
             memcpy(lane[i], chart->base[i], sizeof *lane[i]);
 }
 
-/* The fork is over: the world goes on as the variant that is left, or as it was before. */
+/* Ends a fork. The chart continues from the one remaining variant, or otherwise from the samples
+ * before the fork. */
 static void lanes_join(struct run_chart *chart)
 {
     if (chart->lane_count == 1) {
@@ -272,7 +275,7 @@ void run_chart_closed(struct run_chart *chart, int variant)
     memset(chart->lanes[chart->lane_count], 0, sizeof *chart->lanes);
 }
 
-/* --- the run ---------------------------------------------------------------------------------- */
+/* --- Session callbacks ------------------------------------------------------------------------ */
 
 void run_chart_sample(struct run_chart *chart, struct session *session)
 {
@@ -295,7 +298,8 @@ void run_chart_sample(struct run_chart *chart, struct session *session)
     }
 }
 
-/* A slot that may hold later samples, too, is dropped with them: it is less than a pixel. */
+/* Discards the samples after `now_ns`. The slot that contains that time is discarded entirely,
+ * which loses less than a pixel. */
 static void tracks_cut(const struct run_chart *chart, struct chart_track **tracks, uint64_t now_ns)
 {
     uint64_t kept = now_ns / chart->width_ns;

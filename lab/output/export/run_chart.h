@@ -1,10 +1,10 @@
 /*
- * A run as a chart over simulated time: what the script watches, else what the kinds of the parts
- * show over time (struct over_time); and on it what was done, at its time.
+ * Charts a run over simulated time. The chart shows the metrics that the script watches, or else
+ * each component kind's default metrics (struct over_time), and marks each action at its time.
  *
- * All values are read from the worlds while they run.  Of a long run the least and the greatest
- * value of each pixel are kept, so that a short dip is seen.  The session calls it like the other
- * outputs (struct session_output): what a rewind took back is gone from it, too.
+ * Values are read from the worlds while they run. In a long run, the minimum and maximum for each
+ * pixel are kept, so a short dip stays visible. The session calls the chart like its other outputs
+ * (struct session_output), so a rewind also discards the later samples.
  */
 #ifndef LAB_OUTPUT_EXPORT_RUN_CHART_H
 #define LAB_OUTPUT_EXPORT_RUN_CHART_H
@@ -15,15 +15,15 @@
 
 struct run_chart;
 
-/* Values are read each RUN_CHART_STEP_NS at first, and seldom enough in a long run, but at least
- * each RUN_CHART_MOST_NS. */
+/* Values are first sampled every RUN_CHART_STEP_NS. The interval grows during a long run, up to
+ * RUN_CHART_MAX_STEP_NS. */
 #define RUN_CHART_STEP_NS (10 * MS_NS)
 #define RUN_CHART_MOST_NS (100 * MS_NS)
 struct run_chart *run_chart_open(enum language language);
-void run_chart_close(struct run_chart *chart); /* NULL is nothing */
+void run_chart_close(struct run_chart *chart); /* Accepts NULL. */
 
-/* Somebody else needs a sample each `every_ns`: returns how often the session has to sample for
- * both. */
+/* Given that another output needs a sample every `every_ns`, returns a sampling interval that
+ * suits both. */
 uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns);
 
 void run_chart_sample(struct run_chart *chart, struct session *session);
@@ -33,16 +33,16 @@ void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct com
 void run_chart_rewound(struct run_chart *chart, int variant, const struct world *world);
 void run_chart_closed(struct run_chart *chart, int variant);
 
-/* Draws it up to now.  The same run gives the same bytes. */
+/* Draws the chart up to the current time. The same run always gives the same bytes. */
 void run_chart_write(struct run_chart *chart, struct session *session, FILE *file);
 
-/* The chart of a shared run: one more run of it, without a word.  False with the error: it is no
- * script.  `of` is where the run stands now: the chart ends there, and what its predictions hide is
- * left out.  NULL: all of the run is drawn. */
+/* Charts a shared run by silently running its script again. Returns false and sets `error` if
+ * the script is invalid. If `of` is given, the chart ends at that session's current time and
+ * omits what its predictions hide. If it is NULL, the whole run is drawn. */
 bool run_chart_again(const char *script, size_t bytes, enum language language,
                      const struct session *of, FILE *file, struct error *error);
 
-/* The command `chart FILE`: the run so far. */
+/* The command `chart FILE` draws the run so far. */
 struct call;
 bool act_chart(struct session *session, struct call *call);
 

@@ -1,4 +1,4 @@
-/* A run's chart as a picture: panels above one time axis, and what was done, each at its time. */
+/* Draws a run's chart as SVG, with panels above a shared time axis and a flag for each action. */
 #include "lab/output/export/run_chart_state.h"
 
 #include <stdlib.h>
@@ -12,28 +12,30 @@
 #define WIDTH        1280
 #define HEIGHT       720
 #define RIGHT        1220
-#define PLOT_LEAST   110 /* pixels: of more panels the picture becomes higher */
+#define PLOT_LEAST   110 /* In pixels. If the panels need more room, the picture grows taller. */
 #define PANELS       8
-#define PANELS_CHOSE 3 /* when nobody said what to watch */
+#define PANELS_CHOSE 3 /* The limit when the script watches no metric. */
 #define CURVES_CHOSE 4
 #define PANEL_GAP    10
 #define HEAD_GAP     6
-#define AXIS_WORDS   70 /* from it to the base line of the words below the times */
-#define AREA_SLOTS   8u /* that make one step of an area's edge: some pixels */
+#define AXIS_WORDS   70 /* From the time axis to the baseline of the note below it. */
+#define AREA_SLOTS   8u /* The slots per step along an area's edge, which is a few pixels. */
 #define AREA_WAYS    60
-#define AXIS_ROOM    74 /* below the last panel */
+#define AXIS_ROOM    74 /* The space below the last panel. */
 
-/* Of what only moves, and of variants: none that says safe, waiting or lost. */
+/* Colors for neutral metrics and for variants. They avoid the colors that mean safe, waiting or
+ * lost. */
 static const char *const plain_colours[SVG_CURVES] = {SVG_MOVES, SVG_INK,   "#2b9bd8", "#6e7781",
                                                       "#0b3a66", "#0e8a94", "#8c959f", "#5470c6"};
 
-/* What has one unit; of variants, one figure. */
+/* A panel holds curves that share a unit or, with variants, one metric for every variant. */
 struct panel {
     enum unit unit;
-    const struct chart_row *title; /* of variants; NULL: the legend names the curves */
+    /* The metric when variants are compared. If it is NULL, the legend names the curves. */
+    const struct chart_row *title;
     const struct chart_track *tracks[SVG_CURVES];
     const char *names[SVG_CURVES], *colours[SVG_CURVES];
-    char described[SVG_CURVES][400]; /* with what it is */
+    char described[SVG_CURVES][400]; /* Each name followed by its description. */
     uint32_t count;
     struct svg_axis y;
 };
@@ -45,14 +47,14 @@ struct picture {
     uint32_t panel_count;
     const char *variants[VARIANTS_MAX], *legend[VARIANTS_MAX];
     char described[VARIANTS_MAX][300];
-    uint32_t variant_count; /* 0: there is one world */
+    uint32_t variant_count; /* 0 if the world has no variants. */
     struct svg_axis time;
     double left;
     struct chart_world worlds[VARIANTS_MAX];
-    bool areas; /* some curves are */
+    bool areas; /* Some curve was drawn as an area. */
 };
 
-/* --- what is drawn ---------------------------------------------------------------------------- */
+/* --- Choosing what to draw -------------------------------------------------------------------- */
 
 static bool range_of(const struct chart_track *track, int64_t *least, int64_t *most)
 {
@@ -68,7 +70,7 @@ static bool range_of(const struct chart_track *track, int64_t *least, int64_t *m
     return any;
 }
 
-/* Of what nobody asked for, a figure that is always 0 says nothing. */
+/* A metric that is always 0 is omitted, unless the script watches it. */
 static bool is_drawn(const struct run_chart *chart, const struct chart_track *track)
 {
     int64_t least = 0, most = 0;
@@ -139,7 +141,8 @@ static void take_row_of_variants(struct picture *picture, uint32_t i)
         panel->tracks[lane] = chart->lanes[lane][i];
 }
 
-/* From 0 on; a share that is nearly whole from near it, or nobody would see it fall. */
+/* Scales the y axis from 0. A percentage that stays at or above 80% starts near its minimum
+ * instead, so that a drop is visible. */
 static void scale(struct panel *panel, unsigned steps)
 {
     int64_t least = INT64_MAX, most = 0;
@@ -150,14 +153,14 @@ static void scale(struct panel *panel, unsigned steps)
     panel->y = svg_axis_of(panel->unit, least < 0 || nearly_whole ? least : 0, most, steps);
 }
 
-/* --- curves ----------------------------------------------------------------------------------- */
+/* --- Curves ----------------------------------------------------------------------------------- */
 
 struct points {
     struct svg_point at[4 * CHART_SLOTS];
     size_t count;
 };
 
-/* In a level stretch only its ends matter. */
+/* Adds a point. A horizontal run keeps only its two ends. */
 static void point_add(struct points *points, int64_t x, int64_t y)
 {
     struct svg_point *last = points->at + points->count;
@@ -167,7 +170,8 @@ static void point_add(struct points *points, int64_t x, int64_t y)
         points->at[points->count++] = (struct svg_point){x, y};
 }
 
-/* The nearer end of a slot first, so that the line does not jump needlessly. */
+/* Adds the slot's minimum and maximum, starting with the one nearer to the previous point so
+ * that the line does not jump needlessly. */
 static void slot_points(struct points *points, int64_t x, const struct slot *slot)
 {
     int64_t before = points->count ? points->at[points->count - 1].y : SVG_GAP;
@@ -177,7 +181,7 @@ static void slot_points(struct points *points, int64_t x, const struct slot *slo
         point_add(points, x, down ? slot->least : slot->most);
 }
 
-/* It was asked for and had no value. */
+/* Returns true if the slot was sampled but had no value. */
 static bool is_nothing(const struct slot *slot)
 {
     return slot->least > slot->most && slot->most == SLOT_NOTHING.most;
@@ -201,7 +205,7 @@ static void line_points(const struct picture *picture, const struct chart_track 
     }
 }
 
-/* What some slots have together. */
+/* Returns the combined range of several slots. */
 static struct slot slots_join(const struct slot *slots, uint32_t count)
 {
     struct slot all = SLOT_EMPTY;
@@ -214,8 +218,8 @@ static struct slot slots_join(const struct slot *slots, uint32_t count)
     return all;
 }
 
-/* Along the greatest values, and back along the least.  Where there is none for a while, the area
- * ends, and another one begins. */
+/* Outlines an area by going forward along the maximums and back along the minimums. A gap in the
+ * values ends the area and starts another. */
 static void area_points(const struct picture *picture, const struct chart_track *track,
                         struct points *points)
 {
@@ -233,8 +237,9 @@ static void area_points(const struct picture *picture, const struct chart_track 
     }
 }
 
-/* A figure that goes up and down all the time would be a wall as a line: it goes over the whole
- * height so many times. */
+/* Returns true if the curve should be drawn as an area. A line that oscillates constantly would
+ * fill the plot, so the test is whether its total vertical travel exceeds AREA_TRAVEL_HEIGHTS
+ * times the plot's height. */
 static bool is_area(const struct chart_track *track, const struct svg_axis *y)
 {
     double way = 0, height = (double)y->to - (double)y->from;
@@ -269,15 +274,16 @@ static void draw_curve(struct picture *picture, const struct svg_plot *plot, uin
               SVG_LINE | (area ? SVG_AREA : 0));
 }
 
-/* --- the picture ------------------------------------------------------------------------------ */
+/* --- Layout ----------------------------------------------------------------------------------- */
 
-/* Rows of words above a panel. */
+/* Returns the number of text rows above a panel. */
 static uint32_t head_rows(const struct picture *picture, const struct panel *panel)
 {
     return panel->title ? 1 : svg_legend_rows(RIGHT - picture->left, panel->names, panel->count);
 }
 
-/* Says what each figure is where there is room for it.  How many rows of words in all. */
+/* Adds the metrics' descriptions to the legends where there is room. Returns the total number of
+ * text rows above the panels. */
 static uint32_t heads(struct picture *picture)
 {
     uint32_t rows = 0, more = picture->panel_count > 2 ? 1 : 2;
@@ -340,7 +346,7 @@ static void draw_panels(struct picture *picture, struct chart_flags *flags, doub
                     "음영은 최솟값과 최댓값 사이의 범위입니다."));
 }
 
-/* The world's title, or its file's name. */
+/* Appends the world's title, or else its file name. */
 static void title_add(const struct session *session, enum language language, struct text *title)
 {
     const char *file = session_file(session), *slash = file ? strrchr(file, '/') : NULL;
@@ -349,7 +355,8 @@ static void title_add(const struct session *session, enum language language, str
         text_add(title, slash ? slash + 1 : file);
 }
 
-/* "sticky: set lb policy=cookie", where all fit with what is different in them. */
+/* Builds the variants' legend. It includes each variant's change, as in "sticky: set lb
+ * policy=cookie", if all of them fit in two rows. */
 static void name_variants(struct picture *picture, struct session *session)
 {
     const char *described[VARIANTS_MAX];
@@ -380,7 +387,7 @@ static void take_all(struct picture *picture, struct session *session)
     picture->time = svg_axis_of_time(session_now(session));
 }
 
-/* Each world as it is at the end; how high they are together. */
+/* Captures the final state of each world, and returns their combined height. */
 static double worlds_take(struct picture *picture, struct session *session)
 {
     enum language language = picture->chart->language;

@@ -1,6 +1,4 @@
-/*
- * Inside of a run's chart: its marks as flags above the curves, with their words.
- */
+/* Internal to the run chart. Draws its marks as labeled flags above the curves. */
 #ifndef LAB_OUTPUT_EXPORT_RUN_CHART_DRAW_H
 #define LAB_OUTPUT_EXPORT_RUN_CHART_DRAW_H
 
@@ -10,14 +8,14 @@
 #define FLAG_ROWS   5
 #define FLAG_LISTED 40u
 
-/* A pole at its time, and words beside its top. */
+/* A vertical line at the mark's time, with a label beside its top. */
 struct chart_flag {
-    double x, begin, end; /* of the words */
-    uint32_t row;         /* 0: right above the plot */
+    double x, begin, end; /* `begin` and `end` are the extent of the label. */
+    uint32_t row;         /* Row 0 is directly above the plot. */
     char words[160];
 };
 
-/* Where the words would not fit beside each other there are numbers, and a list below the chart. */
+/* If the labels do not fit side by side, the flags are numbered and listed below the chart. */
 struct chart_flags {
     const struct run_chart *chart;
     struct chart_flag flags[CHART_MARKS];
@@ -29,7 +27,7 @@ struct chart_flags {
 void chart_flags_place(struct chart_flags *flags, const struct run_chart *chart,
                        const char *const *variants, uint32_t variant_count,
                        const struct svg_plot *plot);
-double chart_flags_height(const struct chart_flags *flags); /* above the first plot */
+double chart_flags_height(const struct chart_flags *flags); /* The height above the first plot. */
 void chart_flags_draw(const struct chart_flags *flags, struct svg *svg, const struct svg_plot *plot,
                       bool first);
 double chart_flags_list_height(const struct chart_flags *flags);

@@ -1,25 +1,29 @@
-/* The marks of a run's chart as flags: their words touch neither each other nor a curve. */
+/*
+ * Lays out and draws the marks of a run's chart as flags, so that their labels overlap neither each
+ * other nor a curve.
+ */
 #include "lab/output/export/run_chart_draw.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define FLAG_ROW    30
-#define FLAG_GAP    7   /* between pole and words */
-#define WORDS_MOST  520 /* pixels; what is longer is cut */
+#define FLAG_GAP    7   /* Between a flag's line and its label. */
+#define WORDS_MOST  520 /* In pixels. Longer labels are truncated. */
 #define LIST_ROW    32
-#define LIST_WIDTH  600 /* of one of its two columns */
-#define LIST_INDENT 170 /* of its words: number and time stand before them */
+#define LIST_WIDTH  600 /* The width of one of the list's two columns. */
+#define LIST_INDENT 170 /* The offset of a label in the list, after its number and time. */
 #define EDGE        1270
 
-/* --- where they stand ------------------------------------------------------------------------- */
+/* --- Layout ----------------------------------------------------------------------------------- */
 
 static const char *colour_of(const struct chart_flags *flags, uint32_t i, const char *usual)
 {
     return flags->chart->marks[i].fault ? SVG_GONE : usual;
 }
 
-/* "blue: kill cache" where only some variants had it. */
+/* Builds a flag's label. If the mark applies to only some variants, their names come first, as
+ * in "blue: kill cache". */
 static void words_of(struct chart_flag *flag, const struct chart_mark *mark,
                      const char *const *variants, uint32_t variant_count)
 {
@@ -34,8 +38,8 @@ static void words_of(struct chart_flag *flag, const struct chart_mark *mark,
     text_add(&words, mark->words);
 }
 
-/* From the last to the first: a pole that is higher stands left of all words below it.  False:
- * there are not enough rows. */
+/* Assigns the flags to rows from last to first, so that a taller flag's line is left of all the
+ * labels below it. Returns false if there are not enough rows. */
 static bool rows_find(struct chart_flags *flags)
 {
     double begins[FLAG_ROWS];
@@ -81,7 +85,7 @@ double chart_flags_height(const struct chart_flags *flags)
     return flags->rows * FLAG_ROW;
 }
 
-/* --- above the first plot --------------------------------------------------------------------- */
+/* --- Flags above the first plot --------------------------------------------------------------- */
 
 static void draw_words(const struct chart_flags *flags, struct svg *svg, double top)
 {
@@ -96,7 +100,7 @@ static void draw_words(const struct chart_flags *flags, struct svg *svg, double 
     }
 }
 
-/* "3", or "3-14" of those that stand too near to each other. */
+/* Draws each flag's number, or a range such as "3-14" for flags that are too close together. */
 static void draw_numbers(const struct chart_flags *flags, struct svg *svg, double top)
 {
     char words[32];
@@ -128,7 +132,7 @@ void chart_flags_draw(const struct chart_flags *flags, struct svg *svg, const st
         draw_words(flags, svg, plot->top);
 }
 
-/* --- the list below --------------------------------------------------------------------------- */
+/* --- The list below the chart ----------------------------------------------------------------- */
 
 static uint32_t lines_of(const struct chart_flags *flags)
 {
@@ -143,7 +147,8 @@ double chart_flags_list_height(const struct chart_flags *flags)
     return rows * LIST_ROW + (flags->listed ? LIST_ROW / 2.0 : 0);
 }
 
-/* Number, time and words below each other; in the last line how many are not listed. */
+/* Draws one list entry with its number, time and label. If there are too many marks, the last
+ * entry says how many were omitted. */
 static void draw_line(const struct chart_flags *flags, struct svg *svg, uint32_t i, double x,
                       double y)
 {

@@ -1,10 +1,14 @@
-/* What was done in a run, and what happened by itself: the marks of its chart. */
+/*
+ * Collects the marks of a run's chart, which are the commands that were run and the faults that
+ * occurred by themselves.
+ */
 #include "lab/output/export/run_chart_state.h"
 #include "lab/base/words/words.h"
 
 #include <string.h>
 
-/* Commands that break or mend; while the clock moves those that change the world, too. */
+/* Returns true if the command gets a mark. Commands that inject or repair a fault always do, and
+ * those that change the world do after time 0. */
 static bool is_shown(const char *name, uint64_t time_ns)
 {
     static const char *const faults[] = {
@@ -55,7 +59,8 @@ void run_chart_record(struct run_chart *chart, int variant, const struct world *
     mark->records = world->records;
 }
 
-/* What it brought about was recorded before: the command stands for it. */
+/* Removes the fault marks that a command has just caused, because the command's own mark
+ * replaces them. */
 static void forget_results(struct run_chart *chart, uint64_t time_ns)
 {
     while (chart->mark_count && chart->marks[chart->mark_count - 1].time_ns == time_ns &&
@@ -73,7 +78,8 @@ void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct com
         return;
     struct command shown = *command;
     bool if_needed = strcmp(command_word(command, command->count - 1u), "if-needed") == 0;
-    shown.count -= if_needed; /* the end of a fault that somebody may have ended before */
+    /* "if-needed" ends a fault that may already have been ended, and is not shown. */
+    shown.count -= if_needed;
     if (if_needed && !heard)
         return;
     struct chart_mark *last = chart->mark_count ? &chart->marks[chart->mark_count - 1] : NULL;
@@ -82,7 +88,8 @@ void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct com
     uint32_t variants = heard ? chart->heard_variants : 0;
     chart->heard_variants = 0;
     if (last && last->time_ns == time_ns && strcmp(last->words, line) == 0) {
-        last->variants |= variants; /* each variant does it at its time */
+        /* Each variant runs the same command at this time, so they share one mark. */
+        last->variants |= variants;
         return;
     }
     struct chart_mark *mark = mark_add(chart, time_ns);

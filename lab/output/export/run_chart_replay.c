@@ -1,4 +1,4 @@
-/* The chart of a run that is over, or stands somewhere: it is gone through once more. */
+/* Charts a finished or paused run by replaying it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@
 #include "lab/session/session_state.h"
 #include "sim/engine/need.h"
 
-/* --- one more run ----------------------------------------------------------------------------- */
+/* --- Replay ----------------------------------------------------------------------------------- */
 
 static void on_sample(void *user, struct session *session)
 {
@@ -37,7 +37,8 @@ static void on_closed(void *user, int variant)
     run_chart_closed(user, variant);
 }
 
-/* What only tells: a chart within the chart would never end. */
+/* Selects the commands that only write output, which the replay skips. A `chart` inside the
+ * replay would recurse forever. */
 static bool only_tells(void *user, const struct command *command)
 {
     (void)user;
@@ -52,8 +53,8 @@ static void rows_hide(struct run_chart *chart, const struct session *of)
                 chart->rows[i].hidden = true;
 }
 
-/* Lines of the file may go back in time: then it comes by `now` more than once, and is there at its
- * end. */
+/* Replays up to the current time of `of`. A script with `rewind` can pass that time more than
+ * once, so if the states differ there, the replay continues to the end. */
 static bool run_again(struct session *session, const struct session *of)
 {
     enum session_state state = session_finish(session, of ? session_now(of) : TIME_NEVER);
@@ -91,7 +92,7 @@ bool run_chart_again(const char *script, size_t bytes, enum language language,
     return done;
 }
 
-/* --- the command ------------------------------------------------------------------------------ */
+/* --- The `chart` command ---------------------------------------------------------------------- */
 
 static void line_put(void *user, const char *line)
 {

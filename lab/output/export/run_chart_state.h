@@ -1,74 +1,78 @@
-/*
- * Inside of a run's chart: what its files share and nobody else includes.
- */
+/* Defines the run chart's internal state, which only the run_chart files include. */
 #ifndef LAB_OUTPUT_EXPORT_RUN_CHART_STATE_H
 #define LAB_OUTPUT_EXPORT_RUN_CHART_STATE_H
 
 #include "lab/output/export/run_chart.h"
 
-#define CHART_ROWS   64
-#define CHART_SLOTS  2048u /* more than pixels */
-#define CHART_MARKS  512u
-#define CHART_TENTHS 11u /* of the second behind a rate, with both ends */
+#define CHART_ROWS  64
+#define CHART_SLOTS 2048u /* More than the chart has pixels. */
+#define CHART_MARKS 512u
+/* The samples in a rate's one-second window, one per 0.1 s including both ends. */
+#define CHART_TENTHS 11u
 
-/* What the samples of a piece of time have.  least > most: none was taken, or (most 0) there was no
- * value. */
+/* The range of the samples in one time slot. If least > most, no sample was taken or, when
+ * `most` is 0, the metric had no value. */
 struct slot {
     int64_t least, most;
 };
 #define SLOT_EMPTY   ((struct slot){INT64_MAX, INT64_MIN})
 #define SLOT_NOTHING ((struct slot){INT64_MAX, 0})
 
-/* One figure of one world: slot i has the samples after i and up to i + 1 widths. */
+/* One metric of one world. Slot i holds the samples in the interval (i, i + 1] times the slot
+ * width. */
 struct chart_track {
     struct slot slots[CHART_SLOTS];
-    /* Of a counter: how it stood each tenth of the last second. */
+    /* For a counter, its value at each tenth of the last second. */
     int64_t counts[CHART_TENTHS];
     uint64_t times_ns[CHART_TENTHS];
     uint32_t counted;
 };
 
-/* A figure that is shown. */
+/* A metric that the chart shows. */
 struct chart_row {
-    char label[2 * NAME_BYTES + 64];  /* "orders.acked", or "orders: requests with OK" */
-    char metrics[2][NAME_BYTES + 64]; /* their sum; the second "": one */
-    const char *words;                /* what a watched metric is; NULL: the label says it */
-    char only[32];                    /* the only variant that it is of; "": all */
+    /* For example "orders.acked", or "orders: " and a description. */
+    char label[2 * NAME_BYTES + 64];
+    /* The row shows their sum. The second is "" if there is only one. */
+    char metrics[2][NAME_BYTES + 64];
+    /* The description of a watched metric, or NULL if the label already describes it. */
+    const char *words;
+    char only[32]; /* The only variant that it applies to, or "" for all. */
     enum unit unit;
     enum metric_sense sense;
-    bool hidden; /* a prediction asks for it */
-    bool known;  /* it was there once, and its unit is known */
-    bool grows;  /* a counter that is shown as a rate */
+    bool hidden; /* An open prediction asks about it. */
+    bool known;  /* The metric has been found at least once, so its unit is known. */
+    bool grows;  /* It is a counter that is shown as a rate. */
 };
 
-/* Something that was done, or happened by itself. */
+/* A command that was run, or a fault that occurred by itself. */
 struct chart_mark {
-    uint64_t time_ns, records; /* of its world, so far */
-    uint32_t variants;         /* a bit for each; 0: of the world before they forked */
-    bool fault;                /* something broke */
-    bool did;                  /* the words are a command */
+    uint64_t time_ns, records; /* `records` is its world's trace record count at that time. */
+    uint32_t variants;         /* One bit per variant, or 0 for the world before the fork. */
+    bool fault;                /* It is a fault, or a command that caused one. */
+    bool did;                  /* `words` is a command. */
     char words[120];
 };
 
 struct run_chart {
     enum language language;
-    uint64_t width_ns; /* of a slot */
-    bool shared;       /* somebody else says how often samples come */
+    uint64_t width_ns; /* The width of a slot. */
+    bool shared;       /* Another output sets the sampling interval. */
     struct chart_row rows[CHART_ROWS];
     uint32_t row_count, watched;
-    const struct session *hides; /* whose open predictions it keeps; NULL none */
-    /* By row; NULL: nothing was read. */
+    const struct session *hides; /* The session whose open predictions hide metrics, or NULL. */
+    /* Indexed by row. A track is NULL until it has a sample. */
     struct chart_track *base[CHART_ROWS];
     struct chart_track *lanes[VARIANTS_MAX][CHART_ROWS];
     uint32_t lane_count;
     struct chart_mark marks[CHART_MARKS];
     uint32_t mark_count, marks_left_out;
-    uint64_t heard_ns;       /* the last records were of then, ... */
-    uint32_t heard_variants; /* ... and of these variants: what a command did */
+    uint64_t heard_ns; /* The time of the latest trace records. */
+    /* The variants that produced those records, which shows where a command had an effect. */
+    uint32_t heard_variants;
     uint64_t heard_records;
 };
 
-/* run_chart_marks.c */
+/* Defined in run_chart_marks.c. */
 void chart_marks_back(struct run_chart *chart, const struct world *world);
 void chart_marks_closed(struct run_chart *chart, int variant);
 

@@ -1,4 +1,6 @@
-/* Cells of the screen as shapes: lines, blocks and dots are drawn, since fonts leave gaps in them.
+/*
+ * Converts terminal cells to SVG. Box-drawing lines, bars and dots are drawn as shapes, because
+ * fonts leave gaps between them.
  */
 #include "lab/output/export/run_chart_world.h"
 
@@ -23,7 +25,7 @@ static const char *colour_of(enum style style)
 
 enum { LEFT = 1, RIGHT = 2, UP = 4, DOWN = 8, BAR = 16, DOT = 32, DASH = 64 };
 
-/* 0: it is a letter. */
+/* Returns the shape bits for a character, or 0 if it is ordinary text. */
 static unsigned shape_of(const char *sign)
 {
     static const struct {
@@ -49,7 +51,7 @@ static unsigned shape_of(const char *sign)
     return 0;
 }
 
-/* So many equal cells from x on; y is their middle. */
+/* Draws a run of `cells` equal cells that starts at x. y is their vertical center. */
 static void shape_draw(struct svg *svg, double x, double y, int cells, const struct cell *cell)
 {
     unsigned shape = shape_of(cell->bytes);
@@ -76,7 +78,8 @@ static bool is_blank(const struct cell *cell)
     return strcmp(cell->bytes, " ") == 0;
 }
 
-/* Words of one style, up to two blanks or a shape; the cell after them. */
+/* Draws text of one style, up to two consecutive spaces or a shape. Returns the index of the
+ * next cell. */
 static int words_draw(struct svg *svg, double y, const struct cell *row, int from, int columns)
 {
     char words[CHART_WORLD_COLUMNS * 4];

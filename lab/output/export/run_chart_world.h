@@ -1,4 +1,6 @@
-/* Below a run's curves: LOST, LATENCY, THROUGHPUT and the parts of a world, as the screen has them.
+/*
+ * Draws a world's final state below a run's curves: LOST, LATENCY, THROUGHPUT and the components,
+ * as they appear on the screen.
  */
 #ifndef LAB_OUTPUT_EXPORT_RUN_CHART_WORLD_H
 #define LAB_OUTPUT_EXPORT_RUN_CHART_WORLD_H
@@ -9,7 +11,8 @@
 
 #define CHART_VITALS        3
 #define CHART_WORLD_COLUMNS 108
-#define CHART_WORLD_ROWS    20 /* of one world; what has no room is folded */
+/* The limit for one world. Components that do not fit are collapsed. */
+#define CHART_WORLD_ROWS 20
 
 struct chart_world {
     char heading[160];
@@ -17,15 +20,15 @@ struct chart_world {
         char label[32], words[96];
         enum style style;
     } vitals[CHART_VITALS];
-    struct canvas parts; /* no cells: there is nothing to show */
+    struct canvas parts; /* Has no cells if there is nothing to show. */
 };
 
-/* Takes what the screen would show of a world.  `hides`: the session whose open predictions are
- * kept; NULL none.  The caller releases the canvas. */
+/* Captures what the screen would show of a world. `hides` is the session whose open predictions
+ * must stay hidden, or NULL. The caller releases the canvas. */
 typedef void chart_world_taker(struct chart_world *to, struct world *world, enum language language,
                                const struct session *hides, int rows);
-/* The screens stand above the exports, so the program sets it once, at its start.  NULL: charts
- * have only their curves. */
+/* The exports cannot depend on the screens, which are a higher layer, so the program sets this
+ * hook at startup. If it is NULL, charts have only their curves. */
 extern chart_world_taker *chart_world_take;
 
 double chart_world_height(const struct chart_world *world);

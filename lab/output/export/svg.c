@@ -1,4 +1,4 @@
-/* SVG documents: their head, text and lines. */
+/* Writes the basic elements of an SVG document: its header, text, lines and rectangles. */
 #include "lab/output/export/svg.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
     "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Apple SD Gothic Neo', "           \
     "'Malgun Gothic', 'Noto Sans CJK KR', 'Noto Sans KR', NanumGothic, sans-serif"
 
-/* --- numbers and words ------------------------------------------------------------------------ */
+/* --- Numbers and text ------------------------------------------------------------------------- */
 
 void svg_put_number(FILE *file, double pixels)
 {
@@ -57,7 +57,7 @@ static void put_words(FILE *file, const char *words)
     }
 }
 
-/* --- the document ----------------------------------------------------------------------------- */
+/* --- The document ----------------------------------------------------------------------------- */
 
 void svg_open(struct svg *svg, FILE *file, int width, int height, const char *title)
 {
@@ -101,8 +101,8 @@ void svg_text(struct svg *svg, double x, double y, enum svg_anchor anchor, int s
     fputs("</text>\n", svg->file);
 }
 
-/* Thousandths of the size, as wide fonts (DejaVu Sans, Verdana) have them: a text that is narrower
- * touches nothing. */
+/* Returns a character's width in thousandths of the font size. The widths are those of wide
+ * fonts (DejaVu Sans, Verdana), so text in a narrower font cannot overlap anything. */
 static unsigned sign_width(const struct grapheme *grapheme)
 {
     char c = grapheme->bytes[0];

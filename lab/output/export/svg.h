@@ -1,11 +1,13 @@
 /*
- * Pictures as SVG files, for a slide or a page: text, lines, and plots with axes and a legend.
+ * Writes SVG images for slides or web pages, with text, lines, and plots that have axes and a
+ * legend.
  *
- * They are white, so that they print and look the same everywhere, and have neither style sheet nor
- * script, which programs for slides do not read.  The same calls write the same bytes.
+ * The background is white, so the images print well and look the same everywhere. They use no style
+ * sheets or scripts, because presentation programs do not read them. The same calls always write
+ * the same bytes.
  *
  *     struct svg_axis x = svg_axis_of(UNIT_DURATION, 0, longest_ns, 8);
- *     struct svg_axis y = svg_axis_of(UNIT_COUNT, 0, most_lost, 5);
+ *     struct svg_axis y = svg_axis_of(UNIT_COUNT, 0, max_lost, 5);
  *     double left = SVG_MARGIN + svg_axis_room(&y);
  *     struct svg_plot plot = {.left = left, .top = 170, .width = 1220 - left, .height = 450,
  *                             .x = x, .y = y, .title = "writes lost", .below = "fsync takes"};
@@ -16,7 +18,7 @@
  *     svg_curve(&svg, &plot, 1, others, other_count, SVG_LINE | SVG_MARKS);
  *     svg_close(&svg);
  *
- * Places are pixels from the left and the top; y of a text is its base line.
+ * Coordinates are pixels from the top left corner. The y of a text is its baseline.
  */
 #ifndef LAB_OUTPUT_EXPORT_SVG_H
 #define LAB_OUTPUT_EXPORT_SVG_H
@@ -25,17 +27,18 @@
 
 #include "sim/engine/value.h"
 
-/* At 1280 x 720 these can be read from the back of a room. */
-#define SVG_SIZE       24 /* pixels: words and numbers */
+/* At 1280 x 720, these sizes can be read from the back of a room. */
+#define SVG_SIZE       24 /* The font size of labels and numbers, in pixels. */
 #define SVG_TITLE_SIZE 34
-#define SVG_ROW        34 /* from one line of words to the next */
-#define SVG_MARGIN     40 /* at the left and the right */
+#define SVG_ROW        34 /* The line height. */
+#define SVG_MARGIN     40 /* The left and right margin. */
 
 #define SVG_INK  "#1f2328"
-#define SVG_DIM  "#59636e" /* what is read second */
-#define SVG_RULE "#d8dee4" /* lines of a grid */
+#define SVG_DIM  "#59636e" /* Secondary text. */
+#define SVG_RULE "#d8dee4" /* Grid lines. */
 
-/* The colours of the screen, with the same meanings, dark enough for white. */
+/* These colors have the same meanings as on the screen, but are dark enough for a white
+ * background. */
 #define SVG_SAFE  "#1a7f37"
 #define SVG_WAITS "#b26a00"
 #define SVG_GONE  "#cf222e"
@@ -44,70 +47,73 @@
 
 struct svg {
     FILE *file;
-    const char *const *colours; /* of the curves, SVG_CURVES of them; NULL: each has its own */
+    const char *const *colours; /* SVG_CURVES colors for the curves, or NULL for the defaults. */
 };
 
-/* The title is drawn at the top left, in the first 60 pixels; NULL: no title. */
+/* Starts a document. The title, which may be NULL, is drawn at the top left within the first 60
+ * pixels. */
 void svg_open(struct svg *svg, FILE *file, int width, int height, const char *title);
-void svg_close(struct svg *svg); /* the file stays open */
+void svg_close(struct svg *svg); /* Leaves the file open. */
 
-enum svg_anchor { SVG_START, SVG_MIDDLE, SVG_END }; /* which end of a text stands at x */
+enum svg_anchor { SVG_START, SVG_MIDDLE, SVG_END }; /* Which part of a text is placed at x. */
 
-/* Any words: markup in them is text, and signs that XML forbids become "?". */
+/* Draws arbitrary text. Markup is escaped, and characters that XML forbids become "?". */
 void svg_text(struct svg *svg, double x, double y, enum svg_anchor anchor, int size,
               const char *colour, const char *words);
-double svg_text_width(const char *words, int size); /* about: fonts differ */
-/* The words, or as many of them as take `width` pixels and "…". */
+double svg_text_width(const char *words, int size); /* An estimate, because fonts differ. */
+/* Copies the text, truncated with "…" if it is wider than `width` pixels. */
 void svg_text_cut(char *to, size_t bytes, const char *words, int size, double width);
-/* `dash` as SVG has it ("8 6"); NULL: solid. */
+/* `dash` is an SVG dash pattern such as "8 6", or NULL for a solid line. */
 void svg_line(struct svg *svg, double x1, double y1, double x2, double y2, double width,
               const char *colour, const char *dash);
 void svg_rect(struct svg *svg, double x, double y, double width, double height, const char *colour);
 
-/* --- plots ------------------------------------------------------------------------------------ */
+/* --- Plots ------------------------------------------------------------------------------------ */
 
 struct svg_axis {
-    enum unit unit; /* its values are written as the lab shows them: 1.5 s, 200 MB, 42,298 */
+    enum unit unit; /* Values are formatted as on the screen: 1.5 s, 200 MB, 42,298. */
     int64_t from, to, step;
-    const char *const *names; /* of the values 0, 1, ...: instead of numbers; NULL: numbers */
-    bool exact;               /* as they are typed: 90min, 2h */
+    const char *const *names; /* Labels for the values 0, 1, ..., or NULL to show numbers. */
+    bool exact;               /* Values are formatted as they are typed: 90min, 2h. */
 };
-/* From a round value to a round one in at most `steps` round steps.  `to` may be lowered after it.
- */
+/* Returns an axis between round values, with a round step that covers the range in at most
+ * `steps` steps. The caller may lower `to` afterwards. */
 struct svg_axis svg_axis_of(enum unit unit, int64_t least, int64_t most, unsigned steps);
-/* From 0 to exactly this time: in seconds, or in minutes and hours. */
+/* Returns an axis from 0 to exactly this time, in seconds or in minutes and hours. */
 struct svg_axis svg_axis_of_time(uint64_t to_ns);
-/* One place for each name, with half a step beside the first and the last. */
+/* Returns an axis with one position per name, and half a step of padding at each end. */
 struct svg_axis svg_axis_named(const char *const *names, uint32_t count);
-double svg_axis_room(const struct svg_axis *axis); /* that its words take left of a plot */
+double svg_axis_room(const struct svg_axis *axis); /* The width of its labels left of a plot. */
 
 struct svg_plot {
-    double left, top, width, height; /* of its grid; words stand around it */
+    double left, top, width, height; /* The grid's rectangle. Labels are outside it. */
     struct svg_axis x, y;
-    const char *title; /* above it, SVG_ROW pixels: what y is; NULL nothing */
-    const char *below; /* what x is, below its values: 2 * SVG_ROW pixels; NULL: no words below */
+    const char *title; /* The y axis title, which takes SVG_ROW pixels above the plot, or NULL. */
+    /* The x axis title, which takes 2 * SVG_ROW pixels together with the tick labels. If it is
+     * NULL, neither is drawn. */
+    const char *below;
 };
 void svg_plot(struct svg *svg, const struct svg_plot *plot);
 double svg_plot_x(const struct svg_plot *plot, int64_t value);
 double svg_plot_y(const struct svg_plot *plot, int64_t value);
 
 struct svg_point {
-    int64_t x, y; /* y SVG_GAP: the line is interrupted */
+    int64_t x, y; /* A y of SVG_GAP interrupts the line. */
 };
 #define SVG_GAP INT64_MIN
 
-/* Curve `number` has its own colour, dashes and marks, so that nobody needs to see the colours;
- * after SVG_CURVES they begin again. */
+/* Each curve number has its own color, dash pattern and marker, so curves can be told apart
+ * without color. The styles repeat after SVG_CURVES. */
 #define SVG_CURVES 8
 #define SVG_LINE   1u
-#define SVG_MARKS  2u /* at each point: for few points */
-#define SVG_AREA   4u /* what the line encloses is light in its colour */
+#define SVG_MARKS  2u /* Draws a marker at each point, which suits short series. */
+#define SVG_AREA   4u /* Fills the enclosed area with a light shade of the curve's color. */
 void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
                const struct svg_point *points, size_t count, unsigned how);
-/* What each curve is, in rows of `width` pixels; y: the first row's base line. */
+/* Draws the curves' names in rows that are `width` pixels wide. y is the first row's baseline. */
 void svg_legend(struct svg *svg, double x, double y, double width, const char *const *names,
                 uint32_t count, unsigned how);
-/* So many rows of SVG_ROW pixels. */
+/* Returns the number of rows in the legend, each SVG_ROW pixels high. */
 uint32_t svg_legend_rows(double width, const char *const *names, uint32_t count);
 
 #endif

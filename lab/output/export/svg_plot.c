@@ -1,28 +1,30 @@
-/* Plots of SVG documents: axes with round steps, curves, the legend. */
+/* Draws plots in SVG documents: axes with round steps, curves and the legend. */
 #include "lab/output/export/svg.h"
 
 #include "lab/output/export/svg_attributes.h"
 
-#define TICK_ROOM 12 /* between an axis and its words */
-#define SAMPLE    52 /* of a curve, in the legend */
+#define TICK_ROOM 12 /* Between an axis and its labels. */
+#define SAMPLE    52 /* The length of a curve's sample in the legend. */
 
-/* Colours that differ in brightness, too: also without colours, or on a bad projector. */
+/* The colors also differ in brightness, so they can be told apart in grayscale or on a poor
+ * projector. */
 static const struct {
     const char *colour, *dash;
 } curves[SVG_CURVES] = {{"#0060a8", NULL},       {"#d04a02", "14 6"},        {"#0b7a53", "4 5"},
                         {"#6a3d9a", "16 5 4 5"}, {"#1f2328", "26 8"},        {"#a6611a", "8 8"},
                         {"#b3247f", "2 8"},      {"#6e7781", "20 5 4 5 4 5"}};
 
-/* --- axes ------------------------------------------------------------------------------------- */
+/* --- Axes ------------------------------------------------------------------------------------- */
 
-/* What a round number of the unit counts: 1/s is no power of ten. */
+/* Returns the base of the unit's round steps, which is not 1 for rates because 1/s is not stored
+ * as a power of ten. */
 static int64_t one_of(enum unit unit)
 {
     return unit == UNIT_RATE ? (int64_t)(RATE_ONE / 100000) : 1;
 }
 
-/* The least of 1, 2, 5, 10, ... times `one` that takes at most so many steps to go over the span.
- */
+/* Returns the smallest of 1, 2, 5, 10, ... times `one` that covers the span in at most `steps`
+ * steps. */
 static int64_t round_step(int64_t one, int64_t span, unsigned steps)
 {
     static const int64_t digits[] = {1, 2, 5};
@@ -41,7 +43,7 @@ static int64_t floor_to(int64_t value, int64_t step)
 struct svg_axis svg_axis_of(enum unit unit, int64_t least, int64_t most, unsigned steps)
 {
     struct svg_axis axis = {.unit = unit};
-    int64_t limit = INT64_MAX / 4; /* room for the steps beyond it */
+    int64_t limit = INT64_MAX / 4; /* Leaves room for rounding up to the next step. */
     least = least < -limit ? -limit : least;
     most = most > limit ? limit : most;
     steps = steps < 2 ? 2 : steps;
@@ -75,7 +77,8 @@ struct svg_axis svg_axis_named(const char *const *names, uint32_t count)
         .unit = UNIT_COUNT, .from = 0, .to = count ? count - 1 : 0, .step = 1, .names = names};
 }
 
-/* With all its digits where the lab's short form would cut them: 1.05 s. */
+/* Returns true if the labels need all their digits, because the short screen format would
+ * truncate a value such as 1.05 s. */
 static bool is_fine(const struct svg_axis *axis)
 {
     int64_t most = axis->to > -axis->from ? axis->to : -axis->from, scale = 1;
@@ -111,7 +114,7 @@ double svg_axis_room(const struct svg_axis *axis)
     return most + TICK_ROOM;
 }
 
-/* --- the plot --------------------------------------------------------------------------------- */
+/* --- The plot --------------------------------------------------------------------------------- */
 
 static double place(const struct svg_axis *axis, int64_t value)
 {
@@ -132,7 +135,8 @@ double svg_plot_y(const struct svg_plot *plot, int64_t value)
     return plot->top + plot->height * (1 - place(&plot->y, value));
 }
 
-/* Words below a value that would touch those before them, or leave the plot far, are left out. */
+/* Draws the x axis ticks, labels and title. A label that would overlap the previous one, or
+ * cross the image's left edge, is skipped. */
 static void put_below(struct svg *svg, const struct svg_plot *plot)
 {
     char words[160];
@@ -171,14 +175,14 @@ void svg_plot(struct svg *svg, const struct svg_plot *plot)
         put_below(svg, plot);
 }
 
-/* --- curves ----------------------------------------------------------------------------------- */
+/* --- Curves ----------------------------------------------------------------------------------- */
 
 static const char *colour_of(const struct svg *svg, unsigned number)
 {
     return svg->colours ? svg->colours[number] : curves[number].colour;
 }
 
-/* A mark's path from its middle: as large as a letter. */
+/* Draws a marker about the size of a letter. Each path is relative to the marker's center. */
 static void put_mark(struct svg *svg, unsigned number, double x, double y)
 {
     static const struct {
@@ -226,7 +230,7 @@ static void put_line(struct svg *svg, const struct svg_plot *plot, unsigned numb
         putc(',', svg->file);
         svg_put_number(svg->file, svg_plot_y(plot, points[i].y));
         if (first && (i + 1 == count || points[i + 1].y == SVG_GAP))
-            fputs("h4", svg->file); /* one value alone is a dot */
+            fputs("h4", svg->file); /* An isolated value is drawn as a dot. */
     }
     put_path_end(svg, number, how);
 }
@@ -242,9 +246,10 @@ void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
             put_mark(svg, number, svg_plot_x(plot, points[i].x), svg_plot_y(plot, points[i].y));
 }
 
-/* --- the legend ------------------------------------------------------------------------------- */
+/* --- The legend ------------------------------------------------------------------------------- */
 
-/* Where the next name of a legend stands: in this row, or first in another one. */
+/* The position of the next name in a legend, either in the current row or at the start of a new
+ * one. */
 struct spot {
     double x, after;
     uint32_t row;

@@ -1,4 +1,4 @@
-/* What a machine and a world cost a month.  See price.h. */
+/* Computes the monthly cost of a machine and of a world. */
 #include "lab/output/price/price.h"
 
 #include <string.h>
@@ -14,7 +14,7 @@ const struct price *price_of(const struct prices *prices, uint64_t cores, uint64
     return NULL;
 }
 
-/* What stands on a machine. */
+/* Flags for the kinds of components that run on a machine. */
 enum { HOLDS_USERS = 1, HOLDS_SYSTEM = 2 };
 
 static unsigned holds(unsigned kind)
@@ -72,7 +72,8 @@ static bool cost_in_cents(const struct world *world, uint64_t *cents)
     return prices->count != 0 && cost.too_large == 0;
 }
 
-/* The program, the page and the tests have different entry points, and all need world.cost. */
+/* The native program, the web build and the tests have different entry points, and all need
+ * world.cost. */
 __attribute__((constructor)) static void cost_register_pricing(void)
 {
     pricing_set(cost_in_cents);

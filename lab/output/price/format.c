@@ -1,10 +1,11 @@
-/* Money and sizes as people write and read them.  See price.h. */
+/* Parses and formats amounts of money and machine sizes. */
 #include "lab/output/price/price.h"
 #include "sim/engine/ascii.h"
 
-#define MONEY_MOST 1000000000000ull /* of one price: sums stay far from the end of 64 bits */
+#define MONEY_MOST 1000000000000ull /* Limits one price, so that sums cannot overflow 64 bits. */
 
-/* Digits, perhaps in groups of three; NULL, or what follows them. */
+/* Parses digits, optionally grouped in threes by commas. Returns the rest of the text, or NULL
+ * if the number is invalid. */
 static const char *whole_read(const char *at, uint64_t *number)
 {
     *number = 0;

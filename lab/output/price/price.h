@@ -1,11 +1,11 @@
 /*
- * What machines cost a month, from one table: briefs/prices.lab.
+ * Gives the monthly cost of machines from one price table, briefs/prices.lab:
  *
  *     # Source: Amazon Lightsail, list of 2026-09-17
  *     price cores=2 ram=1GiB 7 USD 10,000 KRW
  *
- * The first of these that is there counts: the file $OUTAGE_PRICES, prices.lab in $OUTAGE_BRIEFS,
- * in ./briefs, in $XDG_DATA_HOME/outage/briefs, and the program's own.
+ * The first table found is used, in this order: the file $OUTAGE_PRICES; prices.lab in
+ * $OUTAGE_BRIEFS, ./briefs or $XDG_DATA_HOME/outage/briefs; and the built-in table.
  */
 #ifndef LAB_OUTPUT_PRICE_PRICE_H
 #define LAB_OUTPUT_PRICE_PRICE_H
@@ -13,7 +13,7 @@
 #include "lab/session/snapshot/look.h"
 #include "lab/base/paths/content_paths.h"
 
-#define PRICES_MOST 256 /* rows */
+#define PRICES_MOST 256 /* The most rows in a table. */
 
 struct money {
     uint64_t won, cents;
@@ -25,39 +25,45 @@ struct price {
 };
 
 struct prices {
-    uint32_t count;                 /* 0: the table cannot be used, and `trouble` says why */
-    struct price rows[PRICES_MOST]; /* the cheapest first */
+    uint32_t count; /* 0 if the table cannot be used, in which case `trouble` says why. */
+    struct price rows[PRICES_MOST]; /* Sorted from the cheapest. */
     char path[PLACE_BYTES];
-    bool is_users;                              /* it is not the program's own */
-    char source[LANGUAGES][512];                /* with its date; "" the file names none */
-    char trouble[LANGUAGES][PLACE_BYTES + 512]; /* "FILE:LINE:COLUMN: what; what would be right" */
+    bool is_users;               /* It is the user's table, not the built-in one. */
+    char source[LANGUAGES][512]; /* The source with its date, or "" if the file names none. */
+    /* The error, as "FILE:LINE:COLUMN: problem; suggestion". */
+    char trouble[LANGUAGES][PLACE_BYTES + 512];
 };
 
-/* --- the table (table.c) ---------------------------------------------------------------------- */
+/* --- The table (table.c) ---------------------------------------------------------------------- */
 
-/* Finds the table and reads it; the same of a text that `path` names in messages.  False with
- * `trouble`. */
+/* prices_load finds the table and reads it. prices_read parses a given text, and uses `path` in
+ * messages. Both return false and set `trouble` on failure. */
 bool prices_load(struct prices *prices);
 bool prices_read(struct prices *prices, const char *path, const char *text);
-/* The table as prices_load found it at the first call; never NULL.  Any thread may call it. */
+/* Returns the table that prices_load found on the first call. It never returns NULL, and any
+ * thread may call it. */
 const struct prices *prices_used(void);
-void prices_forget(void); /* the next prices_used reads again */
+void prices_forget(void); /* Makes the next prices_used load the table again. */
 
-/* --- what things cost (cost.c) ---------------------------------------------------------------- */
+/* --- Costs (cost.c) --------------------------------------------------------------------------- */
 
-/* The cheapest row with so many cores and so much memory; NULL: the machine is larger than all. */
+/* Returns the cheapest row with at least these cores and memory, or NULL if the machine is
+ * larger than every row. */
 const struct price *price_of(const struct prices *prices, uint64_t cores, uint64_t ram_bytes);
 
 struct machine_cost {
-    bool of_users; /* it holds clients and nothing else: no part of the system, and costs nothing */
+    bool of_users; /* It hosts only clients, so it is not part of the system and costs nothing. */
     uint64_t cores, ram_bytes;
-    const struct price *price; /* NULL: of_users, or larger than every row */
+    /* NULL if `of_users` is set or the machine is larger than every row. */
+    const struct price *price;
 };
 
 struct cost {
-    struct money month; /* of the machines that have a price */
-    uint32_t machines;  /* without those of users; also empty ones, and those without power */
-    uint32_t too_large; /* of them are larger than every row: the real cost is more than `month` */
+    struct money month; /* The total for the machines that have a price. */
+    uint32_t machines;  /* Excludes client machines, but includes empty and powered-off ones. */
+    /* The number of machines larger than every row, which make the real cost higher than
+     * `month`. */
+    uint32_t too_large;
     char first_too_large[NAME_BYTES];
 };
 
@@ -65,27 +71,27 @@ struct machine_cost cost_of_machine(const struct prices *prices, const struct wo
                                     uint32_t machine);
 struct cost cost_of_world(const struct prices *prices, const struct world *world);
 void cost_add_host(struct cost *cost, struct machine_cost one, const char name[NAME_BYTES]);
-/* The same of a snapshot. */
+/* These two do the same for a snapshot. */
 struct machine_cost cost_of_part(const struct prices *prices, const struct look *look,
                                  const struct part *machine);
 struct cost cost_of_look(const struct prices *prices, const struct look *look);
 
-/* --- in words (format.c) -----------------------------------------------------------------------
- */
+/* --- Parsing and formatting (format.c) -------------------------------------------------------- */
 
-/* "45,000", "3.50": a number of won, or of dollars as cents.  False: it is none. */
+/* Parse an amount such as "45,000" in won, or "3.50" in dollars, which is stored as cents. They
+ * return false if the word is not an amount. */
 bool money_parse_won(const char *word, uint64_t *won);
 bool money_parse_dollars(const char *word, uint64_t *cents);
 
 void money_add_won(struct text *text, uint64_t won, enum language language); /* 40,000 won */
 void money_add_dollars(struct text *text, uint64_t cents);                   /* $28, $3.50 */
-/* `amount` is in won, or else in cents. */
+/* `amount` is in won if `won` is set, and otherwise in cents. */
 void money_add_amount(struct text *text, uint64_t amount, bool won, enum language language);
-/* "$28 (40,000 won)", "40,000원 ($28)" */
+/* Appends both currencies, as in "$28 (40,000 won)". In Korean, won comes first. */
 void money_add(struct text *text, struct money money, enum language language);
-/* "2 cores, 4GiB" */
+/* Appends a size such as "2 cores, 4GiB". */
 void price_add_size(struct text *text, uint64_t cores, uint64_t ram_bytes, enum language language);
-/* "db-1 is larger than every row of prices.lab, so it has no price" */
+/* Appends a note such as "db-1 is larger than every size in prices.lab, so it has no price". */
 void cost_add_too_large(struct text *text, const struct cost *cost, enum language language);
 
 #endif

@@ -1,4 +1,4 @@
-/* Finding and reading the table of prices.  See price.h. */
+/* Finds and parses the price table. price.h describes its format and search order. */
 #include "lab/output/price/price.h"
 
 #include <pthread.h>
@@ -13,7 +13,7 @@
 #define EXAMPLE    "price cores=2 ram=1GiB 7 USD 10,000 KRW"
 #define LINE_BYTES (2 * COMMAND_BYTES)
 
-/* --- what is wrong ---------------------------------------------------------------------------- */
+/* --- Errors ----------------------------------------------------------------------------------- */
 
 enum wrong { NO_ROW, NO_PIECE, TWICE, MISSING, NO_MONEY, TOO_MANY, EMPTY };
 static const char *const sentences[][LANGUAGES] = {
@@ -33,7 +33,8 @@ static const char *const sentences[][LANGUAGES] = {
                "요금 항목이 하나도 없습니다. 이렇게 작성하세요: " EXAMPLE},
 };
 
-/* At a word of the line; at the file's beginning without a line. */
+/* Records an error at a word of the line, or at the start of the file if `line` is NULL. Returns
+ * false. */
 static bool wrong_at(struct prices *prices, const struct command *line, unsigned word,
                      enum wrong wrong, const char *what)
 {
@@ -51,7 +52,8 @@ static bool wrong_at(struct prices *prices, const struct command *line, unsigned
     return false;
 }
 
-/* Without a line the error is of the file, and names it. */
+/* Records an error and returns false. If `line` is NULL, the error concerns the whole file and
+ * already names it. */
 static bool failed(struct prices *prices, const struct command *line, const struct error *error)
 {
     for (unsigned language = 0; language < LANGUAGES; language++) {
@@ -65,12 +67,13 @@ static bool failed(struct prices *prices, const struct command *line, const stru
     return false;
 }
 
-/* --- a row ------------------------------------------------------------------------------------ */
+/* --- Parsing a row ---------------------------------------------------------------------------- */
 
 enum piece { CORES, RAM, USD, KRW, PIECES };
 static const char *const pieces[PIECES] = {"cores=", "ram=", "USD", "KRW"};
 
-/* What begins at this word: cores=2, or 7 USD. */
+/* Returns the field that starts at this word, such as cores=2 or 7 USD, or PRICE_FIELDS if there
+ * is none. */
 static enum piece piece_at(const struct command *line, unsigned word)
 {
     for (enum piece piece = CORES; piece <= RAM; piece++)
@@ -133,7 +136,7 @@ static bool row_read(struct prices *prices, const struct command *line)
     return true;
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- Reading the file ------------------------------------------------------------------------- */
 
 static void source_read(struct prices *prices, const char *line)
 {
@@ -191,7 +194,7 @@ static bool is_in(const char *folder, const char *below, struct text *path)
     return access(path->at, F_OK) == 0;
 }
 
-/* The user's table, if there is one. */
+/* Finds the path of the user's own table. Returns false if there is none. */
 static bool users_find(struct text *path)
 {
     char folder[PLACE_BYTES];
@@ -215,7 +218,8 @@ bool prices_load(struct prices *prices)
     if (!is_users)
         is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
     else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)
-        is_users = strcmp(real + strlen(home), "/prices.lab") != 0; /* ./briefs of the checkout */
+        /* In a source checkout, ./briefs is the built-in table. */
+        is_users = strcmp(real + strlen(home), "/prices.lab") != 0;
     char *text = text_file_read(path, &bytes, &error);
     if (!text) {
         memset(prices, 0, sizeof *prices);

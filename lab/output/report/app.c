@@ -1,6 +1,6 @@
 /*
- * The keys of an app outside: `report app` names them with what became of each, and `again` says
- * which are there with another setting.
+ * Reports on the Redis keys that the user's external app wrote. `report app` lists each key with
+ * its durability, and `again` shows which keys survive with a different setting.
  */
 #include <stdlib.h>
 
@@ -12,10 +12,10 @@
 #include "sim/engine/hash.h"
 
 #define KEYS_MOST  20000u
-#define ROWS_MOST  200u /* of the table */
-#define NAMED_MOST 8u   /* in a sentence */
+#define ROWS_MOST  200u /* Rows in the table. */
+#define NAMED_MOST 8u   /* Keys named in one sentence. */
 
-/* A key may hold any bytes; a terminal gets none that would steer it. */
+/* Appends a key's name. A key may contain any bytes, so terminal control characters are cleaned. */
 static void key_add(struct text *text, const struct world *world, uint32_t key)
 {
     size_t from = text->used;
@@ -92,12 +92,12 @@ void app_say(struct session *session, uint32_t variant)
 
 /* --- again ------------------------------------------------------------------------------------ */
 
-/* A key that the app had written before the last fault, as it found it afterwards: what the app did
- * with it since then hides nothing. */
+/* A key that the app wrote before the last fault, in its state right after recovery, so that
+ * later rewrites by the app do not hide a loss. */
 struct known_key {
-    uint64_t name; /* a sum of it: keys have other numbers in another world */
+    uint64_t name; /* A hash of the name, because key IDs differ between worlds. */
     uint32_t key;
-    uint32_t order; /* of the write: 0 is the newest */
+    uint32_t order; /* The position of the write, where 0 is the newest. */
     bool there;
 };
 
@@ -122,7 +122,8 @@ static int by_name_and_order(const void *a, const void *b)
     return order != 0 ? order : (first->order > second->order) - (first->order < second->order);
 }
 
-/* The app's keys in one world, by name; or those that it had deleted, and that came back. */
+/* Collects the app's keys in one world, sorted by name hash. With `deleted`, it collects the
+ * keys that the app deleted but that came back. Returns the count. */
 static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
                            struct known_key *known)
 {
@@ -136,7 +137,7 @@ static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool de
         struct known_key key = known[i];
         struct store_key found;
         while (i + 1 < count && known[i + 1].name == key.name)
-            i++; /* earlier writes */
+            i++; /* Skips earlier writes of the same key. */
         if (!store_key_found(world, writes[key.order].write, fault_ns, &found) ||
             found.deleted != deleted)
             continue;
@@ -166,7 +167,7 @@ static void survivors_add(const struct session *session, struct text *text, uint
                     GROUPED(count));
 }
 
-/* How many keys the app was told OK for in one world or the other. */
+/* Returns the number of distinct keys that were acknowledged in either world. */
 static uint32_t count_all(const struct known_key *first, uint32_t first_count,
                           const struct known_key *second, uint32_t second_count)
 {
@@ -179,7 +180,7 @@ static uint32_t count_all(const struct known_key *first, uint32_t first_count,
     return all;
 }
 
-/* Keys that one world has and the other has not. */
+/* Appends the keys that exist in one world but not in the other. */
 static void differing_add(const struct session *session, struct text *text, const char *before,
                           const struct known_key *has, uint32_t count,
                           const struct known_key *others, uint32_t other_count, uint32_t variant)
@@ -201,7 +202,8 @@ static void differing_add(const struct session *session, struct text *text, cons
     text_add(text, found > 0 ? "\n" : "");
 }
 
-/* The last fault of a store that the app uses, in either world; without one it is now. */
+/* Returns the time of the last fault of a Redis server that the app uses, in either world, and
+ * appends a heading. Without a fault, it returns a time just after now. */
 static uint64_t last_fault_ns(const struct session *session, struct text *text)
 {
     uint64_t last_ns = 0;
@@ -224,7 +226,7 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
     return last_ns;
 }
 
-/* Two lines: what only the second world has, and what only the first one has. */
+/* Appends two lines: the keys that only the second world has, and those that only the first has. */
 static void both_differ_add(const struct session *session, struct text *text,
                             const char *const before[2], struct known_key known[2][KEYS_MOST],
                             const uint32_t count[2])

@@ -1,4 +1,7 @@
-/* `report collision [ROUTE]`: the first two requests that collided, as text. */
+/*
+ * Implements `report collision [ROUTE]`, which prints the first two requests whose interleaving
+ * caused an anomaly.
+ */
 #include "lab/output/report/collision.h"
 
 #include <stdlib.h>

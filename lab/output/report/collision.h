@@ -1,4 +1,7 @@
-/* A collision as text, for `report collision` and --plain. */
+/*
+ * Formats a collision, which is two requests whose interleaving caused an anomaly, as text for
+ * `report collision` and --plain.
+ */
 #ifndef LAB_OUTPUT_REPORT_COLLISION_H
 #define LAB_OUTPUT_REPORT_COLLISION_H
 

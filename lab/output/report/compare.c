@@ -1,5 +1,6 @@
 /*
- * branch-compare: the metrics in which a branch differs from the present one, at one time.
+ * Implements `branch-compare`, which prints the metrics in which a branch differs from the current
+ * one at the same time.
  */
 #include "lab/output/report/differ.h"
 #include "lab/output/report/report.h"

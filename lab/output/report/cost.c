@@ -1,4 +1,7 @@
-/* `report cost`: what each machine costs a month, the sum, and where the prices come from. */
+/*
+ * Implements `report cost`, which prints each machine's monthly cost, the total and the source of
+ * the prices.
+ */
 #include "lab/output/report/report.h"
 
 #include <stdlib.h>
@@ -61,7 +64,8 @@ static void source_add(struct text *text, const struct prices *prices, enum lang
     text_add_char(text, '\n');
 }
 
-/* In pieces: a world may have more machines than one answer holds. */
+/* Prints the report in chunks, because a world may have more machines than fit in the output
+ * buffer. */
 static void world_say(struct session *session, uint32_t variant, const struct prices *prices)
 {
     const struct world *world = session->variants[variant].world;
@@ -83,7 +87,7 @@ static void world_say(struct session *session, uint32_t variant, const struct pr
     session_say(session, (int32_t)variant, session->answer);
 }
 
-/* The table is read each time: the runs of a sweep ask from several threads. */
+/* Loads the table on every call, because the runs of a sweep call this from several threads. */
 void cost_say(struct session *session, uint32_t variant)
 {
     struct prices *prices = xmalloc(sizeof *prices);

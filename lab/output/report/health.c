@@ -1,4 +1,4 @@
-/* Users without a connection, and processes that died or turned work away. */
+/* Reports disconnected users, and processes that crashed or rejected work. */
 #include "lab/output/report/health.h"
 
 #include "sim/client/client.h"
@@ -47,7 +47,8 @@ void report_user_connections(struct world *world, struct text *text, enum langua
     }
 }
 
-/* Returns NULL unless the component is out of service.  A machine stands for its processes. */
+/* Returns NULL unless the component is out of service. A machine that is down is reported in
+ * place of its processes. */
 static const char *describe_downtime(const struct world *world, uint32_t id, enum language language)
 {
     const struct component *component = component_at(world, id);

@@ -1,4 +1,4 @@
-/* The rows of a run's summary that no write or request shows. */
+/* Adds the rows of a run's summary that the write and request counts do not cover. */
 #ifndef LAB_OUTPUT_REPORT_HEALTH_H
 #define LAB_OUTPUT_REPORT_HEALTH_H
 
@@ -6,7 +6,7 @@
 
 /* Appends how many users of each WebSocket client are connected. */
 void report_user_connections(struct world *world, struct text *text, enum language language);
-/* Appends each component that is out of service, has died or has turned work away. */
+/* Appends each component that is out of service, has crashed or has rejected work. */
 void report_component_failures(struct world *world, struct text *text, enum language language);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * The life of a write, line by line, by replay from a checkpoint.
- */
+/* Traces one write step by step, by replaying the run from a checkpoint. */
 #ifndef LAB_OUTPUT_REPORT_LIFE_H
 #define LAB_OUTPUT_REPORT_LIFE_H
 
@@ -10,7 +8,7 @@
 #define WRITE_STEPS_MAX 64
 #define WRITE_STEP_LOST TRACE_COUNT /* The loss has no trace record; the ledger knows its time. */
 
-/* Everything that happened to one write, in the order of time. */
+/* Everything that happened to one write, in chronological order. */
 struct write_trace {
     struct ledger_life ledger;
     bool unconfirmed; /* The sender counted it as a success without waiting for a response. */

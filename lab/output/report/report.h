@@ -1,6 +1,4 @@
-/*
- * What a session says when it is asked: the commands that print, show and report.
- */
+/* Declares the session commands that produce output: print, show and the reports. */
 #ifndef LAB_OUTPUT_REPORT_REPORT_H
 #define LAB_OUTPUT_REPORT_REPORT_H
 
@@ -21,9 +19,10 @@ void cost_say(struct session *session, uint32_t variant);
 void spof_say(struct session *session, uint32_t variant);
 void availability_say(struct session *session, uint32_t variant);
 void requests_say(struct session *session, uint32_t variant);
-/* For people: a table of each client that the ledger and the deliveries say nothing of. */
+/* Appends a readable table for each client that the ledger and delivery reports do not cover. */
 void requests_report(struct world *world, struct text *text, enum language language);
-/* Appends the outcomes of each route, and the wrong data of each route, table and store. */
+/* Appends the outcomes of each route, and the data anomalies of each route, table and Redis
+ * server. */
 void routes_report(struct world *world, struct text *text, enum language language);
 
 extern const struct run_metrics spof_metrics; /* spof.count, spof.parts, spof.worst_availability */
@@ -31,11 +30,12 @@ extern const struct run_metrics spof_metrics; /* spof.count, spof.parts, spof.wo
 void app_say(struct session *session, uint32_t variant); /* `report app` */
 bool act_again(struct session *session, struct call *call);
 
-/* report route NAME */
+/* Implements `report route NAME`. */
 bool act_report_route(struct session *session, struct call *call);
-/* Appends a line, counted from 0.  Returns false if the route has no such line. */
+/* Appends the route's line with this index, counted from 0. Returns false if the route has no
+ * such line. */
 bool route_line_add(struct text *text, const struct world *world, uint32_t id, unsigned line);
-/* The numbered lines that `show` prints. */
+/* Appends the numbered lines that `show` prints. */
 void route_listing_add(struct text *text, const struct world *world, uint32_t id,
                        enum language language);
 

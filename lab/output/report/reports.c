@@ -1,6 +1,7 @@
 /*
- * The tables for people: `report NAME`.  One row a report; help, completion and errors read the
- * same rows.  Reports about the parts of one kind stand in the kind's own row (struct kind_report).
+ * Implements `report NAME`. Each report is a row of one table, which help, completion and error
+ * messages also read. Reports about one kind of component are defined with that kind (struct
+ * kind_report).
  */
 #include "lab/base/errors.h"
 #include "lab/output/report/report.h"
@@ -37,12 +38,13 @@ static void deliveries_say(struct session *session, uint32_t variant)
     session_say(session, (int32_t)variant, session->answer);
 }
 
-/* --- machines --------------------------------------------------------------------------------- */
+/* --- Machines --------------------------------------------------------------------------------- */
 
 static const char *const machine_columns[] = {
     "up", "cpu", "ram_used", "page_cache_dirty", "disk_used", "disk_busy", NULL};
 
-/* What a column says of a machine, short as on a screen; nothing while a guess asks for it. */
+/* Appends a machine's metric in the short screen format, or nothing while an open prediction
+ * hides it. */
 static void cell_add(struct session *session, struct text *text, struct world *world, uint32_t id,
                      const char *metric)
 {
@@ -76,9 +78,9 @@ static void machines_say(struct session *session, uint32_t variant)
     session_say(session, (int32_t)variant, session->answer);
 }
 
-/* --- what an open guess may ask for ----------------------------------------------------------- */
+/* --- Reports hidden by open predictions ------------------------------------------------------- */
 
-/* One of these metrics of any part is hidden. */
+/* Returns true if one of these metrics is hidden for any component. */
 static bool any_hidden(const struct session *session, const char *const metrics[])
 {
     const struct world *world = session->variants[0].world;
@@ -105,14 +107,16 @@ static bool spof_hidden(const struct session *session)
     return session_hidden(session, "spof.parts");
 }
 
-/* They tell of each write and message: any prediction may hang on them. */
+/* These reports describe every write and message, so they could reveal the answer to any
+ * prediction. */
 static bool always_hidden(const struct session *session)
 {
     (void)session;
     return true;
 }
 
-/* `report errors [NAME]`: of who asks, or of all who ask this database. */
+/* Implements `report errors [NAME]`, where NAME is either a caller or a database whose callers
+ * are all reported. */
 static bool errors_act(struct session *session, struct call *call)
 {
     static const char *const metrics[] = {
@@ -136,15 +140,16 @@ static bool errors_act(struct session *session, struct call *call)
     return true;
 }
 
-/* --- the table -------------------------------------------------------------------------------- */
+/* --- The report table ------------------------------------------------------------------------- */
 
-/* A row has `say`, asked once for each world, or `act`, which takes the whole line. */
+/* A row has either `print`, which is called once per world, or `act`, which handles the whole
+ * command. */
 static const struct row {
     const char *name;
     const char *en, *ko;
     void (*say)(struct session *session, uint32_t variant);
     bool (*act)(struct session *session, struct call *call);
-    bool (*hidden)(const struct session *session); /* asked while a prediction is open */
+    bool (*hidden)(const struct session *session); /* Called while a prediction is open. */
 } rows[] = {
     {"ledger", "the outcome of each client's writes", "클라이언트별 쓰기 결과", ledger_say, NULL,
      always_hidden},

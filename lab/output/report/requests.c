@@ -1,4 +1,4 @@
-/* What became of the requests of each client that writes nothing, and of the runs of each route. */
+/* Reports the outcome of the requests of each read-only client, and of the runs of each route. */
 #include "lab/output/report/report.h"
 
 #include "sim/ledger/ledger.h"
@@ -9,7 +9,7 @@ struct row {
     const char *metric, *en, *ko;
 };
 
-/* Where the first is nothing, none of them is said. */
+/* A group of rows is printed only if its first metric is not 0. */
 static const struct row asked[] = {{"sent", "requests sent", "보낸 요청"},
                                    {"acked", "succeeded", "성공한 요청"},
                                    {"refused", "failed with an error", "에러로 실패한 요청"},

@@ -1,4 +1,7 @@
-/* A route's lines: the listing of `show`, and `report route` with their timings. */
+/*
+ * Prints a route's lines, either as the listing for `show` or with their timings for `report
+ * route`.
+ */
 #include "lab/output/report/report.h"
 #include "sim/engine/need.h"
 #include "sim/engine/text_table.h"

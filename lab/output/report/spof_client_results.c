@@ -1,4 +1,7 @@
-/* What the clients of a world have heard, in all and on each island. */
+/*
+ * Collects the request outcomes that a world's clients have seen, in total and for each independent
+ * subsystem (island).
+ */
 #include "lab/output/report/spof_run.h"
 
 #include <string.h>
@@ -24,7 +27,8 @@ enum figure {
     FIGURES
 };
 
-/* -1: the kind has none.  Figures are read ten times a second, so a name is looked up once. */
+/* Returns the metric's index, or -1 if the kind lacks it. The lookup is cached because metrics
+ * are read ten times per simulated second. */
 static int row_of(const struct world *world, uint32_t id, enum figure figure)
 {
     static const char *const names[FIGURES] = {
@@ -91,7 +95,8 @@ static void count_at(const struct islands *islands, uint32_t id, const struct cl
         add(&rows[1 + islands->of[id]], one, 1);
 }
 
-/* Of all writes each counts once; on an island those of its clients, where no server writes. */
+/* Reads the lost and unreachable writes. The total counts each write once. An island's row has
+ * only its clients' writes, which is complete as long as no server writes. */
 static void losses_take(struct world *world, const struct islands *islands,
                         struct client_counts *rows)
 {
@@ -136,7 +141,7 @@ static bool is_websocket(const struct world *world, uint32_t id)
            parameter_get(world, id, CLIENT_OP) == CLIENT_OP_WS;
 }
 
-/* A message that hangs has not come. */
+/* A message that is still pending counts as not delivered. */
 void heard_clients(struct world *world, struct heard_client *clients, uint32_t count)
 {
     uint32_t i = 0;

@@ -1,6 +1,7 @@
 /*
- * The last few searches of this program.  A lesson builds the same run again and again (going back,
- * another language, each walk of `outage check`), and the same script always gives the same result.
+ * Caches the last few single-point-of-failure searches. A lesson builds the same run repeatedly
+ * (when going back, when switching language, and on each pass of `outage check`), and the same
+ * script always gives the same result.
  */
 #include <pthread.h>
 #include <stddef.h>
@@ -9,13 +10,14 @@
 
 #include "lab/output/report/spof.h"
 
-#define SEARCHES     8
-#define SCRIPT_BYTES (1u << 20) /* longer ones hold what apps said, and do not come twice */
-#define REST_AT      offsetof(struct spof, count) /* behind the room for parts, which is large */
+#define SEARCHES 8
+/* Longer scripts contain recorded traffic from external apps and do not recur. */
+#define SCRIPT_BYTES (1u << 20)
+#define REST_AT      offsetof(struct spof, count) /* The members after the large `parts` array. */
 #define REST_BYTES   (sizeof(struct spof) - REST_AT)
 _Static_assert(REST_AT == sizeof(struct spof_part) * SPOF_PARTS_MAX, "the parts come first");
 
-/* All of the options that a result depends on. */
+/* The cache key, which has every option that a result depends on. */
 struct question {
     uint64_t seed, settle_ns, taken_ns, arena_bytes, bytes;
     struct world_limits limits;
@@ -25,14 +27,14 @@ struct question {
 struct search {
     struct question question;
     uint32_t part_count;
-    char kept[]; /* the script, the parts, and the rest of the struct spof */
+    char kept[]; /* The script, the used parts, and the rest of the struct spof. */
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct search *searches[SEARCHES];
 static unsigned oldest;
 
-/* False: such a search is not remembered. */
+/* Builds the cache key. Returns false if this search cannot be cached. */
 static bool question_of(struct question *question, size_t bytes, const struct spof_options *options)
 {
     memset(question, 0, sizeof *question);

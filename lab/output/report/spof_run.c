@@ -1,27 +1,30 @@
-/* One run in which parts are taken away, and what it says of each of them. */
+/*
+ * Executes one run of the single-point-of-failure search. It takes components down and measures the
+ * effect of each failure.
+ */
 #include <string.h>
 
 #include "lab/session/history/history.h"
 #include "lab/output/report/spof_run.h"
 
-#define MAX_REPAIR_NS (300 * SECOND_NS) /* Crash recovery gets this long. */
-#define TRIES_MOST    10000             /* of going on after a line of the file that failed */
+#define MAX_REPAIR_NS (300 * SECOND_NS) /* The time allowed for crash recovery. */
+#define TRIES_MOST    10000 /* Limits the attempts to continue after a script line fails. */
 
 static int64_t finished(const struct client_counts *from, const struct client_counts *to)
 {
     return to->acked + to->refused + to->timed_out - from->acked - from->refused - from->timed_out;
 }
 
-/* Of what finished; of nothing nothing was answered. */
+/* Returns the share of finished requests that succeeded, or 0 if none finished. */
 static uint64_t availability(const struct client_counts *from, const struct client_counts *to)
 {
     int64_t all = finished(from, to), acked = to->acked - from->acked;
     return all > 0 && acked > 0 ? (uint64_t)(acked * (int64_t)(100 * PERCENT_ONE) / all) : 0;
 }
 
-/* --- one try ---------------------------------------------------------------------------------- */
+/* --- A single run ----------------------------------------------------------------------------- */
 
-/* Records a fault that the script itself causes in the untouched run. */
+/* Records a fault that the script itself causes in the baseline run. */
 static void fault_note(const struct spof_try *try, const struct command *command)
 {
     struct spof *spof = try->notes;
@@ -34,7 +37,7 @@ static void fault_note(const struct spof_try *try, const struct command *command
     }
 }
 
-/* in which parts are taken away */
+/* Returns the world in which components are taken down. */
 static struct world *spof_world(const struct spof_try *try)
 {
     return session_variant(try->session, try->from ? 0 : try->options->variant)->world;
@@ -63,10 +66,10 @@ struct session *spof_open(struct spof_try *try, struct error *error)
                                       .alone = true,
                                       .leaves_out = leaves_out,
                                       .leaves_out_user = try};
-    if (try->from) { /* seed and settings are in that world */
+    if (try->from) { /* The copied world already has the seed and the settings. */
         options.seed = 0;
         options.sets = NULL;
-        if (!session_has_plans(try->from)) /* then no command can ask for the past */
+        if (!session_has_plans(try->from)) /* No command can then need the history. */
             options.history_every = HISTORY_NO_PAST;
         options.spare = try->session;
         try->session = session_copy(try->from, try->options->variant, &options, error);
@@ -87,7 +90,8 @@ bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error)
     return false;
 }
 
-/* The servers that the part's balancer takes for well; -1: it has none. */
+/* Returns the number of backends that the component's balancer considers healthy, or -1 if it
+ * has no balancer. */
 static int64_t backends_of(struct world *world, const struct spof_part *part)
 {
     uint32_t id = part->balancer[0] ? component_find(world, part->balancer) : 0;
@@ -104,7 +108,8 @@ static void look(struct spof_run *run, struct world *world, bool losses)
         memcpy(&run->log[run->look * rows], run->here, rows * sizeof *run->here);
 }
 
-/* Here on the part's island, and in the untouched run on the others. */
+/* Returns the counts of this run for the component's island, combined with those of the baseline
+ * run for the other islands. */
 static struct client_counts heard_of(const struct spof_run *run, const struct spof_watch *watch)
 {
     const struct client_counts *quiet =
@@ -134,7 +139,8 @@ static void slices_move(struct spof_watch *watch, const struct client_counts *no
     watch->sliced = *now;
 }
 
-/* Keeps the end of the last tenth of a second in which requests failed, or hung. */
+/* Processes one sample, and records the end of the last 0.1 s interval in which requests failed
+ * or hung. */
 static void watch_move(struct spof_watch *watch, const struct client_counts *now,
                        struct world *world, uint64_t now_ns)
 {
@@ -154,7 +160,7 @@ static bool has_looks_left(const struct spof_run *run)
     return !run->log || run->look + 1 < run->looks;
 }
 
-/* On to the next look, and takes it. */
+/* Advances to the next sampling time and takes the sample. */
 static enum spof_step listen_on(struct spof_run *run, struct session *session, uint64_t until_ns,
                                 uint64_t budget, struct error *error)
 {
@@ -234,7 +240,7 @@ static void count(struct spof_watch *watch, const struct world *world, uint64_t 
     part->unreachable = growth(watch->first.unreachable, end->unreachable);
 }
 
-/* Takes the parts away that are watched, at the instant at which the world stands. */
+/* Takes down the watched components at the world's current time. */
 static void parts_take(struct spof_run *run, struct session *session, struct world *world)
 {
     struct error refused;
@@ -251,7 +257,7 @@ static void parts_take(struct spof_run *run, struct session *session, struct wor
         const struct spof_part *part = run->watches[i].part;
         if (part->for_good[0])
             session_line(session, part->for_good, &refused);
-        if (part->command[0]) /* it may be gone already */
+        if (part->command[0]) /* The command may fail because the component is already down. */
             session_line(session, part->command, &refused);
     }
     look(run, world, true);
@@ -277,11 +283,11 @@ static enum spof_step fault_step(const struct spof *spof, const struct spof_try 
     return SPOF_MORE;
 }
 
-/* Whether a write survived is known only when its store answers again. */
+/* Whether a write survived is known only when its data store responds again. */
 static enum spof_step begin_repair(struct spof_try *try, struct spof_run *run)
 {
     enum spof_step step = SPOF_DONE;
-    try->part = NULL; /* Otherwise the repair would be left out like those of the script. */
+    try->part = NULL; /* Otherwise the repair would be skipped like the script's own repairs. */
     for (uint32_t i = 0; i < run->watch_count && !run->untouched; i++) {
         if (run->watches[i].part->unreachable == 0)
             continue;

@@ -1,10 +1,10 @@
 /*
- * Islands of a world: parts that have nothing to do with each other, as far as can be told for
- * sure.
+ * Splits a world into islands, which are subsystems that provably do not affect each other.
  *
- * Parts belong together that stand on one machine, or of which one names the other in its settings.
- * Only stores, and clients that write to them, are looked at like this: with any other part, or
- * with reads, which ask for what others wrote, the world is one island.
+ * Components are on the same island if they share a machine or if one names the other in its
+ * settings. The analysis covers only Redis servers and clients that only write to them. If the
+ * world has any other component, or any reads, which depend on what others wrote, it is treated as
+ * one island.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +22,7 @@ static bool can_be_told(const struct world *world, uint32_t id)
     case KIND_MACHINE:
     case KIND_LINK:
         return true;
-    case KIND_STORE: /* nodes of a cluster find each other without a setting */
+    case KIND_STORE: /* Cluster nodes discover each other without a setting. */
         return !parameter_by_name(world, id, "cluster-enabled");
     case KIND_CLIENT:
         return kind->asks(world, id) == ASKS_WRITES;
@@ -38,7 +38,7 @@ static uint32_t first_of(uint32_t *of, uint32_t id)
     return id;
 }
 
-/* Each name in these words belongs to it. */
+/* Joins every component that is named in `words` to the island of `id`. */
 static void named_join(const struct world *world, uint32_t *of, uint32_t id, const char *words)
 {
     char name[NAME_BYTES];
@@ -55,7 +55,8 @@ static void named_join(const struct world *world, uint32_t *of, uint32_t id, con
     }
 }
 
-/* A link is called by its two machines. */
+/* Joins a component to its machine and to everything it names. Its own name is searched too,
+ * because a link is named after its two machines. */
 static void part_join(const struct world *world, uint32_t *of, uint32_t id)
 {
     const struct component *component = component_at(world, id);

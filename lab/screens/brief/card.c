@@ -1,4 +1,6 @@
-/* The card below a design: the next step, the progress of the trials, or why a requirement fails.
+/*
+ * Draws the card below a design, which shows the next step, the progress of the trials, or why a
+ * requirement fails.
  */
 #include <string.h>
 
@@ -11,10 +13,10 @@ enum { CARD_ROWS = 9, TEXT_ROWS = 3, TIMELINE_COLUMNS = 48 };
 
 struct card {
     const char *title, *headline, *detail;
-    const struct brief_run *run; /* The trial that the card is about.  It may be NULL. */
+    const struct brief_run *run; /* The trial that the card describes, or NULL. */
 };
 
-/* It is about the selected requirement, which has a verdict. */
+/* Describes the selected requirement, which must have a verdict. */
 static struct card describe_need(struct stage *stage, enum language language)
 {
     const struct design *design = design_of(stage->model);
@@ -103,8 +105,8 @@ static const char *event_label(const struct trial_event *event, enum language la
     return words ? words->label.in[language] : tr(language, "change", "조건 변경");
 }
 
-/* The events are the trial's `at TIME COMMAND` lines, and the track is red while a fault lasts
- * and from the failure on. */
+/* Draws a trial's timeline. The events are its `at TIME COMMAND` lines, and the track is red
+ * during a fault and after the requirement fails. */
 static void draw_timeline(struct stage *stage, struct canvas *canvas, struct rect area,
                           const struct brief_run *run)
 {

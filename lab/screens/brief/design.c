@@ -1,4 +1,4 @@
-/* The design of the open brief: opening it, changing it, taking a change back, saving it. */
+/* Manages the design for the open brief: opening, changing, undoing and saving it. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,7 +53,8 @@ void design_restart(struct model *model)
     drive_play(model, true);
 }
 
-/* The first component may be a third party's, which has nothing to edit. */
+/* Selects one of the user's own components, because the first component may be a third party's,
+ * which cannot be edited. */
 static void design_select_own_component(struct model *model)
 {
     const struct brief *brief = design_of(model)->brief;
@@ -131,7 +132,7 @@ struct cost design_monthly_cost(const struct model *model)
     return cost;
 }
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Changes ---------------------------------------------------------------------------------- */
 
 bool design_is_known(const struct design *design)
 {
@@ -149,7 +150,8 @@ static void begin_with(struct model *model, char *text)
         kept_store(model, false);
 }
 
-/* Takes `text` over.  False with the reason in model->message: the design stays. */
+/* Replaces the design and takes ownership of `text`. If the brief does not allow it, returns
+ * false with the reason in model->message and keeps the old design. */
 static bool change_to(struct model *model, char *text)
 {
     struct design *design = design_of(model);
@@ -159,7 +161,8 @@ static bool change_to(struct model *model, char *text)
         free(text);
         return false;
     }
-    if (design->before_count == UNDO_MOST) { /* the first one is the brief's own */
+    /* Drops the oldest undo entry, but keeps the brief's original at index 0. */
+    if (design->before_count == UNDO_MOST) {
         free(design->before[1]);
         memmove(design->before + 1, design->before + 2, (UNDO_MOST - 2) * sizeof *design->before);
         design->before_count--;
@@ -171,7 +174,8 @@ static bool change_to(struct model *model, char *text)
 
 bool design_do(struct model *model, const struct plan *from)
 {
-    static struct plan plan; /* a menu's goes with the world */
+    /* This is a copy, because a menu's plan is discarded with the world. */
+    static struct plan plan;
     char line[COMMAND_BYTES], said[LINE_BYTES] = "";
     plan = *from;
     if (plan.refusal) {
@@ -198,7 +202,8 @@ void design_undo(struct model *model)
     struct design *design = design_of(model);
     if (design->replays) {
         design_restart(model);
-    } else if (typed_count(model->session) || !design->before_count) { /* a fault, or nothing */
+        /* Undoes a typed fault, or has nothing to undo. */
+    } else if (typed_count(model->session) || !design->before_count) {
         building_undo(model);
     } else {
         free(design->text);
@@ -251,9 +256,10 @@ void design_save(struct model *model)
                id, path);
 }
 
-/* --- typed lines ------------------------------------------------------------------------------ */
+/* --- Typed commands --------------------------------------------------------------------------- */
 
-/* Folding passes over what it does not understand, so the language has its say first. */
+/* Returns true if a `set` or `remove` names an unknown component. Folding ignores what it does
+ * not understand, so such a command is left to the interpreter, which reports the error. */
 static bool names_nothing(struct model *model, const struct command *command)
 {
     char name[NAME_BYTES];
@@ -263,8 +269,8 @@ static bool names_nothing(struct model *model, const struct command *command)
            !component_find(model_world(model), name) && !strchr(name, '~');
 }
 
-/* A line that builds changes the design.  It is done here, so that the prompt stays open with the
- * reason of a refusal. */
+/* Applies a typed command that changes the design. This happens in the guard so that, if the
+ * change is rejected, the prompt stays open and shows the reason. Returns true in that case. */
 static bool guards(struct model *model, const char *line)
 {
     static struct plan plan;
@@ -277,7 +283,7 @@ static bool guards(struct model *model, const char *line)
         return false;
     bool adds = strcmp(command_word(&command, 0), "add") == 0 && command.count >= 5;
     if (adds && component_find(model_world(model), command_word(&command, 2)))
-        return false; /* the world says that the name is taken */
+        return false; /* The world reports that the name is taken. */
     plan_begin(&plan, model_world(model));
     if (adds && !component_find(model_world(model), command_word(&command, 4)))
         plan_line(&plan, "machine %s ram=1GiB", command_word(&command, 4));

@@ -1,4 +1,4 @@
-/* The layout of the design screen, and the overlay with the brief's text. */
+/* Lays out the design screen and the overlay that shows the brief's text. */
 #include <string.h>
 
 #include "lab/app/pictures/map.h"
@@ -19,14 +19,15 @@ const char *design_amount(struct stage *stage, uint64_t amount)
     return stage_print(stage, "%s", words);
 }
 
-/* The trials measure later, so the numbers of a slow start would seem to contradict a pass. */
+/* The trials measure after warm-up, so the numbers from a slow start would seem to contradict a
+ * pass. */
 static bool is_warming_up(const struct model *model)
 {
     return !design_of(model)->replays && model->look.now_ns < SETTLED_NS;
 }
 
-/* Whether a replay has just undone its fault.  Each component's rate then covers a different mix of
- * the outage and the recovery, so the rates would contradict each other. */
+/* Returns true if a replay has just ended its fault. Each component's rate then covers a
+ * different mix of the outage and the recovery, so the rates would contradict each other. */
 static bool is_recovering(const struct model *model, struct trial_event *event)
 {
     const struct design *design = design_of(model);
@@ -70,7 +71,8 @@ static bool is_named_by_card(const struct model *model, const struct part *host)
            strcmp(host->name, design->result.runs[finding->run].part) == 0;
 }
 
-/* The card names the host, which is the third line, but a low Redis box has only two. */
+/* Moves the host from the third line of a Redis box to the second, because the card names the
+ * host and a short box has only two lines. */
 static bool raise_host_line(const struct part *part, struct ui_box *box)
 {
     if (part->kind != KIND_STORE || box->meter.total || box->state || !box->lines[2])
@@ -107,14 +109,16 @@ static void edit_box(void *user, struct stage *stage, const struct part *part, s
         if (!raise_host_line(part, box))
             box->legend = host->name;
     }
-    if ((recovering || is_warming_up(model)) && box->meter.total) { /* It has not settled yet. */
+    /* The value is not stable yet. */
+    if ((recovering || is_warming_up(model)) && box->meter.total) {
         box->meter.used = 0;
         box->meter.value = "-";
     }
     for (int i = 0; i < UI_BOX_LINES; i++) {
         enum ui_topic topic = box->topics[i];
         if (part->kind == KIND_CLIENT && topic == UI_TOPIC_HOST) {
-            box->lines[i] = box->short_lines[i] = NULL; /* The users' host is not designed. */
+            /* The clients' host is not part of the design. */
+            box->lines[i] = box->short_lines[i] = NULL;
         } else if ((recovering || is_warming_up(model)) &&
                    (topic == UI_TOPIC_RATE || topic == UI_TOPIC_LATENCY)) {
             box->lines[i] = box->short_lines[i] = label;
@@ -132,7 +136,7 @@ static bool has_sessions(const char *design)
     return false;
 }
 
-/* Says which run the live numbers belong to, or returns NULL if that is obvious. */
+/* Returns a note about which run the live numbers belong to, or NULL if that is obvious. */
 static const char *status_note(const struct model *model)
 {
     const struct design *design = design_of(model);
@@ -220,7 +224,8 @@ static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect
 
 void view_design(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is large, and only one screen is drawn at a time. */
+    /* This is static because it is large, and only one screen is drawn at a time. */
+    static struct stage stage;
     const struct design *design = design_of(model);
     const struct map_options map = {.selected = model->selected, .hosts = true, .edit = edit_box};
     stage_take(&stage, model);

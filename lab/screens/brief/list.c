@@ -1,4 +1,6 @@
-/* The list of briefs, with what was passed and at what cost. */
+/*
+ * The screen that lists the design briefs, showing which ones the user has passed and at what cost.
+ */
 #include <stdio.h>
 
 #include "lab/app/input/keys.h"
@@ -35,7 +37,7 @@ static void listed_add(struct model *model, const char *folder, const struct bri
     kept_look(model, brief, listed);
 }
 
-/* One with an error is left out, and `why` says where that is. */
+/* Reads all briefs. A brief with an error is skipped, and `why` receives the first error. */
 static void briefs_read(struct model *model, struct text *why)
 {
     struct briefs *briefs = briefs_of(model);

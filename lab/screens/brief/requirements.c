@@ -1,4 +1,4 @@
-/* The list of a design's requirements, grouped by trial, with their verdicts. */
+/* Draws the list of a design's requirements, grouped by trial, with their verdicts. */
 #include <string.h>
 
 #include "lab/app/view/live.h"
@@ -48,7 +48,7 @@ static const char *measured(struct stage *stage, uint32_t requirement)
     char value[80] = "";
     if (!requirement) {
         struct cost cost = design_monthly_cost(stage->model);
-        /* With its currency, an amount in won would run into the budget beside it. */
+        /* With its currency, an amount in won would overlap the budget beside it. */
         if (!cost.too_large && stage->model->language == LANGUAGE_EN &&
             brief_is_in_won(design->brief))
             return stage_print(stage, "(now %s)", GROUPED(cost.month.won));
@@ -109,7 +109,8 @@ void requirements_draw(struct stage *stage, struct canvas *canvas, struct rect a
     indent = ui_min(indent, area.columns / 3);
     bool gaps = beside && count + 2 * trials <= area.rows;
     bool titles = beside && count + trials <= area.rows;
-    /* A list that does not fit follows the selection, and its last row counts the rest. */
+    /* A list that does not fit scrolls with the selection, and its last row counts the hidden
+     * entries. */
     int shown = count > area.rows ? area.rows - 1 : count;
     int first = ui_max(0, ui_min((int)design_of(model)->cursor - shown + 1, count - shown));
     int row = area.row;

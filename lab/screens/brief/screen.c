@@ -1,4 +1,4 @@
-/* The keys of the design screen and of its overlay, and both in --plain. */
+/* Handles the keys of the design screen and its overlay, and implements both in --plain mode. */
 #include "lab/screens/brief/screen.h"
 
 #include <stdio.h>
@@ -22,7 +22,7 @@ static bool has_hints(const struct model *model)
     return design_of(model)->brief && design_hint(model, 0) != NULL;
 }
 
-/* After the last hint, the first one comes again. */
+/* After the last hint, it wraps around to the first. */
 static void next_hint(struct model *model)
 {
     struct design *design = design_of(model);
@@ -40,7 +40,8 @@ static bool replays(const struct model *model)
     return design_of(model)->replays;
 }
 
-/* A change is planned on the design itself, and never on a replay with its faults. */
+/* Ends any replay, because a change must be planned on the design itself and not on a replay
+ * with its faults. */
 static void end_replay(struct model *model)
 {
     if (replays(model))
@@ -72,7 +73,7 @@ static void edit_code(struct model *model)
 
 static void remove_part(struct model *model)
 {
-    static struct plan plan; /* large, and keys come one at a time */
+    static struct plan plan; /* Static because it is large, and keys are handled one at a time. */
     end_replay(model);
     plan_remove(&plan, model_world(model), model->selected);
     for (uint32_t i = 0; i < plan.change_count && !plan.refusal; i++) {
@@ -163,7 +164,7 @@ static const struct action keys[] = {
     {"Esc", ON_LINE, {"list", "목록"}, .call = back_to_list},
     {0}};
 
-/* --- as lines --------------------------------------------------------------------------------- */
+/* --- Plain mode ------------------------------------------------------------------------------- */
 
 static void say_section(const struct model *model, enum brief_section section)
 {
@@ -240,7 +241,7 @@ const struct screen design_screen = {.name = "design",
                                      .listener = &design_listener,
                                      .lines = lines};
 
-/* --- the text --------------------------------------------------------------------------------- */
+/* --- The brief's text ------------------------------------------------------------------------- */
 
 static bool offers_known(const struct model *model)
 {

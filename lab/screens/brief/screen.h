@@ -1,4 +1,7 @@
-/* Design briefs: their list, the text of one, and the design that is built for it. */
+/*
+ * Declares the screens for design briefs: the list, a brief's text, and the design that the user
+ * builds for it.
+ */
 #ifndef LAB_SCREENS_BRIEF_SCREEN_H
 #define LAB_SCREENS_BRIEF_SCREEN_H
 
@@ -9,8 +12,8 @@ extern const struct screen briefs_screen, design_screen, reading_screen;
 #define PLACE_DESIGN  (&design_screen)
 #define PLACE_READING (&reading_screen)
 
-/* Opens the brief in this folder, with the design that was kept.  False: model->message says why.
- */
+/* Opens the brief in this folder, restoring the stored design if there is one. Returns false
+ * with the reason in model->message. */
 bool designing_open(struct model *model, const char *folder);
 
 #endif

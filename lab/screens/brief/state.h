@@ -1,6 +1,6 @@
 /*
- * The open brief and its design.  The design is a text.  Each change is folded into it and the
- * system restarts, so that what runs on the screen is exactly what the trials get.
+ * Holds the state of the open brief and its design. The design is a script. Each change is merged
+ * into it and the system restarts, so what runs on the screen is exactly what the trials get.
  */
 #ifndef LAB_SCREENS_BRIEF_STATE_H
 #define LAB_SCREENS_BRIEF_STATE_H
@@ -15,31 +15,33 @@
 #define BRIEFS_LISTED 64
 
 struct design {
-    struct brief *brief; /* NULL: none is open. */
+    struct brief *brief; /* NULL if no brief is open. */
     char *text;
     char *before[UNDO_MOST]; /* The texts that undo returns to, the newest last. */
     uint32_t before_count;
-    char *known; /* The cheaper design, once it was opened.  It does not count as the user's. */
-    char *saved; /* The text as its file has it. */
+    /* The cheaper reference design, once it has been opened. It does not count as the user's. */
+    char *known;
+    char *saved; /* The text as it was last saved to a file. */
     char saved_path[PLACE_BYTES];
     bool reopens; /* The session is closed only in order to restart it. */
-    bool changed; /* The line at the prompt has changed the design. */
+    bool changed; /* The command at the prompt has changed the design. */
 
     struct brief_result result;
-    bool tried;      /* `result` belongs to this text. */
-    uint32_t cursor; /* The selected requirement: 0 is the budget, and the brief's needs follow. */
-    bool replays;    /* The session is the trial `replayed_run`. */
+    bool tried; /* `result` belongs to this text. */
+    /* The selected requirement. 0 is the budget, and the brief's requirements follow. */
+    uint32_t cursor;
+    bool replays; /* The session is replaying the trial `replayed_run`. */
     uint32_t replayed_run;
-    uint32_t hint; /* The last hint that was opened, from 1. */
+    uint32_t hint; /* The last hint that was opened, counted from 1. */
     bool shows_hint;
-    bool reviews; /* The overlay has the text that follows a pass instead of the brief. */
+    bool reviews; /* The overlay shows the review text that follows a pass, instead of the brief. */
 };
 
 struct listed_brief {
     char folder[LINE_BYTES], title[LANGUAGES][120], asks[LANGUAGES][240];
     char intro[LANGUAGES][800], requirements[LANGUAGES][1000];
     uint32_t minutes;
-    uint64_t budget, best; /* In won, or else in cents. */
+    uint64_t budget, best; /* In won if `won` is set, and otherwise in cents. */
     bool won, begun, passed;
 };
 
@@ -59,7 +61,7 @@ static inline struct briefs *briefs_of(const struct model *model)
 }
 
 /* design.c */
-bool design_show(struct model *model, const char *script); /* Opens it as the session. */
+bool design_show(struct model *model, const char *script); /* Opens the script as the session. */
 void design_restart(struct model *model);
 bool design_do(struct model *model, const struct plan *plan);
 bool design_has_routes(const struct model *model);
@@ -67,20 +69,22 @@ void design_undo(struct model *model);
 void design_take_known(struct model *model);
 void design_save(struct model *model);
 bool design_is_known(const struct design *design);
-const char *design_hint(const struct model *model, uint32_t index); /* NULL past the last one. */
-/* The cost of the hosts on the screen, without those that the brief gives. */
+/* Returns NULL past the last hint. */
+const char *design_hint(const struct model *model, uint32_t index);
+/* Returns the cost of the hosts on the screen, excluding those that the brief provides. */
 struct cost design_monthly_cost(const struct model *model);
 extern const struct listener design_listener;
 
-/* storage.c: the progress file */
-char *kept_design(const struct model *model, const struct brief *brief); /* The caller frees it. */
+/* storage.c, which keeps designs in the progress file */
+/* The caller frees the result. */
+char *kept_design(const struct model *model, const struct brief *brief);
 void kept_look(const struct model *model, const struct brief *brief, struct listed_brief *listed);
 void kept_store(struct model *model, bool passed);
 
 /* trials.c */
 enum need_verdict { NOT_VERIFIED, PASSES, FAILS };
 enum need_verdict trials_verdict(const struct model *model, uint32_t requirement);
-/* What Enter does. */
+/* The action that Enter performs. */
 enum design_step { DESIGN_VERIFY, DESIGN_REPLAY, DESIGN_NEXT_FAILURE, DESIGN_EDIT, DESIGN_REVIEW };
 enum design_step trials_next_step(const struct model *model);
 void trials_begin(struct model *model);
@@ -102,7 +106,8 @@ void view_reading(const struct model *model, struct canvas *canvas);
 const char *design_amount(struct stage *stage, uint64_t amount);
 const char *requirements_score(struct stage *stage);
 int requirements_columns(const struct model *model);
-/* `beside`: a narrow column beside the system.  Otherwise each requirement has one wide row. */
+/* With `beside`, draws a narrow column beside the system. Otherwise each requirement has one
+ * wide row. */
 void requirements_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool beside);
 /* Takes its rows from the bottom of `body`. */
 void design_card_draw(struct stage *stage, struct canvas *canvas, struct rect *body);

@@ -1,4 +1,7 @@
-/* Designs in the progress file.  Each change is kept at once, so it survives a kill. */
+/*
+ * Stores designs in the progress file. Each change is written at once, so it survives if the
+ * program is killed.
+ */
 #include <stdio.h>
 
 #include "lab/screens/brief/state.h"

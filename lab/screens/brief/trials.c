@@ -1,4 +1,4 @@
-/* Verifies a design in slices, and replays the trial in which a requirement failed. */
+/* Verifies a design in time slices, and replays the trial in which a requirement failed. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -115,7 +115,7 @@ void trials_begin(struct model *model)
         model_tell(model, "%s", refusal);
 }
 
-/* --- the replay, which pauses at the second of the failure ------------------------------------ */
+/* --- The replay, which pauses at the moment of the failure ------------------------------------ */
 
 static uint64_t broke_ns(const struct design *design)
 {

@@ -1,4 +1,4 @@
-/* The embedded picture: the title and the clock, the picture, and the status bar. */
+/* Draws the embedded view: the title and clock, the diagram, and the status bar. */
 #include "lab/app/clock/drive.h"
 #include "lab/app/model/guide.h"
 #include "lab/app/open/home.h"
@@ -62,7 +62,7 @@ static void draw_diagrams(struct stage *stage, struct canvas *canvas, struct rec
 
 void view_embed(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct stage stage; /* Static because it is too large for the stack. */
     if (!model->session || session_state(model->session) == SESSION_FAILED) {
         ui_paragraph(canvas, ui_whole(canvas), 0, STYLE_WARN, model->message);
         return;

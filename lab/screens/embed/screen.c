@@ -1,4 +1,7 @@
-/* The embedded picture plays by itself, shows its end for a moment, and begins again. */
+/*
+ * Plays the embedded view automatically. It shows the final state for a moment and then starts
+ * over.
+ */
 #include "lab/screens/embed/screen.h"
 
 #include <string.h>
@@ -9,8 +12,8 @@
 #include "lab/tui/term/host.h"
 
 #define END_SHOWN_NS  (4 * SECOND_NS)
-#define AFTER_LAST_NS (10 * SECOND_NS) /* a run is often shared right after its fault */
-#define ROUND_MOST_S  90               /* a longer run plays faster */
+#define AFTER_LAST_NS (10 * SECOND_NS) /* A run is often shared right after its fault. */
+#define ROUND_MOST_S  90               /* A longer run is played faster. */
 
 static void world_begin(struct model *model)
 {

@@ -1,4 +1,7 @@
-/* A running world without the rest, for a blog or a slide. */
+/*
+ * The embedded screen shows a running world without the rest of the interface, for a blog or a
+ * slide.
+ */
 #ifndef LAB_SCREENS_EMBED_SCREEN_H
 #define LAB_SCREENS_EMBED_SCREEN_H
 
@@ -7,12 +10,12 @@
 extern const struct screen embed_screen;
 #define PLACE_EMBED (&embed_screen)
 
-/* It opens with a lesson's place in the list + 1; with 0 it plays the world that is open, and
- * without one it shows the message. */
+/* The screen is opened with a lesson's index plus 1. With 0, it plays the open world, or shows
+ * the message if no world is open. */
 struct embed {
-    uint64_t lesson;  /* the same */
-    uint64_t end_ns;  /* of a world; TIME_NEVER: its last line */
-    uint64_t over_ns; /* so long its end has been shown, by the wall's clock */
+    uint64_t lesson;  /* The lesson's index plus 1, or 0. */
+    uint64_t end_ns;  /* When a world's playback ends, or TIME_NEVER to end at its last line. */
+    uint64_t over_ns; /* How long the final state has been shown, in wall-clock time. */
     bool paused;
 };
 

@@ -1,4 +1,4 @@
-/* The screen of `outage explore` and of `#explore=` links. */
+/* Implements the screen for `outage explore` and for `#explore=` links. */
 #include "lab/screens/explore/screen.h"
 
 #include "lab/app/explore/arguments.h"
@@ -119,7 +119,8 @@ bool explore_open_from_request(struct model *model, const struct explore_request
     model_show_first(model, &experiment_screen);
     explore_open(model, experiment, &options);
     show_experiment_warnings(model, &position.plan);
-    /* A link may be older than the code, so its order is played as far as it is possible. */
+    /* A link may be older than the route's code, so its execution order is replayed only as far
+     * as possible. */
     if (stepper_find_impossible_move(explore_get_state(model), position.order, &error))
         error_add(&TEXT_CLEARED(model->message), &error, model->language);
     return true;

@@ -1,11 +1,11 @@
-/* An experiment that is opened on its own, where nothing is hidden. */
+/* The screen for an experiment that is opened on its own, where nothing is hidden. */
 #ifndef LAB_SCREENS_EXPLORE_SCREEN_H
 #define LAB_SCREENS_EXPLORE_SCREEN_H
 
 #include "lab/app/explore/explore.h"
 
 struct explore_request {
-    const char *name;         /* Of an experiment, a lesson or a file. */
+    const char *name;         /* The name of an experiment, a lesson or a file. */
     bool is_trusted;          /* It comes from the command line, so it may be a path. */
     const char *const *words; /* `SETTING=VALUE`, `KEY@TIME`, `FIELD=VALUE` and `question=NAME` */
     int word_count;
@@ -14,7 +14,8 @@ struct explore_request {
                              NULL. */
 };
 
-extern const struct screen experiment_screen; /* Its `open` takes the index of a built-in one. */
+/* Its `open` takes the index of a built-in experiment. */
+extern const struct screen experiment_screen;
 
 /* Opens the experiment and reads the position. Returns NULL with the reason in `why`. */
 struct experiment *explore_load_experiment(const struct explore_request *request,

@@ -1,4 +1,4 @@
-/* Draws the app, the proxy and the real server, and a meter for each connection that waits. */
+/* Draws the app, the proxy and the real server, and a meter for each waiting connection. */
 #include "lab/app/view/live.h"
 #include "lab/screens/fault_proxy/screen.h"
 #include "lab/serve/proxy/messages.h"
@@ -7,7 +7,7 @@
 #include "lab/tui/ui/table.h"
 
 #define MIN_SCALE_NS (5 * THROUGH_SECOND)
-#define LONG_WAIT_NS (100 * THROUGH_MS) /* A shorter wait is ordinary work. */
+#define LONG_WAIT_NS (100 * THROUGH_MS) /* A shorter wait is normal processing time. */
 #define SAY(en, ko)  tr(view->language, en, ko)
 
 struct proxy_view {
@@ -188,7 +188,8 @@ static void connections_draw(const struct proxy_view *view, struct canvas *canva
     for (int i = 0; i < count; i++) {
         labels[i] = stage_print(view->stage, UI_MUTED(":%-5u") "  %s", look->rows[i].from,
                                 connection_state(view, &look->rows[i]));
-        while (label_columns <= ui_width(labels[i])) /* Steps keep the meters from moving. */
+        /* Growing in steps keeps the meters from jittering. */
+        while (label_columns <= ui_width(labels[i]))
             label_columns += 8;
     }
     for (int i = 0; i < count; i++) {
@@ -230,7 +231,7 @@ static void events_draw(const struct proxy_view *view, struct canvas *canvas, st
     }
 }
 
-/* The proxy sees only bytes, so it has other fields than a simulated system. */
+/* The proxy sees only bytes, so its status fields differ from those of a simulated system. */
 static void status_draw(const struct proxy_view *view, struct canvas *canvas, struct rect *body)
 {
     const struct line_look *look = view->look;

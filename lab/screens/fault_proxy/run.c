@@ -1,4 +1,4 @@
-/* Opens the plug, and runs it on a screen or as lines.  See run.h. */
+/* Opens the fault proxy and runs it on a screen or in plain line mode. */
 #include "lab/screens/fault_proxy/run.h"
 
 #include <errno.h>

@@ -1,10 +1,10 @@
-/* `outage serve --through` as a program: on its screen, or as lines. */
+/* Runs `outage serve --through`, the fault proxy, either on its screen or in plain line mode. */
 #ifndef LAB_SCREENS_FAULT_PROXY_RUN_H
 #define LAB_SCREENS_FAULT_PROXY_RUN_H
 
 #include "lab/serve/proxy/fault_proxy.h"
 
-/* Runs until it is left; returns the exit status.  `port` 0: the plug chooses. */
+/* Runs until the user quits, and returns the exit status. If `port` is 0, the proxy chooses one. */
 int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language);
 
 #endif

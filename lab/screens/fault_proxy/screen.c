@@ -1,4 +1,4 @@
-/* The keys of the proxy's screen, and the snapshots that it draws from. */
+/* Handles the keys of the fault proxy's screen, and takes the snapshots that it is drawn from. */
 #include "lab/screens/fault_proxy/screen.h"
 
 #include <string.h>
@@ -86,7 +86,9 @@ static void time_passes(struct model *model, uint64_t elapsed_ns)
     struct plug_state *plug = plug_of(model);
     const uint64_t beat_ns = THROUGH_SECOND / BEATS_PER_SECOND;
     uint64_t before_ns = plug->time_ns;
-    (void)elapsed_ns; /* it leaves out the time of a busy computer, which the app does wait */
+    /* This omits time during which the computer was busy, but the real app waits through that
+     * too. */
+    (void)elapsed_ns;
     plug->time_ns = model->wall_ns() - plug->began_ns;
     model->redraw |= plug->time_ns / beat_ns != before_ns / beat_ns;
     if (plug->time_ns - plug->looked_ns >= THROUGH_SECOND / DRAWS_PER_SECOND)

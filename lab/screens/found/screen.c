@@ -1,4 +1,4 @@
-/* The search prompt, and the keys of its results. */
+/* Implements the search prompt, and handles the keys of the search results. */
 #include "lab/screens/found/screen.h"
 
 #include <stdio.h>
@@ -37,7 +37,8 @@ static void open_search(struct model *model, uint64_t which)
 
 static bool show_results(struct model *model, const char *query)
 {
-    static struct found results; /* The previous results stay if nothing matches. */
+    /* A separate buffer keeps the previous results if nothing matches. */
+    static struct found results;
     if (!search(model, query, &results))
         return false;
     *found_of(model) = results;

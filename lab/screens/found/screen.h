@@ -1,4 +1,4 @@
-/* The search prompt and its results. */
+/* Declares the search prompt and the screen of search results. */
 #ifndef LAB_SCREENS_FOUND_SCREEN_H
 #define LAB_SCREENS_FOUND_SCREEN_H
 

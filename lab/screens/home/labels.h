@@ -1,4 +1,4 @@
-/* The words that only the screens of this folder say. */
+/* Defines the labels that only the screens in this folder use. */
 #ifndef LAB_SCREENS_HOME_LABELS_H
 #define LAB_SCREENS_HOME_LABELS_H
 

@@ -1,4 +1,4 @@
-/* The list of lessons as lines. */
+/* Implements the home screen's list of lessons in plain line mode. */
 #include "lab/screens/home/screen.h"
 
 #include <stdio.h>
@@ -75,7 +75,7 @@ static void switch_list(struct model *model)
     say_home(model);
 }
 
-/* Opens what the line names, else says what would be right. */
+/* Opens what the input line names, or else prints what the user can type. */
 static void open_line(struct model *model, const char *line)
 {
     int64_t number = 0;
@@ -100,7 +100,8 @@ static void open_line(struct model *model, const char *line)
         plain_say(model, WORD_NO_SUCH_LESSON);
     else
         plain_say(model, WORD_PLAIN_CHOOSE);
-    if (model->screen == PLACE_HOME && model->message[0]) /* why it could not be read */
+    /* The message says why it could not be opened. */
+    if (model->screen == PLACE_HOME && model->message[0])
         printf("%s\n", model->message);
 }
 

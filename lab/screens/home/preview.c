@@ -1,4 +1,6 @@
-/* The system in home's card. See preview.h. */
+/*
+ * Runs and draws the live preview of the selected lesson or experiment in the home screen's card.
+ */
 #include "lab/screens/home/preview.h"
 
 #include <stdlib.h>
@@ -32,7 +34,8 @@ static bool is_current(const struct model *model)
     return preview_of(model)->cursor == home_of(model)->cursor + 1;
 }
 
-/* A lesson with an error has no preview. The error is shown when the user opens it. */
+/* Returns the preview's model, or NULL if it is not open. A lesson with an error has no preview,
+ * and the error is shown when the user opens the lesson. */
 static struct model *open_model(const struct model *model)
 {
     struct model *shown = preview_of(model)->model;
@@ -129,7 +132,7 @@ void preview_language(struct model *model)
 
 void preview_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct stage stage; /* Static because it is too large for the stack. */
     const struct model *shown = open_model(model);
     if (!shown)
         return;

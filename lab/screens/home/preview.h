@@ -1,7 +1,7 @@
 /*
- * The system that runs in home's card. The selected experiment, or the selected lesson's first
- * step, is open in a second model that keeps no progress, so the card hides exactly what that step
- * hides.
+ * Runs the system that the home screen's card previews. The selected experiment, or the selected
+ * lesson's first step, is opened in a second model that saves no progress, so the card hides
+ * exactly what that step hides.
  */
 #ifndef LAB_SCREENS_HOME_PREVIEW_H
 #define LAB_SCREENS_HOME_PREVIEW_H
@@ -10,16 +10,16 @@
 #include "lab/tui/canvas/canvas.h"
 
 struct preview {
-    struct model *model; /* NULL until it is first needed */
-    uint32_t cursor;     /* home.cursor + 1 of the row that was opened last */
+    struct model *model; /* NULL until it is first needed. */
+    uint32_t cursor;     /* home.cursor + 1 for the row that was opened last. */
     bool paused;
 };
 
 struct preview *preview_of(const struct model *model);
 bool preview_moves(const struct model *model);
-/* Opens the selected row if it changed, and lets time pass. */
+/* Opens the selected row if it has changed, and advances the time. */
 void preview_time(struct model *model, uint64_t elapsed_ns);
-bool preview_work(struct model *model); /* Returns true while more is due. */
+bool preview_work(struct model *model); /* Returns true while more work is pending. */
 void preview_language(struct model *model);
 void preview_close(struct model *model);
 /* Draws nothing until the selected row is open. */

@@ -1,4 +1,4 @@
-/* The keys of the home screen, and of the choice of a language before it. */
+/* Handles the keys of the home screen and of the language selection that precedes it. */
 #include "lab/screens/home/screen.h"
 
 #include <stdlib.h>
@@ -80,7 +80,8 @@ static bool has_lessons(const struct model *model)
     return home_of(model)->lesson_count > 0;
 }
 
-/* The card's button shows Enter too, so it leaves the key line to make room for Tab. */
+/* The card's button also shows Enter, so Enter can be dropped from the key bar to make room for
+ * Tab. */
 static bool has_room_for_enter(const struct model *model)
 {
     return has_lessons(model) && !home_has_book(model);
@@ -97,7 +98,8 @@ static void open_lesson(struct model *model)
     screen_enter(model, "lesson", home_of(model)->cursor);
 }
 
-/* The card has already shown the tour's first stop, so its button is that stop's button. */
+/* The card has already shown the tour's first stop, so pressing the card's button also presses
+ * that stop's button. */
 static void continue_opening_tour(struct model *model)
 {
     open_lesson(model);
@@ -203,9 +205,9 @@ static const struct listener listener = {.restored = home_restore_view,
                                          .time = preview_time,
                                          .work = preview_work};
 
-/* --- a file ----------------------------------------------------------------------------------- */
+/* --- Opening a file --------------------------------------------------------------------------- */
 
-/* A file, or the name of a world. */
+/* Opens the typed file path or world name. */
 static bool open_typed(struct model *model)
 {
     char path[PLACE_BYTES];
@@ -216,7 +218,8 @@ static bool open_typed(struct model *model)
     bool opened = world && model_open_file(model, world);
     if (opened)
         model_start_system(model);
-    if (!world && host_is_page() && error.id == ERROR_NO_PLACE) { /* it has no `outage list` */
+    /* The web build has no `outage list`. */
+    if (!world && host_is_page() && error.id == ERROR_NO_PLACE) {
         say_drop(model);
     } else if (!world) {
         text_clear(&why);
@@ -294,7 +297,7 @@ const struct screen home_screen = {.name = "home",
 
 static void language_step(struct model *model, int by)
 {
-    (void)by; /* there are two */
+    (void)by; /* There are only two languages. */
     model_set_language(model, model->language == LANGUAGE_KO ? LANGUAGE_EN : LANGUAGE_KO);
 }
 

@@ -1,4 +1,6 @@
-/* The first screens: the language, and the list of lessons. */
+/*
+ * Declares the first screens: the language selection and the home screen with its list of lessons.
+ */
 #ifndef LAB_SCREENS_HOME_SCREEN_H
 #define LAB_SCREENS_HOME_SCREEN_H
 
@@ -11,7 +13,7 @@ extern const struct screen home_screen, language_screen, file_field;
 
 void view_home(const struct model *model, struct canvas *canvas);
 void view_language(const struct model *model, struct canvas *canvas);
-void home_ask_language(struct model *model); /* before home, at the first start */
+void home_ask_language(struct model *model); /* Shown before home on the first start. */
 enum plain_way home_lines(struct model *model);
 
 #endif

@@ -1,11 +1,14 @@
-/* The Replication tab of a Redis Cluster: its masters with their slots, and its failure detection.
+/*
+ * Draws the Replication tab for a Redis Cluster, which shows its masters with their slots, and its
+ * failure detection.
  */
 #include "lab/screens/inspector/tab.h"
 #include "sim/redis/cluster_view.h"
 
 enum { MAX_MASTERS = 256, MAX_MASTERS_IN_PICTURE = 6, PICTURE_ROWS = 4 };
 
-/* Returns a node that is stopped or suspected, and prefers a master with a replica.  0: none. */
+/* Returns a node that is stopped or suspected of failure, preferring a master with a replica, or
+ * 0 if there is none. */
 static uint32_t troubled_node(const struct world *world)
 {
     uint32_t found = 0;

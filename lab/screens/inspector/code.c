@@ -1,4 +1,7 @@
-/* The Code tab: the routes of a server or a worker, which keys edit while the system runs. */
+/*
+ * Implements the Code tab, in which the user edits the routes of a server or a worker while the
+ * system runs.
+ */
 #include "lab/app/building/building.h"
 #include "lab/app/menus/menu.h"
 #include "lab/app/view/code.h"
@@ -9,7 +12,7 @@ static const struct world *running_world(const struct model *model)
     return model_world(model);
 }
 
-/* A changed design is built again, which may give the process another id. */
+/* A changed design is rebuilt, which may give the process a different ID. */
 static void follow_selection(struct model *model)
 {
     if (inspected(model))

@@ -1,4 +1,7 @@
-/* The Delivery tab: the route of one chat message, and which members of its room received it. */
+/*
+ * Implements the Delivery tab, which shows the route of one chat message and which members of its
+ * room received it.
+ */
 #include "lab/app/history/rooms.h"
 #include "lab/screens/inspector/tab.h"
 
@@ -78,8 +81,8 @@ static const char *member_text(struct stage *stage, const struct delivery *deliv
     return PRINT("user %-3u %s", "%4u번 %s", delivery->room->seats.first + member, text);
 }
 
-/* Draws the members on one server, of whom those who missed the message or got it late are first.
- */
+/* Draws the members on one server, starting with those who missed the message or received it
+ * late. */
 static void draw_server(struct stage *stage, struct canvas *canvas, struct rect *area,
                         const struct delivery *delivery, uint32_t server, int max_rows)
 {

@@ -1,4 +1,4 @@
-/* Layout and text helpers of the inspector's tabs. */
+/* Provides the layout and text helpers for the inspector's tabs. */
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
@@ -142,9 +142,10 @@ int limits_read(struct stage *stage, const struct part *part, bool all,
         const struct part *owner = limit->of_host ? host : part;
         const struct figure *used = owner ? look_figure_of(look, owner, limit->metric) : NULL;
         const char *label = limit->label[stage->model->language];
-        /* A server accepts several spellings of its connection limit. */
+        /* A server has several parameter names for its connection limit. */
         bool repeats = count && strcmp(meters[count - 1].label, label) == 0;
-        /* The tab with all limits counts the threads itself, at another instant than the look. */
+        /* The tab that shows all limits counts the threads itself, at a different instant from
+         * the snapshot. */
         repeats = repeats || (all && strcmp(limit->metric, "threads_busy") == 0);
         if (!used || repeats || !(all || limit->main) || count == MAX_LIMITS)
             continue;

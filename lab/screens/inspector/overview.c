@@ -1,4 +1,4 @@
-/* The Overview tab: a component's settings, metrics and log. */
+/* Implements the Overview tab, which shows a component's settings, metrics and log. */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -71,7 +71,7 @@ static const char *host_sentence(struct stage *stage, const struct part *part)
 /* --- settings --------------------------------------------------------------------------------- */
 
 struct settings {
-    unsigned order[MAX_SETTINGS]; /* The changed ones come first. */
+    unsigned order[MAX_SETTINGS]; /* Changed settings come first. */
     int count, changed, selected;
 };
 
@@ -130,7 +130,8 @@ static void draw_settings(struct stage *stage, struct canvas *canvas, struct rec
                    stage->model->language);
 }
 
-/* The description of a switch says what it does when it is on, whatever its value is. */
+/* The description of a boolean setting says what it does when it is on, regardless of its
+ * current value. */
 static const char *description(struct stage *stage, const struct parameter *parameter)
 {
     const char *text = SAY(parameter->en, parameter->ko);
@@ -285,7 +286,8 @@ static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
     struct settings all;
     settings_read(stage->model, part, &all);
     const struct look *look = stage->looks[0];
-    const char *detail = host_sentence(stage, part), *state; /* It also lists the other faults. */
+    /* The detail also mentions other processes that have a fault. */
+    const char *detail = host_sentence(stage, part), *state;
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
         if (detail && !part->up && other->machine != part->machine && !other->hides &&
             catalog[other->kind]->process && (state = stage_state(stage, 0, other)))
@@ -344,7 +346,8 @@ static void change_setting(struct model *model)
         menu_open_setting(model, parameter->name);
 }
 
-/* Proposes the selected setting as B's change.  A switch is proposed with its other value. */
+/* Proposes the selected setting as the change for variant B. A boolean setting is proposed with
+ * its opposite value. */
 static void compare_setting(struct model *model)
 {
     const struct parameter *parameter = selected_setting(model);

@@ -11,7 +11,7 @@ enum { TIME_COLUMNS = 9, STATE_COLUMNS = 12, ARRIVAL_COLUMNS = 16, NOTE_COLUMNS 
 struct diagram {
     struct stage *stage;
     const struct ladder_side *side;
-    const struct ladder_row *response; /* The mark of the response's arrival, or NULL. */
+    const struct ladder_row *response; /* The row that marks the response's arrival, or NULL. */
     int time_end, left, right;         /* The columns of the times and of the two lifelines. */
     bool has_states, has_cursor;
 };
@@ -36,7 +36,7 @@ static const struct ladder_row *response_of(const struct ladder_scene *scene)
     return NULL;
 }
 
-/* Two ends on one host are named by their components. */
+/* Returns the host's name, or the component's name if both ends are on one host. */
 static const char *end_name(const struct ladder_side *side, bool right)
 {
     const struct ladder_scene *scene = &side->scene;

@@ -1,4 +1,7 @@
-/* The keys of the Packets tab, which select a connection, a request and a packet, and drop one. */
+/*
+ * Handles the keys of the Packets tab, which select a connection, a request and a packet, and can
+ * drop that packet.
+ */
 #include "lab/app/clock/drive.h"
 #include "lab/app/commands/command.h"
 #include "lab/app/history/ladders.h"

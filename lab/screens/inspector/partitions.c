@@ -1,4 +1,7 @@
-/* The Partitions tab: the leader and ISR of each Kafka partition, and each consumer group's lag. */
+/*
+ * Implements the Partitions tab, which shows the leader and ISR of each Kafka partition, and each
+ * consumer group's lag.
+ */
 #include "lab/screens/inspector/tab.h"
 #include "sim/kafka/partition_view.h"
 

@@ -1,4 +1,7 @@
-/* The Queue tab: the brokers and workers of a RabbitMQ queue, and which messages each one holds. */
+/*
+ * Implements the Queue tab, which shows the brokers and workers of a RabbitMQ queue and the
+ * messages that each one holds.
+ */
 #include "lab/app/diagram/system.h"
 #include "lab/screens/inspector/tab.h"
 #include "lab/session/snapshot/metric_history.h"
@@ -75,7 +78,7 @@ static const char *headline(struct stage *stage, const struct queue_state *queue
                  stage_count(stage, ready / -growth));
 }
 
-/* Describes what became of the messages of a worker that stopped, or returns NULL. */
+/* Describes what happened to the messages of a worker that stopped, or returns NULL. */
 static const char *orphaned(struct stage *stage, const struct queue_state *queue,
                             const struct part *worker)
 {
@@ -104,7 +107,8 @@ static const char *orphaned(struct stage *stage, const struct queue_state *queue
                        worker->name, GROUPED(left.lost));
 }
 
-/* The selected worker's fate comes first, then any worker's, and then a change of order. */
+/* Describes the messages of a stopped worker, preferring the selected one, and then any
+ * reordering caused by redelivery. */
 static const char *detail(struct stage *stage, const struct queue_state *queue)
 {
     struct queue_message messages[MAX_MESSAGES];
@@ -253,7 +257,7 @@ static void step_member(struct model *model, int by)
     inspector_of(model)->cursor = 0;
 }
 
-/* Moves the cursor, and returns the write of the selected message or 0. */
+/* Moves the cursor, and returns the write number of the selected message, or 0. */
 static uint64_t select_message(struct model *model, int by)
 {
     struct queue_state queue;

@@ -1,8 +1,12 @@
-/* The Collision tab: pairs of requests that made data wrong, one pair at a time. */
+/*
+ * Implements the Collision tab, which shows the pairs of requests whose interleaving caused a data
+ * anomaly, one pair at a time.
+ */
 #include "lab/app/model/variants.h"
 #include "lab/screens/inspector/tab.h"
 
-/* Finding a row without its event takes a scan, so the snapshot's figures are used for that. */
+/* Finding a row without its event requires a scan, so the snapshot's metrics are used for that
+ * anomaly. */
 static bool applies(const struct model *model, const struct part *part)
 {
     (void)part;
@@ -20,7 +24,7 @@ static void open_tab(struct model *model, const struct part *part)
                         "");
 }
 
-/* The list is taken again, because the clock may have moved since the tab was opened. */
+/* The list is read again, because the clock may have advanced since the tab was opened. */
 static void step(struct model *model, int by)
 {
     struct collision_view *view = &inspector_of(model)->collisions;

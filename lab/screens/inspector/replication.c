@@ -1,4 +1,7 @@
-/* The Replication tab: how far each replica is behind, and which master each Sentinel reports. */
+/*
+ * Implements the Replication tab, which shows each replica's lag and which master each Sentinel
+ * reports.
+ */
 #include <string.h>
 
 #include "lab/screens/inspector/tab.h"
@@ -134,7 +137,7 @@ static void fill_change(struct stage *stage, const struct sentinel_story *story,
                       component_label(stage, row->at[i].vote), row->at[i].epoch);
 }
 
-/* The first row is the present, and the changes follow from the newest to the oldest. */
+/* The first row is the current state, and the changes follow from the newest to the oldest. */
 static void draw_sentinels(struct stage *stage, struct canvas *canvas, struct rect area,
                            const struct sentinel_story *now, int changes)
 {

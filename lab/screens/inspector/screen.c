@@ -1,4 +1,4 @@
-/* The inspector's frame, and the keys that switch between its tabs and components. */
+/* Draws the inspector's frame, and handles the keys that switch between its tabs and components. */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -39,12 +39,13 @@ static const struct tab *const tabs[INSPECT_TABS] = {
     &overview_tab, &threads_tab,     &queue_tab,   &partitions_tab, &delivery_tab, &packets_tab,
     &trace_tab,    &replication_tab, &connect_tab, &code_tab,       &collision_tab};
 
-/* No terminal sends these keys.  They let a click on a tab name it. */
+/* No terminal sends these keys. They identify which tab was clicked. */
 static const char *const click_keys[INSPECT_TABS] = {"Ctrl-0", "Ctrl-1", "Ctrl-2", "Ctrl-3",
                                                      "Ctrl-4", "Ctrl-5", "Ctrl-6", "Ctrl-7",
                                                      "Ctrl-8", "Ctrl-9", "Ctrl-:"};
 
-/* A trace can be opened from a component that does not offer the tab, and then it stays. */
+/* A trace can be opened from a component that does not offer the Trace tab, in which case the
+ * tab stays visible. */
 static bool applies(const struct model *model, enum inspector_tab tab)
 {
     const struct part *part = inspected(model);

@@ -1,4 +1,4 @@
-/* What the inspector's tabs share. */
+/* Declares the interface of the inspector's tabs, and the state and helpers that they share. */
 #ifndef LAB_SCREENS_INSPECTOR_TAB_H
 #define LAB_SCREENS_INSPECTOR_TAB_H
 
@@ -18,10 +18,11 @@ struct tab {
     void (*open)(struct model *model, const struct part *part); /* May be NULL. */
     void (*draw)(struct stage *stage, struct canvas *canvas, struct rect area,
                  const struct part *part);
-    void (*step)(struct model *model, int by); /* NULL scrolls. */
-    bool pauses;     /* It shows single events, so it stops the clock and has no fault bar. */
-    bool has_hiding; /* It hides single values.  Other tabs stay empty while any is hidden. */
-    bool edits;      /* Its keys edit code, so it has no fault bar. */
+    void (*step)(struct model *model, int by); /* If it is NULL, the tab scrolls. */
+    bool pauses; /* It shows single events, so it stops the clock and has no fault bar. */
+    /* It hides individual values itself. Other tabs stay empty while any value is hidden. */
+    bool has_hiding;
+    bool edits; /* Its keys edit code, so it has no fault bar. */
 };
 
 extern const struct tab overview_tab, threads_tab, queue_tab, partitions_tab, delivery_tab,
@@ -32,12 +33,12 @@ extern const struct action overview_keys[], queue_keys[], delivery_keys[], packe
 struct inspector {
     enum inspector_tab tab;
     enum inspector_tab traced_from; /* Esc returns to this tab from a trace, unless it is 0. */
-    bool resumes;                   /* A tab paused the clock, which runs on after that tab. */
-    uint32_t cursor;                /* The selected setting or message. */
-    uint32_t scroll_below, variant_below; /* These restore the screen below. */
+    bool resumes;    /* A tab paused the clock, which resumes when the user leaves that tab. */
+    uint32_t cursor; /* The selected setting or message. */
+    uint32_t scroll_below, variant_below; /* Saved to restore the underlying screen. */
     char selected_below[NAME_BYTES];
 
-    uint64_t write, typed; /* The write that is traced, and the number in the field. */
+    uint64_t write, typed; /* The traced write, and the number typed in the field. */
     uint64_t traced_ns;
     bool has_trace;
     struct write_trace trace;
@@ -77,7 +78,7 @@ void draw_caption(struct canvas *canvas, struct rect *area, const char *headline
 void draw_table(struct canvas *canvas, struct rect *area, const struct ui_table *table);
 /* Draws text at the bottom of the area, and removes its rows. */
 void draw_footnote(struct canvas *canvas, struct rect *area, const char *text);
-/* Draws the last minute of a metric as a chart, if the area is high enough. */
+/* Draws the last minute of a metric as a chart, if the area is tall enough. */
 void draw_history(struct stage *stage, struct canvas *canvas, struct rect area, const char *title,
                   struct ui_series series, uint64_t step_ns);
 
@@ -92,7 +93,8 @@ const char *figure_text(struct stage *stage, const struct part *part, const char
 struct track;
 struct ui_series track_series(const struct look *look, const struct track *track,
                               int64_t values[HISTORY_SAMPLES]);
-/* How much a metric of the kind's `over_time` grew in the last second.  False: it is unknown. */
+/* Computes how much a metric in the kind's `over_time` grew in the last second. Returns false if
+ * that is unknown. */
 bool metric_rate(const struct look *look, const struct part *part, const char *metric,
                  int64_t *per_second);
 

@@ -1,4 +1,4 @@
-/* The Threads tab: a server's limits, its threads, its heap and its throughput. */
+/* Implements the Threads tab, which shows a server's limits, threads, heap and throughput. */
 #include "lab/app/history/trails.h"
 #include "lab/screens/inspector/tab.h"
 
@@ -21,7 +21,8 @@ static const char *headline(struct stage *stage, const struct part *server,
                  stage_count(stage, (int64_t)lanes->count));
 }
 
-/* The status bar counts at the clients, so exact rates would seem to contradict it. */
+/* Rounds a rate to two significant digits. The status bar measures at the clients, so exact
+ * rates would seem to contradict it. */
 static const char *rounded(struct stage *stage, int64_t rate)
 {
     int64_t unit = 1;

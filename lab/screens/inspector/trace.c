@@ -1,4 +1,7 @@
-/* The Write trace tab: every step of one write, from the client to the disk or to its loss. */
+/*
+ * Implements the Write trace tab, which shows every step of one write, from the client to the disk
+ * or to its loss.
+ */
 #include "lab/app/model/variants.h"
 #include "lab/screens/inspector/tab.h"
 #include "sim/net/sql.h"
@@ -92,7 +95,8 @@ static const char *headline(struct stage *stage, const struct inspector *inspect
                  stage_value(stage, UNIT_DURATION, (int64_t)(durable->time_ns - acked->time_ns)));
 }
 
-/* The table has no row for the time that a server spends on a write, so a long one is named. */
+/* The table has no row for the time that a server spends on a write, so this sentence reports it
+ * if it is long. */
 static const char *execution_time(struct stage *stage, const struct write_trace *trace)
 {
     const struct write_step *applied = first_step(trace, APPLIED);

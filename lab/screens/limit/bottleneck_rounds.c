@@ -1,4 +1,7 @@
-/* The searches of the screen: what is searched, in slices, and when a step is shown. */
+/*
+ * Runs the searches of the "Find the limit" screen: builds their scripts, advances them in time
+ * slices, and decides when each run is shown.
+ */
 #include "lab/screens/limit/bottleneck_rounds.h"
 
 #include <stdio.h>
@@ -18,7 +21,7 @@
 #define STEP_SHOWN_NS (450 * MS_NS)
 #define REDRAW_NS     (SECOND_NS / DRAWS_PER_SECOND)
 
-/* --- what is searched ------------------------------------------------------------------------- */
+/* --- Starting and ending searches ------------------------------------------------------------- */
 
 static void goals_write(FILE *out, const char *script)
 {
@@ -28,7 +31,8 @@ static void goals_write(FILE *out, const char *script)
             fprintf(out, "%.*s\n", (int)line.bytes, line.text);
 }
 
-/* The parts as they are now, what was moved, and the goals of the file.  The caller frees it. */
+/* Returns a script with the components as they are now, the fixes so far, and the goals. The
+ * caller frees it. */
 static char *script_write(struct model *model, const struct limit_changes *moved, size_t *bytes)
 {
     char *script = NULL, *recipe = world_writer_write(model->session, twins_focus(model), true);
@@ -40,7 +44,7 @@ static char *script_write(struct model *model, const struct limit_changes *moved
         fprintf(out, "set %s%s\n", moved->list[i].part, pair);
     }
     const char *goal = walk_of(model)->goal;
-    if (!*goal && !model->guide) /* Those of a lesson are about its fault. */
+    if (!*goal && !model->guide) /* A lesson's goals are about its fault, so they do not apply. */
         goals_write(out, model->script);
     for (int length; *(goal += strspn(goal, ", ")); goal += length) {
         length = (int)strcspn(goal, ",");
@@ -51,7 +55,7 @@ static char *script_write(struct model *model, const struct limit_changes *moved
     return script;
 }
 
-/* The answer for the world itself, with no wall moved, is kept for the next search. */
+/* Saves the result for the system without fixes, for comparison with the next search. */
 static void answer_keep(struct walk *walk)
 {
     if (walk->search && !walk->round && walk_limit(walk))
@@ -115,7 +119,7 @@ bool walk_open(struct model *model)
     return search_open(model, &walk_of(model)->moved, 0);
 }
 
-/* False: there is no room for it. */
+/* Returns false if there is no room for the change. */
 static bool change_merge(struct limit_changes *all, const struct limit_change *change)
 {
     for (uint32_t i = 0; i < all->count; i++) {
@@ -200,7 +204,7 @@ void walk_forget(struct model *model)
     walk_of(model)->last = walk_of(model)->before = (struct walk_answer){0};
 }
 
-/* --- what is shown ---------------------------------------------------------------------------- */
+/* --- What the screen shows -------------------------------------------------------------------- */
 
 bool walk_has_unseen_run(const struct walk *walk)
 {
@@ -303,7 +307,7 @@ const struct limit_brief *walk_before(const struct walk *walk)
     return changed ? &walk->before.brief : NULL;
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- Time ------------------------------------------------------------------------------------- */
 
 static bool is_on(const struct model *model)
 {
@@ -331,7 +335,8 @@ bool walk_moves(const struct model *model)
             walk_shown_load(walk) != walk->specimen.load);
 }
 
-/* "Enter does nothing here" is true only until the answer is there. */
+/* Clears the message when the result arrives, because "Enter does nothing here" is no longer
+ * true then. */
 static void notice_end(struct model *model, bool was_answered)
 {
     if (!was_answered && walk_is_answered(walk_of(model)))
@@ -383,7 +388,8 @@ void walk_time(struct model *model, uint64_t elapsed_ns)
     model->redraw |= preview_world_time(&walk->specimen, elapsed_ns);
 }
 
-/* The search begins while people still guess, but nothing of it is shown until they are done. */
+/* The search starts while users are still guessing, but nothing is shown until they have
+ * finished. */
 bool walk_work(struct model *model)
 {
     struct walk *walk = walk_of(model);

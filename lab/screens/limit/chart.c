@@ -1,4 +1,4 @@
-/* The chart of the runs against their load.  See chart.h. */
+/* Draws the chart of the runs against their load. See chart.h. */
 #include "lab/screens/limit/chart.h"
 
 #include <string.h>
@@ -10,7 +10,8 @@
 
 #define GUTTER    8
 #define INTERVALS 3
-#define MAX_REACH 8 /* A guess that is further from every run is pinned to the end of the axis. */
+/* A guess that is off from every run by more than this factor is pinned to the end of the axis. */
+#define MAX_REACH 8
 
 struct plot {
     struct stage *stage;
@@ -18,16 +19,16 @@ struct plot {
     const struct walk *walk;
     struct rect area; /* From the top gridline to the row above the x axis. */
     int marker_row;
-    double low, high;    /* octaves of the load */
+    double low, high;    /* The range of the x axis, as log2 of the load. */
     bool shows_resource; /* The bars are the utilization of `resource` instead of the p99. */
     enum resource_type resource;
-    int intervals;      /* Between the gridlines. */
+    int intervals;      /* The number of intervals between the gridlines. */
     int64_t step, goal; /* In percent or in nanoseconds.  A goal of 0 has no line. */
     const struct limit_tried *runs[LIMIT_TRIED_MAX];
     int columns[LIMIT_TRIED_MAX], count;
 };
 
-/* log2, bit by bit, because the program does not always link the math library. */
+/* Computes log2 bit by bit, because the program does not always link the math library. */
 static double octaves(uint64_t load)
 {
     double rest = load ? (double)load : 1, result = 0, bit = 1;
@@ -84,7 +85,7 @@ static void scale(struct plot *plot)
     for (int i = 0; i < plot->count; i++) {
         if (plot->runs[i]->held && plot->runs[i]->judged.p99_ns > slowest_ns)
             slowest_ns = plot->runs[i]->judged.p99_ns;
-        /* Runs near the limit differ by less than a column, and move apart. */
+        /* Runs near the limit differ by less than a column, so they are spread apart. */
         plot->columns[i] =
             ui_min(ui_max(column_of(plot, plot->runs[i]->load), i ? plot->columns[i - 1] + 1 : 0),
                    plot->area.column + plot->area.columns - plot->count + i);
@@ -219,7 +220,7 @@ static void annotate(const struct plot *plot, const int *tops)
     if (plot->goal)
         label(plot, plot->area.row + plot->area.rows / INTERVALS, plot->area.column + 2, STYLE_WARN,
               tr(language, "goal", "목표"));
-    /* The selected run has the next claim on room, and a low chart has room for no other. */
+    /* The selected run is labelled first, and a low chart has no room for other labels. */
     for (int pass = 0; pass < 1 + (plot->area.rows > INTERVALS); pass++)
         for (int i = 0; i < plot->count; i++) {
             const struct limit_tried *run = plot->runs[i];
@@ -230,7 +231,7 @@ static void annotate(const struct plot *plot, const int *tops)
             int row = ui_max(tops[i] - 1, plot->area.row + 1), column = plot->columns[i];
             if (run->load == walk_limit(plot->walk) && plot->area.rows > INTERVALS)
                 text = stage_print(stage, tr(language, "%s at the limit", "한계에서 %s"), text);
-            else if (!pass) /* The label may touch another bar as well, so it names its own. */
+            else if (!pass) /* The label may touch another bar too, so it includes the load. */
                 text = stage_print(stage, "%s: %s",
                                    findings_short_load(stage, plot->walk, run->load), text);
             if (pass)

@@ -1,4 +1,7 @@
-/* Latency or a resource's utilization against load: one bar for each run, on a logarithmic axis. */
+/*
+ * Plots latency or a resource's utilization against load, with one bar for each run on a
+ * logarithmic axis.
+ */
 #ifndef LAB_SCREENS_LIMIT_CHART_H
 #define LAB_SCREENS_LIMIT_CHART_H
 

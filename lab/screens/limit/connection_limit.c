@@ -1,4 +1,4 @@
-/* See connection_limit.h. */
+/* Raises configured connection limits to their ceilings. See connection_limit.h. */
 #include "lab/screens/limit/connection_limit.h"
 
 #include <stdint.h>

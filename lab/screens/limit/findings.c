@@ -1,4 +1,4 @@
-/* The words of the search for a limit.  See findings.h. */
+/* Formats the results of the capacity search. See findings.h. */
 #include "lab/screens/limit/findings.h"
 
 #include <stdlib.h>
@@ -138,7 +138,8 @@ void findings_tell(const struct model *model, struct text *to)
     stage_take(&stage, model);
     struct guess_verdict verdict = findings_verdict(&stage, walk);
     const char *wall = limit_result(walk->search)->walls[0].words[model->language];
-    if (model->slices && walk_limit(walk) && *wall) { /* The screen behind has the exact number. */
+    /* The screen behind the overlay shows the exact number. */
+    if (model->slices && walk_limit(walk) && *wall) {
         text_printf(to,
                     tr(model->language, "The limit is %s. Bottleneck: %s.",
                        "한계는 %s이고, 병목은 %s입니다."),

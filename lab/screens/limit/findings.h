@@ -1,11 +1,11 @@
-/* The words of the search for a limit, for the screen and for --plain. */
+/* Formats the results of the capacity search, for the screen and for --plain. */
 #ifndef LAB_SCREENS_LIMIT_FINDINGS_H
 #define LAB_SCREENS_LIMIT_FINDINGS_H
 
 #include "lab/app/view/frame_context.h"
 #include "lab/screens/limit/bottleneck_rounds.h"
 
-/* "4,000 requests/s" and "4,000/s" */
+/* Format a load as "4,000 requests/s" and as "4,000/s". */
 const char *findings_load(struct stage *stage, const struct walk *walk, uint64_t load);
 const char *findings_short_load(struct stage *stage, const struct walk *walk, uint64_t load);
 const char *findings_unit(const struct walk *walk, enum language language); /* "requests/s" */
@@ -23,9 +23,9 @@ struct guess_verdict {
 };
 struct guess_verdict findings_verdict(struct stage *stage, const struct walk *walk);
 
-/* The whole result as text. */
+/* Appends the whole result as text. */
 void findings_tell(const struct model *model, struct text *to);
-/* Says why the lowest failing load fails. */
+/* Appends the reason why the lowest failing load fails. */
 void findings_failure_add(struct text *to, struct stage *stage, const struct walk *walk);
 
 #endif

@@ -1,4 +1,4 @@
-/* Guesses of a limit, as people type them.  See guesses.h. */
+/* Parses typed guesses of a limit. See guesses.h. */
 #include "lab/screens/limit/guesses.h"
 
 #include <stdio.h>
@@ -20,7 +20,7 @@ bool limit_guesses_number(const char *words, int64_t *number)
     return lesson_guess_number(bare, number) && *number > 0 && *number <= BET_LARGEST;
 }
 
-/* Whole letters, as many as have room. */
+/* Truncates the name to the whole UTF-8 characters that fit. */
 static void name_set(struct bet *bet, const char *name, size_t bytes)
 {
     bet->writer[0] = 0;
@@ -43,7 +43,7 @@ static bool bet_read(struct bet *bet, const char *words)
     return true;
 }
 
-/* A guess ends at a comma that a space follows, because any other comma groups digits. */
+/* A guess ends at a comma followed by a space, because any other comma groups digits. */
 static size_t bet_length(const char *words)
 {
     size_t length = 0;

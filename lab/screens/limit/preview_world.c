@@ -1,4 +1,4 @@
-/* The world in the picture of the search.  See preview_world.h. */
+/* Runs the world that the capacity search shows in its picture. See preview_world.h. */
 #include "lab/screens/limit/preview_world.h"
 
 #include <stdlib.h>
@@ -9,8 +9,9 @@
 #include "lab/session/snapshot/metric_history.h"
 
 #define SCRIPT_BYTES (1u << 20)
-#define WARM_NS      (2 * SECOND_NS)  /* rates count the last second */
-#define RUNS_NS      (60 * SECOND_NS) /* a world that is overloaded grows without end */
+#define WARM_NS      (2 * SECOND_NS) /* Warm-up time, because rates cover the last second. */
+/* The run is limited, because an overloaded world grows without bound. */
+#define RUNS_NS (60 * SECOND_NS)
 
 static bool hides_nothing(void *user, const char *metric)
 {
@@ -57,7 +58,7 @@ static struct session *session_at(struct preview_world *specimen, const struct l
     return session;
 }
 
-/* How long the people of the client take to connect. */
+/* Returns how long the client's users take to connect. */
 static uint64_t connecting_ns(struct session *session, const char *client)
 {
     struct look *look = calloc(1, sizeof *look);
@@ -120,7 +121,8 @@ bool preview_world_work(struct preview_world *specimen)
     if (!preview_world_runs(specimen) || session_now(specimen->session) >= specimen->goal_ns)
         return false;
     session_advance(specimen->session, specimen->goal_ns, TASK_EVENTS);
-    if (session_state(specimen->session) == SESSION_FAILED) /* it is full */
+    /* The session has failed, for example because the world reached a size limit. */
+    if (session_state(specimen->session) == SESSION_FAILED)
         specimen->end_ns = 0;
     bool warm = session_now(specimen->session) >= specimen->goal_ns;
     if (!preview_world_runs(specimen) || (warm && !specimen->ready))

@@ -1,4 +1,4 @@
-/* A world of its own that runs at one load, for the picture: the open world stays as it is. */
+/* Runs a separate world at a fixed load for the picture, so that the open world is not changed. */
 #ifndef LAB_SCREENS_LIMIT_PREVIEW_WORLD_H
 #define LAB_SCREENS_LIMIT_PREVIEW_WORLD_H
 
@@ -6,22 +6,26 @@
 #include "lab/session/snapshot/look.h"
 
 struct preview_world {
-    struct session *session; /* NULL: none runs */
+    struct session *session; /* NULL if no world is running. */
     uint64_t load;
-    uint64_t goal_ns, end_ns; /* it hurries until all are connected; then it follows the wall */
-    uint64_t since_ns;        /* of the wall's time, since the last beat */
+    /* The time to advance to, and the time to stop. The world fast-forwards until all clients
+     * are connected, and then follows the wall clock. */
+    uint64_t goal_ns, end_ns;
+    uint64_t since_ns; /* Wall-clock time since the last animation beat. */
     unsigned beat;
     struct look look;
-    bool ready; /* `look` has figures. */
+    bool ready; /* `look` holds a valid snapshot. */
 };
 
-/* Nothing changes if it already has this load, and a load of 0 closes it.  `fix` may be NULL. */
+/* Does nothing if the world already has this load. A load of 0 closes the world. `fix` may be
+ * NULL. */
 void preview_world_open(struct preview_world *specimen, const struct limit_search *search,
                         uint64_t load, const struct limit_changes *fix);
 void preview_world_close(struct preview_world *specimen);
 bool preview_world_runs(const struct preview_world *specimen);
 bool preview_world_time(struct preview_world *specimen,
-                        uint64_t elapsed_ns);            /* true: the picture is another one */
-bool preview_world_work(struct preview_world *specimen); /* one slice; false: nothing was due */
+                        uint64_t elapsed_ns); /* Returns true if the picture needs a redraw. */
+/* Runs one time slice. Returns false if no work was due. */
+bool preview_world_work(struct preview_world *specimen);
 
 #endif

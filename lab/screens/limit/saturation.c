@@ -1,4 +1,4 @@
-/* See saturation.h. */
+/* Chooses the resource that the limit chart plots instead of the latency. See saturation.h. */
 #include "lab/screens/limit/saturation.h"
 
 #include <assert.h>

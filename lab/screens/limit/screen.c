@@ -1,4 +1,7 @@
-/* The key m and the line `limit` open this screen; its keys, and the field for a guess. */
+/*
+ * Implements the keys and the guess field of the "Find the limit" screen, which the `m` key and the
+ * `limit` command open.
+ */
 #include "lab/screens/limit/screen.h"
 
 #include <string.h>
@@ -15,12 +18,13 @@
 #include "lab/tui/ui/text.h"
 #include "lab/session/language/script.h"
 
-#define VALUE_COLUMN    21 /* where the second cell of a row of the result starts */
+#define VALUE_COLUMN    21 /* The column at which the second cell of a result row starts. */
 #define OVERLAY_MARGINS 16
 
-/* --- opening and leaving ---------------------------------------------------------------------- */
+/* --- Opening and leaving ---------------------------------------------------------------------- */
 
-/* A lesson has asked all its questions when it comes to Vary. */
+/* Returns whether a search cannot reveal a lesson's answer. A lesson has asked all its questions
+ * once it reaches Vary. */
 static bool gives_nothing_away(const struct model *model)
 {
     return model->session && !session_hides(model->session) &&
@@ -32,7 +36,7 @@ static bool has_load(const struct model *model)
     return look_user(&model->look) && !model->ports_open;
 }
 
-/* NULL: it can be searched. */
+/* Returns the reason why the system cannot be searched, or NULL if it can. */
 static const char *refusal(const struct model *model)
 {
     if (!gives_nothing_away(model))
@@ -107,7 +111,7 @@ static void go_back(struct model *model)
     }
 }
 
-/* --- guesses ---------------------------------------------------------------------------------- */
+/* --- Guesses ---------------------------------------------------------------------------------- */
 
 static void tell_too_many(struct model *model)
 {
@@ -196,7 +200,7 @@ static const struct chat_reader reader = {
 
 const struct screen limit_guess_field = {.chat = &reader, .keys = guess_keys};
 
-/* `limit`, or `limit 4k, 60k` with the guesses. */
+/* Handles `limit`, or `limit 4k, 60k` with the guesses. */
 static bool takes_line(struct model *model, const char *line)
 {
     struct limit_guesses bets = {0};
@@ -215,7 +219,7 @@ static bool takes_line(struct model *model, const char *line)
     return true;
 }
 
-/* --- the goal --------------------------------------------------------------------------------- */
+/* --- The goal --------------------------------------------------------------------------------- */
 
 static void submit_goal(struct model *model)
 {
@@ -244,7 +248,7 @@ static void edit_goal(struct model *model)
     model->asking = &goal_field;
 }
 
-/* --- the result ------------------------------------------------------------------------------- */
+/* --- The result ------------------------------------------------------------------------------- */
 
 static bool shows_runs(const struct model *model)
 {
@@ -288,7 +292,7 @@ static void replay(struct model *model)
     set_phase(model, WALK_REPLAY);
 }
 
-/* People who guessed get to guess again. */
+/* Users who guessed in this round get to guess again. */
 static void try_fix(struct model *model)
 {
     if (walk_of(model)->bets.count)
@@ -307,7 +311,8 @@ static void apply(struct model *model)
                   "바꾼 설정을 시스템에 적용했습니다."));
 }
 
-/* The overlay would wrap a long row of the table to the left edge, under the labels. */
+/* Wraps the table's rows with an indent, because the overlay would wrap them to the left edge,
+ * under the labels. */
 static void add_wrapped(struct text *to, const char *text, int columns)
 {
     bool in_table = false;
@@ -317,7 +322,7 @@ static void add_wrapped(struct text *to, const char *text, int columns)
         text_add_bytes(&TEXT(word), text + blanks, (size_t)length);
         int width = ui_width(word);
         in_table = column ? in_table : blanks > 0;
-        bool last_cell = blanks > 1 && column > VALUE_COLUMN; /* It moves down as a whole. */
+        bool last_cell = blanks > 1 && column > VALUE_COLUMN; /* The last cell wraps as a whole. */
         int needed = last_cell ? (int)strcspn(text, "\n") : blanks + width;
         bool wraps = in_table && column + needed > columns;
         text_printf(to, "%s%*s%s", wraps ? "\n" : "", wraps ? VALUE_COLUMN : blanks, "", word);

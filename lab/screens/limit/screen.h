@@ -1,4 +1,7 @@
-/* How much the open world can take: guesses, the runs of the search, and the bottleneck. */
+/*
+ * Declares the "Find the limit" screen, which finds the open world's capacity and shows the
+ * guesses, the search's runs and the bottleneck.
+ */
 #ifndef LAB_SCREENS_LIMIT_SCREEN_H
 #define LAB_SCREENS_LIMIT_SCREEN_H
 

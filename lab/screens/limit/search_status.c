@@ -1,4 +1,4 @@
-/* See search_status.h. */
+/* Draws the bounds and the progress of a running search. See search_status.h. */
 #include "lab/screens/limit/search_status.h"
 
 #include "lab/screens/limit/findings.h"

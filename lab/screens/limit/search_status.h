@@ -1,4 +1,4 @@
-/* The state of a search that is still running: its bounds, and the progress of the current run. */
+/* Draws the state of a running search: its bounds, and the progress of the current run. */
 #ifndef LAB_SCREENS_LIMIT_SEARCH_STATUS_H
 #define LAB_SCREENS_LIMIT_SEARCH_STATUS_H
 

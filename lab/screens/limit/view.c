@@ -1,4 +1,7 @@
-/* Draws Find the limit: the guess, the search as it runs, the result, and the replay of a run. */
+/*
+ * Draws the "Find the limit" screen: the guess, the running search, the result, and the replay of a
+ * run.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/map.h"
@@ -20,7 +23,8 @@ struct view {
     const struct limit_result *result;
 };
 
-/* Draws the text, or else `shorter`, and takes its rows from the area. */
+/* Draws the text, or `shorter` if the text does not fit, and removes the rows used from the
+ * area. */
 static void take_text(const struct view *view, struct rect *area, enum style style,
                       const char *text, const char *shorter)
 {
@@ -326,7 +330,7 @@ static void runs_card(const struct view *view, struct rect area)
     }
 }
 
-/* What follows the fix.  Users who guess get the question instead. */
+/* Describes the estimated limit after the fix. Users who are guessing get a question instead. */
 static const char *after_fix(const struct view *view, bool with_name)
 {
     const struct limit_wall *wall = walk_wall(view->walk);
@@ -396,7 +400,7 @@ static void next_card(const struct view *view, struct rect area)
         ui_button(view->canvas, row, column, &watch);
 }
 
-/* The figures of one whole run, so that they agree with its bar. */
+/* Draws the figures of the whole run, so that they agree with its bar in the chart. */
 static void run_band(const struct view *view, struct rect *body, const struct limit_tried *run)
 {
     struct stage *stage = view->stage;

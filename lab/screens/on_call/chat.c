@@ -1,4 +1,7 @@
-/* The call's chat at the prompt and in the retrospective, and who is in the group. */
+/*
+ * Handles a group's pasted chat at the on-call prompt and in the retrospective, and finds the
+ * group's members.
+ */
 #include "lab/screens/on_call/on_call.h"
 
 #include <stdio.h>
@@ -49,9 +52,10 @@ static bool shown_as(struct chat_said *said, const char *words, bool taken)
     return taken;
 }
 
-/* --- at the prompt ---------------------------------------------------------------------------- */
+/* --- At the prompt ---------------------------------------------------------------------------- */
 
-/* A line without a writer is a command, but not while the lab asks the questions of a note. */
+/* A line without an author is treated as a command, except while the lab is asking the questions
+ * of a note. */
 static enum oncall_line kind_of(const struct oncall *oncall, const struct chat_said *said)
 {
     bool asked = oncall_asks(oncall) > ONCALL_ASKS_BET;
@@ -70,7 +74,7 @@ static bool call_understands(const struct model *model, struct chat_said *said)
     return shown_as(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
 }
 
-/* The call itself holds each change until Enter. */
+/* No preview is needed, because the incident itself holds each change until Enter is pressed. */
 static bool call_at_once(const struct model *model, const struct chat_said *said, uint32_t count)
 {
     (void)model, (void)said, (void)count;
@@ -101,7 +105,7 @@ const struct chat_reader call_chat = {.people = people,
                                       .nameless = true,
                                       .talk = true};
 
-/* --- the three lines, and the bet on the second run ------------------------------------------- */
+/* --- The three retrospective answers, and the prediction for the second run ------------------- */
 
 static bool reads_as_number(void *user, const char *words)
 {

@@ -1,4 +1,7 @@
-/* The words that may come next in a command, so that an incident can be handled by mouse alone. */
+/*
+ * Lists the words that may come next in a command, so that an incident can be handled by mouse
+ * alone.
+ */
 #include "lab/screens/on_call/draw.h"
 
 #include <string.h>

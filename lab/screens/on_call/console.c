@@ -15,7 +15,7 @@ static void role_add(struct text *to, const struct oncall *oncall, int role)
                 oncall_role_words(oncall, (enum oncall_role)role));
 }
 
-/* --- the page --------------------------------------------------------------------------------- */
+/* --- The page --------------------------------------------------------------------------------- */
 
 static void write_overview(struct document *document)
 {
@@ -73,7 +73,7 @@ void view_phone(const struct model *model, struct canvas *canvas)
                   write_overview);
 }
 
-/* --- the transcript --------------------------------------------------------------------------- */
+/* --- The transcript --------------------------------------------------------------------------- */
 
 /* Messages mark their commands with backticks, because --plain prints them too. */
 static void write_message(struct document *document, enum style style, const char *message)
@@ -88,7 +88,8 @@ static void write_message(struct document *document, enum style style, const cha
     document_paragraph(document, 0, style, text);
 }
 
-/* Long output is read from its command on, and a log from its end. A pause shows only notes. */
+/* Long output is scrolled to its command, and a log to its end. While the incident is paused,
+ * only notes are shown. */
 static void write_transcript(struct document *document)
 {
     static const enum style styles[] = {
@@ -118,10 +119,10 @@ static void write_transcript(struct document *document)
     }
 }
 
-/* --- the prompt ------------------------------------------------------------------------------- */
+/* --- The prompt ------------------------------------------------------------------------------- */
 
 struct completion {
-    char word[NAME_BYTES * 2]; /* what all candidates start with */
+    char word[NAME_BYTES * 2]; /* The common prefix of all candidates. */
     unsigned count;
 };
 
@@ -165,7 +166,8 @@ static void prompt_draw(const struct model *model, struct canvas *canvas, struct
     canvas_spot(canvas, area.row, column, 1, end - column, spot_key("Tab"));
 }
 
-/* With fewer rows, each group is one row, and it explains as many commands as fit. */
+/* If there are too few rows for the table, each group of commands takes one row, with as many
+ * summaries as fit. */
 static void commands_draw(struct canvas *canvas, struct rect area, enum language language)
 {
     static const int percent[ONCALL_PURPOSES + 1] = {0, 33, 62, 100};
@@ -196,7 +198,7 @@ static void commands_draw(struct canvas *canvas, struct rect area, enum language
     }
 }
 
-/* The open question, the predictions so far, and the pasted lines that are queued. */
+/* Appends the open question, the predictions so far, and the number of queued pasted lines. */
 static void question_add(struct text *to, const struct oncall *oncall, enum language language)
 {
     const struct oncall_bet *bets;
@@ -211,7 +213,7 @@ static void question_add(struct text *to, const struct oncall *oncall, enum lang
                     to->used && to->at[to->used - 1] != '\n' ? "   " : "", queued);
 }
 
-/* Makes each answer to a prediction, such as "1 (yes)", a target for its digit. */
+/* Makes each answer to a prediction, such as "1 (yes)", a click target that presses its digit. */
 static void answers_link(struct canvas *canvas, struct rect area)
 {
     for (int row = area.row; row < area.row + area.rows; row++) {
@@ -229,7 +231,8 @@ static void answers_link(struct canvas *canvas, struct rect area)
     }
 }
 
-/* The border offers the commands that the table has no room for, and then all others. */
+/* The lower border lists the commands that the table has no room for, followed by a link to all
+ * commands. */
 static void other_commands_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const char *more = tr(model->language, " all commands ", " 모든 명령 ");
@@ -260,7 +263,7 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
                                                   : 0;
     struct rect below = {inside.row + inside.rows - rows, inside.column, rows, inside.columns};
     int prompt = below.row - 1 - large;
-    if (*question) { /* A question is above its answer. */
+    if (*question) { /* A question is drawn above the prompt that takes its answer. */
         prompt = inside.row + inside.rows - 1 - large;
         below.row -= 1 + 2 * large;
         ui_paragraph(canvas, below, 0, STYLE_TEXT, question);
@@ -283,7 +286,7 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
         other_commands_draw(model, canvas, area);
 }
 
-/* --- the incident ----------------------------------------------------------------------------- */
+/* --- The incident ----------------------------------------------------------------------------- */
 
 static void goal_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
@@ -317,7 +320,7 @@ static void goal_draw(const struct model *model, struct canvas *canvas, struct r
     links_add(call, canvas, (struct rect){body.row, body.column, 1, body.columns});
 }
 
-/* Returns the rows that the group's current tasks take. */
+/* Draws the group's current tasks, and returns the number of rows used. */
 static int roles_draw(const struct oncall *oncall, struct canvas *canvas, struct rect area)
 {
     if (!*oncall_role_person(oncall, ONCALL_READS))

@@ -1,4 +1,4 @@
-/* What the monitor shows: the clock, the alerts, the graphs and the status bar. */
+/* Draws the on-call monitoring dashboard: the clock, the alerts, the graphs and the status bar. */
 #include "lab/screens/on_call/draw.h"
 
 #include <stdlib.h>
@@ -9,7 +9,8 @@
 
 enum { MAX_ALERTS = 32, MAX_SAMPLES = 128, CHART_GUTTER = 7 };
 
-/* The numbers stand still between scrapes while the clock runs, so the header gives their age. */
+/* The numbers do not change between scrapes although the clock runs, so the header shows their
+ * age. */
 static void scrape_age_add(struct text *to, struct oncall *oncall, enum language language)
 {
     struct scraped points[MAX_SAMPLES];
@@ -45,9 +46,9 @@ struct rect incident_header(const struct model *model, struct canvas *canvas)
                                    .right = clock});
 }
 
-/* --- alerts ----------------------------------------------------------------------------------- */
+/* --- Alerts ----------------------------------------------------------------------------------- */
 
-/* Puts the two usual rules into words. Any other is shown as PromQL. */
+/* Describes the two common kinds of rule in plain words. Any other rule is shown as PromQL. */
 static void rule_add(struct text *to, const struct oncall_alert *alert, enum language language)
 {
     const struct promql_rule *rule = &alert->rule;
@@ -141,7 +142,7 @@ void alerts_draw(const struct model *model, struct canvas *canvas, struct rect a
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_row(LINK_COMMAND + page));
 }
 
-/* --- graphs ----------------------------------------------------------------------------------- */
+/* --- Graphs ----------------------------------------------------------------------------------- */
 
 struct plot {
     struct ui_chart chart;
@@ -163,8 +164,8 @@ static void format_value(char *to, size_t bytes, int64_t value, const void *grap
     oncall_figure_add(&(struct text){to, bytes, 0, false}, graph, value);
 }
 
-/* Takes the latest scrapes that fit. In a retry, they alternate with the first attempt's, in grey.
- */
+/* Loads the latest scrapes that fit. In a retry, they alternate with the first attempt's
+ * scrapes, which are grey. */
 static void plot_take(struct plot *plot, struct oncall *oncall, const struct oncall_graph *graph,
                       uint32_t index, int columns)
 {
@@ -204,7 +205,7 @@ static void plot_take(struct plot *plot, struct oncall *oncall, const struct onc
         }
     }
     if (graph->unit == UNIT_PERCENT && plot->chart.series.max < 100000)
-        plot->chart.series.max = 100000; /* Else an idle CPU would look busy. */
+        plot->chart.series.max = 100000; /* Otherwise an idle CPU would look busy. */
     for (uint32_t i = oncall_said_count(oncall);
          i-- > 0 && plot->chart.marker_count < UI_MAX_MARKERS;) {
         struct oncall_said said = oncall_said(oncall, i);
@@ -308,7 +309,7 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
     }
 }
 
-/* --- the status bar --------------------------------------------------------------------------- */
+/* --- The status bar --------------------------------------------------------------------------- */
 
 static void failures_append(struct text *to, const struct oncall_status *status)
 {
@@ -327,7 +328,7 @@ static void vital_append(struct text *to, const struct oncall_status *status,
     } else if (field == STATUS_CAPACITY) {
         text_add(to, tr(language, "? unknown", "? 알 수 없음"));
     } else if (field == STATUS_FAILURES && status->failed >= 0) {
-        /* Clients without a graph may fail too, so the total names those that it counts. */
+        /* Clients without a graph may fail too, so the total names the clients that it counts. */
         failures_append(to, status);
         text_printf(to, tr(language, " on %s", "건, %s"), status->failed_on);
     } else if (field == STATUS_LATENCY && status->latency_ns >= 0) {
@@ -376,7 +377,7 @@ void vitals_draw(const struct model *model, struct canvas *canvas, struct rect a
     }
 }
 
-/* --- the card of the list and of the page ----------------------------------------------------- */
+/* --- The incident card, shown in the list and when paged -------------------------------------- */
 
 static void page_graph_draw(struct canvas *canvas, struct rect area, struct oncall *oncall,
                             enum language language)

@@ -1,4 +1,4 @@
-/* Text that scrolls, and the line of input below it. */
+/* Draws the scrolling text of the on-call screens, and the input line below it. */
 #include "lab/screens/on_call/draw.h"
 
 struct document document_show(const struct model *model, struct canvas *canvas, struct rect area,

@@ -1,26 +1,30 @@
-/* What the screens of on call draw with. Until the retrospective, all of it comes through
- * lab/course/incident/play/on_call.h, which reveals only what an on-call engineer could know. */
+/*
+ * Declares the drawing functions of the on-call screens. Until the retrospective, all their data
+ * comes through lab/course/incident/play/on_call.h, which reveals only what an on-call engineer
+ * could know.
+ */
 #ifndef LAB_SCREENS_ON_CALL_DRAW_H
 #define LAB_SCREENS_ON_CALL_DRAW_H
 
 #include "lab/app/view/page.h"
 #include "lab/screens/on_call/screen.h"
 
-/* The console's links are rows (spot_row) that count from these numbers. */
+/* Each link in the console is a row target (spot_row) whose number is an offset from one of
+ * these bases. */
 enum {
     MAX_CHOICES = 256,
     LINK_COMMAND = 1,
     LINK_COMPONENT = 32,
     LINK_ERASE = LINK_COMPONENT + KNOWN_MAX,
     LINK_CHOICE,
-    LINK_MORE = LINK_CHOICE + MAX_CHOICES /* It counts to the first choice that is shown next. */
+    LINK_MORE = LINK_CHOICE + MAX_CHOICES /* The offset is the first choice to show next. */
 };
 
 void view_phone(const struct model *model, struct canvas *canvas);
 void view_call(const struct model *model, struct canvas *canvas);
 void view_retro(const struct model *model, struct canvas *canvas);
 
-/* --- document.c: text that scrolls ------------------------------------------------------------ */
+/* --- document.c: scrolling text --------------------------------------------------------------- */
 
 struct document {
     const struct model *model;
@@ -40,11 +44,11 @@ int document_paragraph(struct document *document, int indent, enum style style, 
 int document_item(struct document *document, const char *label, int indent, const char *text);
 int document_heading(struct document *document, const char *title);
 void document_part(struct document *document, enum incident_part part);
-/* A line of input with its cursor. Returns the column after the text. */
+/* Draws an input line with its cursor. Returns the column after the text. */
 int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
                const struct field *field);
 
-/* --- dashboard.c: what the monitor shows ------------------------------------------------------ */
+/* --- dashboard.c: the monitoring dashboard ---------------------------------------------------- */
 
 struct rect incident_header(const struct model *model, struct canvas *canvas);
 void alerts_draw(const struct model *model, struct canvas *canvas, struct rect area);
@@ -66,7 +70,7 @@ struct choices {
     const char *last; /* The word that is being typed. */
     struct choice {
         char rest[64]; /* A click appends it to the line. */
-        int typed;     /* So many bytes of `last` are shown before it. */
+        int typed;     /* The number of bytes of `last` that are shown before it. */
     } words[MAX_CHOICES];
     int count;
 };
@@ -81,11 +85,11 @@ void link_count(struct model *model, int by);
 void link_follow(struct model *model);
 void console_submit(struct model *model); /* What Enter does (screen.c). */
 
-/* --- revealed_facts.c: what the commands have revealed
- * ------------------------------------------------- */
+/* --- revealed_facts.c: facts that commands have revealed -------------------------------------- */
 
-int known_index(const struct on_call *call, const char *name); /* -1 if it has not appeared. */
-/* Takes in the transcript from the entry `first` on. */
+/* Returns -1 if the name has not appeared yet. */
+int known_index(const struct on_call *call, const char *name);
+/* Updates the known facts from the transcript, starting at entry `first`. */
 void known_update(struct on_call *call, uint32_t first, enum language language);
 void known_draw(const struct model *model, struct canvas *canvas, struct rect area);
 /* Makes the known names in the area clickable, and the commands that are styled as code. */

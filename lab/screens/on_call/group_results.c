@@ -1,4 +1,4 @@
-/* The results of people who ran the same incident on their own computers. */
+/* Shares and collects the results of people who ran the same incident on their own computers. */
 #include "lab/screens/on_call/screen.h"
 
 #include "lab/app/messenger/paste_preview.h"
@@ -48,7 +48,7 @@ static void press_line(struct model *model)
 const struct action night_line_keys[] = {
     {"y", IF_ROOM, {"copy result", "결과 복사"}, .call = press_line}, {0}};
 
-/* --- pasted lines ----------------------------------------------------------------------------- */
+/* --- Pasted result lines ---------------------------------------------------------------------- */
 
 static bool understands(const struct model *model, struct chat_said *said)
 {
@@ -60,7 +60,7 @@ static bool understands(const struct model *model, struct chat_said *said)
     return true;
 }
 
-/* The line has its own name: the chat's is not asked about. */
+/* A result line contains its own name, so the name from the chat is ignored. */
 static bool unwrap(const struct model *model, struct chat_line *line, struct text *why)
 {
     struct night night;

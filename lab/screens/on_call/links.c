@@ -1,5 +1,7 @@
-/* A click in the console runs what is complete and safe to run. Anything else only goes into the
- * prompt, where it waits for Enter. */
+/*
+ * Handles clicks in the on-call console. A click runs a command only if it is complete and safe to
+ * run. Anything else is only inserted into the prompt, where it waits for Enter.
+ */
 #include "lab/screens/on_call/draw.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The list of incidents. It names symptoms, never causes. */
+/* Implements the list of on-call incidents. The list names symptoms, never causes. */
 #include "lab/screens/on_call/on_call.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
 
 enum { GROUP_ROWS = 3 };
 
-/* Adds the incident's outcome, and returns its mark. */
+/* Appends the incident's outcome, and returns its status mark. */
 static const char *note_add(struct text *to, const struct model *model, uint32_t index)
 {
     const struct on_call *call = on_call_of(model);
@@ -126,7 +126,7 @@ static void view_calls(const struct model *model, struct canvas *canvas)
         (struct rect){row, body.column, body.row + body.rows - row - canvas->large, body.columns});
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
+/* --- Keys ------------------------------------------------------------------------------------- */
 
 static void select_step(struct model *model, int by)
 {
@@ -158,7 +158,7 @@ static bool press_digit(struct model *model, const struct key *key)
 static void open_selected(struct model *model)
 {
     const struct oncall_offer offer = on_call_of(model)->offers[on_call_of(model)->cursor];
-    on_call_open(model, offer.id); /* Opening frees the list. */
+    on_call_open(model, offer.id); /* The offer was copied, because opening frees the list. */
 }
 
 static void copy_link(struct model *model)

@@ -1,4 +1,4 @@
-/* On call: a call is opened, its clock goes on, and each stage gets its screen. */
+/* Opens an on-call incident, advances its clock, and shows the screen for each of its stages. */
 #include "lab/screens/on_call/on_call.h"
 
 #include <stdio.h>
@@ -16,7 +16,7 @@ static uint64_t now_ms(const struct model *model)
     return model->wall_ms ? model->wall_ms() : 0;
 }
 
-/* --- opening and closing ---------------------------------------------------------------------- */
+/* --- Opening and closing ---------------------------------------------------------------------- */
 
 static void offers_read(struct model *model)
 {
@@ -76,7 +76,8 @@ static void close_all(struct model *model)
     truth_forget(call);
     if (call->oncall) {
         call->group = *oncall_group(call->oncall);
-        call->group.turn += call->stage == ONCALL_OVER; /* everybody moves one chair on */
+        /* The roles rotate after a finished incident. */
+        call->group.turn += call->stage == ONCALL_OVER;
     }
     oncall_close(call->oncall);
     oncall_close(call->preview);
@@ -137,9 +138,9 @@ static void language_changed(struct model *model)
         oncall_language(on_call_of(model)->oncall, model->language);
 }
 
-/* --- a stage and its screen ------------------------------------------------------------------- */
+/* --- Following the incident's stage ----------------------------------------------------------- */
 
-/* The field stays open: what is typed is never lost when the phone rings again. */
+/* An open field is left as it is, so that typed text is not lost when the stage changes. */
 static void field_open(struct model *model)
 {
     if (model->asking == FIELD_CALL)
@@ -183,7 +184,7 @@ static void stage_follow(struct model *model)
         call->step = RETRO_RESULT;
         call->scroll = 0;
         field_clear(&model->field);
-        model->asking = FIELD_RETRO; /* the three lines come first */
+        model->asking = FIELD_RETRO; /* The three questions come first. */
         break;
     case ONCALL_BROKEN:
         trouble_tell(model);
@@ -207,7 +208,7 @@ void on_call_follow(struct model *model)
     model->message[0] = 0;
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- Time ------------------------------------------------------------------------------------- */
 
 static bool is_counting(const struct on_call *call)
 {
@@ -215,7 +216,7 @@ static bool is_counting(const struct on_call *call)
            oncall_retro_asked(call->oncall) == ONCALL_QUESTIONS;
 }
 
-/* The preview runs only in a loop that works in slices, because it takes about a second. */
+/* The preview takes about a second, so it runs only if the event loop works in time slices. */
 static bool wants_preview(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
@@ -258,7 +259,7 @@ static void time_passed(struct model *model, uint64_t elapsed_ns)
         return;
     oncall_pass(call->oncall, elapsed_ns, SLICE_EVENTS);
     if (call->ahead[0] && !oncall_busy(call->oncall) && !oncall_heard_waiting(call->oncall) &&
-        oncall_type(call->oncall, call->ahead)) /* its turn */
+        oncall_type(call->oncall, call->ahead)) /* The typed-ahead line has been accepted. */
         call->ahead[0] = 0;
     on_call_follow(model);
     model->redraw = true;

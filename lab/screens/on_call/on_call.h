@@ -5,12 +5,14 @@
 
 #include "lab/app/model/model.h"
 
-/* Takes a number, a name or a file. Returns false with the reason in model->message. */
+/* Opens an incident by its number, name or file. Returns false with the reason in
+ * model->message. */
 bool on_call_open(struct model *model, const char *name);
-bool on_call_open_night(struct model *model, const char *name, uint64_t seed); /* 0: its own */
+/* Like on_call_open(), but with a seed. A seed of 0 selects the incident's own seed. */
+bool on_call_open_night(struct model *model, const char *name, uint64_t seed);
 void on_call_again(struct model *model, int64_t failed);
 void on_call_list(struct model *model);
-/* Takes the names of the last meeting, unless a group is known. */
+/* Uses the participants of the last meeting as the group, unless a group is already known. */
 void on_call_group_find(struct model *model);
 void on_call_copy_link(struct model *model, const char *id, uint64_t seed);
 

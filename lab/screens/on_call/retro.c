@@ -25,7 +25,7 @@ static void write_lines(struct document *document, enum style style,
         document_paragraph(document, 0, style, text);
 }
 
-/* --- the timeline and the questions ----------------------------------------------------------- */
+/* --- The timeline and the questions ----------------------------------------------------------- */
 
 static void write_moments(struct document *document)
 {
@@ -81,7 +81,7 @@ static void write_timeline(struct document *document)
     write_answers(document, tr(document->model->language, "Your answers", "질문에 대한 답"));
 }
 
-/* --- the result ------------------------------------------------------------------------------- */
+/* --- The result ------------------------------------------------------------------------------- */
 
 static void cells_draw(const struct document *document, int row, enum style style,
                        const char *const cells[INCIDENT_LOSSES])
@@ -153,7 +153,8 @@ static void write_prediction(struct document *document, const char *who, int64_t
     document_paragraph(document, 0, STYLE_TEXT, text);
 }
 
-/* The responses have their names before their numbers, which is the time to guess. */
+/* While the other responses are being simulated, only their names are listed, so that the user
+ * can guess. */
 static void write_progress(struct document *document)
 {
     const struct incident *incident = oncall_incident(document->oncall);
@@ -228,7 +229,7 @@ static void write_result(struct document *document)
     write_lines(document, STYLE_MUTED, oncall_remarks_add);
 }
 
-/* --- the root cause --------------------------------------------------------------------------- */
+/* --- The root cause --------------------------------------------------------------------------- */
 
 /* A single snapshot has no rates, and would show each of them as 0. */
 static void drop_rates(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
@@ -239,7 +240,8 @@ static void drop_rates(void *user, struct stage *stage, const struct part *part,
             box->lines[i] = box->short_lines[i] = NULL;
 }
 
-/* The whole system, including what nobody inspected. It scrolls with the text. */
+/* Draws the whole system, including the components that nobody inspected. It scrolls with the
+ * text. */
 static void write_system(struct document *document)
 {
     static struct stage stage; /* It is too large for the stack. */
@@ -279,7 +281,7 @@ static void write_cause(struct document *document)
         write_system(document);
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- The screen ------------------------------------------------------------------------------- */
 
 static void question_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
@@ -332,7 +334,8 @@ void view_retro(const struct model *model, struct canvas *canvas)
         document_show(model, canvas, body,
                       step == RETRO_RESULT && !call->counted ? write_progress : writers[step])
             .lines;
-    end = ui_min(end, body.row + lines + 1 + rows); /* The next step is right below the text. */
+    /* The button or input field is directly below the text. */
+    end = ui_min(end, body.row + lines + 1 + rows);
     if (model->asking == FIELD_RETRO) {
         question_draw(model, canvas, (struct rect){end - rows, body.column, rows, body.columns});
     } else if (call->counted) {

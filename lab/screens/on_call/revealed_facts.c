@@ -1,5 +1,7 @@
-/* The boxes of what the commands have revealed. They are made only of text that has been on the
- * screen, so they cannot tell more than the engineer knows. */
+/*
+ * Collects and draws the facts that commands have revealed about each component. They are extracted
+ * only from text that has been on the screen, so they cannot reveal more than the engineer knows.
+ */
 #include "lab/screens/on_call/draw.h"
 
 #include <string.h>
@@ -55,7 +57,7 @@ static void settings_take(struct known *known, const char *answer)
     }
 }
 
-/* Most facts quote the answer's own words. */
+/* Extracts facts from a command's output. Most facts quote the output verbatim. */
 static void answer_take(struct known *known, const struct oncall_said *said, enum language language)
 {
     static const char *const quoted[] = {"role:", "connected_slaves:", "master_link_status:"};
@@ -90,7 +92,7 @@ static void answer_take(struct known *known, const struct oncall_said *said, enu
         memcpy(known->kind, now.kind, sizeof now.kind);
         memcpy(known->calls, now.calls, sizeof now.calls);
     }
-    /* The box has one time, so all its facts come from the latest answer. */
+    /* The box shows a single timestamp, so all its facts come from the latest output. */
     memcpy(known->facts, now.facts, sizeof now.facts);
     known->unanswered = said->unanswered;
 }
@@ -118,7 +120,7 @@ void known_update(struct on_call *call, uint32_t first, enum language language)
         struct oncall_said said = oncall_said(call->oncall, i);
         if (said.kind != ONCALL_ANSWER && said.kind != ONCALL_HINT)
             continue;
-        /* An answer takes its command's time, which is the time that the timeline lists. */
+        /* Output gets the timestamp of its command, which is the time that the timeline lists. */
         for (uint32_t k = i; said.kind == ONCALL_ANSWER && k-- > 0;)
             if (oncall_said(call->oncall, k).kind == ONCALL_TYPED) {
                 said.at_ns = oncall_said(call->oncall, k).at_ns;
@@ -180,7 +182,8 @@ static int box_draw(const struct model *model, struct canvas *canvas, struct rec
     return area.rows;
 }
 
-/* The latest boxes that fit, in the order in which their names appeared. Returns the next row. */
+/* Draws the most recent boxes that fit, in the order in which their names appeared. Returns the
+ * next row. */
 static int latest_boxes_draw(const struct model *model, struct canvas *canvas, struct rect area,
                              bool shown[KNOWN_MAX])
 {

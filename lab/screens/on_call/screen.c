@@ -1,4 +1,4 @@
-/* The keys and clicks of the page, the console and the retrospective. */
+/* Handles the keys and clicks of the on-call page, the console and the retrospective. */
 #include "lab/screens/on_call/draw.h"
 
 #include <stdio.h>
@@ -11,7 +11,7 @@
 #include "lab/course/incident/play/shared_results.h"
 #include "lab/screens/on_call/on_call.h"
 
-/* --- the page --------------------------------------------------------------------------------- */
+/* --- The page --------------------------------------------------------------------------------- */
 
 static void press_call_take(struct model *model)
 {
@@ -31,9 +31,10 @@ static void copy_link(struct model *model)
     on_call_copy_link(model, oncall_incident(oncall)->id, oncall_seed(oncall));
 }
 
-/* --- the prompt ------------------------------------------------------------------------------- */
+/* --- The prompt ------------------------------------------------------------------------------- */
 
-/* While a command or a `wait` is under way the next line waits, as in a shell. */
+/* Submits a line. While a command or a `wait` is running, one line can be typed ahead, as in a
+ * shell. */
 static bool take(struct model *model, const char *line)
 {
     struct on_call *call = on_call_of(model);
@@ -64,7 +65,7 @@ static bool take(struct model *model, const char *line)
     return true;
 }
 
-/* A line of the retrospective, or the bet on the second run. */
+/* Submits an answer in the retrospective, or the prediction for the retry. */
 static void press_call_line(struct model *model)
 {
     struct on_call *call = on_call_of(model);
@@ -117,7 +118,7 @@ void console_submit(struct model *model)
         prompt_keep(model, line);
 }
 
-/* A bet is one key. */
+/* A prediction is entered with a single key. */
 static bool press_call_bet(struct model *model, const struct key *key)
 {
     const char line[2] = {(char)key->letter, 0};
@@ -127,7 +128,7 @@ static bool press_call_bet(struct model *model, const struct key *key)
     return true;
 }
 
-/* On an empty line Space and ? are keys; else they are letters. */
+/* Space and ? are shortcuts only on an empty line. Otherwise they are typed as text. */
 static bool press_call_pause(struct model *model, const struct key *key)
 {
     (void)key;
@@ -152,7 +153,7 @@ static bool press_call_help(struct model *model, const struct key *key)
     return true;
 }
 
-/* Ctrl-C ends a look that takes long, as in a shell. */
+/* Ctrl-C interrupts a slow command, as in a shell. */
 static void press_call_stop(struct model *model)
 {
     struct on_call *call = on_call_of(model);
@@ -180,7 +181,8 @@ bool on_call_holds(struct model *model)
     return true;
 }
 
-/* Esc clears the typed line.  When the line is empty, Esc asks once, then leaves the call. */
+/* Esc clears the typed line. If the line is empty, Esc asks for confirmation once, and then
+ * leaves the incident. */
 static void press_call_leave(struct model *model)
 {
     struct on_call *call = on_call_of(model);
@@ -202,10 +204,10 @@ static void press_call_leave(struct model *model)
     if (on_call_holds(model))
         return;
     model_home(model);
-    on_call_list(model); /* the next one */
+    on_call_list(model); /* Offer the next incident. */
 }
 
-/* --- the retrospective ------------------------------------------------------------------------ */
+/* --- The retrospective ------------------------------------------------------------------------ */
 
 static void press_retry(struct model *model)
 {
@@ -242,7 +244,7 @@ static bool press_save(struct model *model, const struct key *key)
     return true;
 }
 
-/* --- the rows --------------------------------------------------------------------------------- */
+/* --- Key tables ------------------------------------------------------------------------------- */
 
 static bool is_ringing(const struct model *model)
 {

@@ -1,4 +1,7 @@
-/* The screens of on call and their state: the list, the page, the console and the retrospective. */
+/*
+ * Declares the on-call screens and their state: the list, the page, the console and the
+ * retrospective.
+ */
 #ifndef LAB_SCREENS_ON_CALL_SCREEN_H
 #define LAB_SCREENS_ON_CALL_SCREEN_H
 
@@ -13,7 +16,7 @@
 /* A component whose name has appeared on the screen, and what commands have printed about it. */
 struct known {
     char name[NAME_BYTES], kind[2 * NAME_BYTES], calls[NAME_BYTES], facts[2][64];
-    uint64_t inspected_ns; /* 0 if no command has printed anything about it */
+    uint64_t inspected_ns; /* 0 if no command has printed anything about the component. */
     bool unanswered;
 };
 
@@ -21,21 +24,22 @@ enum retro_step { RETRO_QUESTIONS, RETRO_RESULT, RETRO_CAUSE, RETRO_TIMELINE, RE
 
 struct on_call {
     struct oncall_offer *offers;
-    int outcomes[ONCALL_OFFERS_MAX]; /* as oncall_outcome_read says, of the latest attempt */
+    /* The result of oncall_outcome_read() for each incident's latest attempt. */
+    int outcomes[ONCALL_OFFERS_MAX];
     bool played[ONCALL_OFFERS_MAX];
     uint32_t offer_count, cursor, typed_number;
     struct oncall *preview; /* The selected incident, which runs until its page. */
-    uint32_t previewed;     /* its index + 1 */
+    uint32_t previewed;     /* The index of the previewed incident, plus 1. */
 
-    struct oncall *oncall;   /* NULL if no incident is open */
-    enum oncall_stage stage; /* that is shown */
+    struct oncall *oncall;   /* NULL if no incident is open. */
+    enum oncall_stage stage; /* The stage that the screen currently shows. */
     uint64_t started_ms;
-    uint32_t said;          /* The entries of the transcript that the screen has taken in. */
-    uint32_t leaving;       /* `said` + 1 when Esc asked for confirmation */
-    char ahead[LINE_BYTES]; /* It was typed while a command was running. */
+    uint32_t said;          /* The number of transcript entries that the screen has processed. */
+    uint32_t leaving;       /* `said` + 1 at the time when Esc asked for confirmation. */
+    char ahead[LINE_BYTES]; /* A line that was typed while a command was running. */
     int scroll;             /* Lines from the document's anchor. Drawing keeps it in range. */
-    int clicked;            /* see LINK_COMMAND */
-    int first_choice;       /* Its index + 1 after a click on "more", or 0. */
+    int clicked;            /* The link that was clicked. See LINK_COMMAND. */
+    int first_choice; /* The index + 1 of the first choice shown after a click on "more", or 0. */
     struct known known[KNOWN_MAX];
     uint32_t known_count;
 
@@ -48,8 +52,8 @@ struct on_call {
         int64_t failed;
     } guesses[ONCALL_GROUP_MOST];
     uint32_t guess_count;
-    struct oncall_group group; /* It lasts from one incident to the next. */
-    bool of_meeting;           /* Its names are those of the last meeting. */
+    struct oncall_group group; /* The group is kept from one incident to the next. */
+    bool of_meeting;           /* The group's names come from the last meeting. */
 };
 
 extern const struct screen calls_screen, phone_screen, call_screen, retro_screen;

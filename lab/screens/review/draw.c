@@ -146,7 +146,7 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
                  STYLE_TEXT, words);
     int count = view->is_searched ? (int)view->review->finding_count : 0;
     int listed = ui_min(count, body.rows / 4);
-    /* The map gets the rows that the list and a typical finding leave. */
+    /* The map gets the rows that remain after the list and a typical finding. */
     int spare = body.rows - (count ? listed + 18 : 0);
     struct map_options options = {.selected = count ? view->review->findings[view->cursor].component
                                                     : NULL};

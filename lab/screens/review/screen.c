@@ -91,8 +91,8 @@ static void search_end(struct model *model, void *state, enum task_outcome how)
     }
 }
 
-/* Shows the list and completes the search.  A review has its sentences in one language, so another
- * language needs a new one. */
+/* Shows the list and completes the search. A review's texts are in one language, so switching
+ * the language needs a new review. */
 static void show(struct model *model)
 {
     static const struct long_task task = {.step = search_step, .end = search_end};

@@ -1,4 +1,7 @@
-/* The findings of `outage FOLDER`, shown above the sandbox with the project's world. */
+/*
+ * Declares the screen that lists the findings of `outage FOLDER`, on top of a sandbox with the
+ * project's world.
+ */
 #ifndef LAB_SCREENS_REVIEW_SCREEN_H
 #define LAB_SCREENS_REVIEW_SCREEN_H
 
@@ -8,9 +11,9 @@
 struct project_view {
     struct review *review; /* NULL unless a project is open. */
     char *folder;
-    char name[NAME_BYTES]; /* It is no path, so nothing can be saved into the project. */
+    char name[NAME_BYTES]; /* This is not a path, so nothing can be saved into the project. */
     uint32_t cursor;
-    uint32_t wanted;   /* The finding to replay after the search, from 1, or 0. */
+    uint32_t wanted;   /* The finding to replay after the search, counted from 1, or 0 for none. */
     bool is_searched;  /* The findings are complete. */
     bool is_replay;    /* The sandbox has a finding's script instead of the plain world. */
     bool is_switching; /* The world is being replaced by another one of the same review. */

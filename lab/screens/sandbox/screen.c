@@ -1,4 +1,4 @@
-/* The keys of the list of worlds, and the same list for --plain. */
+/* Handles the keys of the list of worlds, and prints the same list for --plain. */
 #include "lab/screens/sandbox/screen.h"
 
 #include <stdio.h>
@@ -73,7 +73,8 @@ static enum plain_way choose_world(struct model *model)
     }
 }
 
-/* Closing the session also ends the program, which is the last chance to free the preview. */
+/* The session is also closed when the program exits, which is the last chance to free the
+ * preview. */
 static void release_sandbox_state(struct model *model)
 {
     look_release(&sandbox_of(model)->preview);

@@ -1,4 +1,4 @@
-/* The screen that `s` opens on home. */
+/* Declares the screen with the list of sandbox worlds, which `s` opens from the home screen. */
 #ifndef LAB_SCREENS_SANDBOX_SCREEN_H
 #define LAB_SCREENS_SANDBOX_SCREEN_H
 

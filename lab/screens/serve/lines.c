@@ -1,4 +1,7 @@
-/* Waits for apps, signals and lines at once, and shows the answer to each line. */
+/*
+ * Runs the loop of `outage serve --plain`: waits for apps, signals and input lines at the same
+ * time, and prints the response to each line.
+ */
 #include "lab/screens/serve/lines.h"
 
 #include <stdio.h>
@@ -20,12 +23,12 @@
 struct service {
     struct model model;
     struct serve *serve;
-    bool said; /* the command that is under way has an answer */
+    bool said; /* The current command has printed output. */
     bool over;
     int status;
 };
 
-/* --- what is said ----------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static void say(const char *words)
 {
@@ -67,7 +70,7 @@ static void say_error(const struct service *service, const struct error *error)
     say(line);
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static void run_line(struct service *service, char *line)
 {
@@ -78,7 +81,9 @@ static void run_line(struct service *service, char *line)
         return;
     service->said = false;
     app_answer(model, line, &answer);
-    serve_set_ports(service->serve); /* who reads that it is done finds it done */
+    /* Update the ports before printing the confirmation, so that its reader finds them up to
+     * date. */
+    serve_set_ports(service->serve);
     if (answer.meaning == MEANS_LEAVE || answer.meaning == MEANS_HOME) {
         service->over = true;
         service->status = answer.meaning == MEANS_HOME ? SERVED_HOME : 0;
@@ -113,7 +118,7 @@ static void run(struct service *service)
     stdin_reader_unwatch(&reader, service->status == SERVED_HOME);
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 static bool world_open_file(struct model *model, const char *path)
 {
@@ -133,7 +138,8 @@ static bool world_open_file(struct model *model, const char *path)
         fprintf(stderr, "%s\n", model->message);
     } else {
         model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
-        model->ports_open = serving_of(model)->guessed = true; /* lines ask for no guess */
+        /* Line mode never asks for a guess. */
+        model->ports_open = serving_of(model)->guessed = true;
     }
     return opened;
 }

@@ -1,11 +1,14 @@
-/* outage serve --plain: a world behind real ports, driven by lines of standard input. */
+/*
+ * Implements `outage serve --plain`, which serves a world on real ports and reads commands from
+ * standard input.
+ */
 #ifndef LAB_SCREENS_SERVE_LINES_H
 #define LAB_SCREENS_SERVE_LINES_H
 
 #include "lab/app/model/screens.h"
 #include "lab/serve/serve.h"
 
-/* `home` was typed: the ports are closed, and the next lines are unread. */
+/* `home` was typed. The ports are closed, and the following input lines have not been read. */
 #define SERVED_HOME (-1)
 
 /* Returns the exit status, or SERVED_HOME. */

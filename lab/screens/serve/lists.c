@@ -1,5 +1,7 @@
-/* Draws the commands and keys of an app.  They are untrusted, so they lose all control characters
- * before they reach a widget, which would read some of those as styles. */
+/*
+ * Draws the commands and keys of the user's app. They are untrusted, so all control characters are
+ * removed before they reach a widget, which would interpret some of them as styles.
+ */
 #include <string.h>
 
 #include "lab/screens/serve/view.h"
@@ -77,7 +79,7 @@ static const char *key_state(struct served_view *view, const struct external_app
     return states[key->state][view->language];
 }
 
-/* The acknowledged value, followed by the one that has replaced it. */
+/* Returns the acknowledged value, followed by the value that has replaced it, if any. */
 static const char *key_value(struct served_view *view, const struct external_app_key *key)
 {
     struct world *world = model_world(view->model);

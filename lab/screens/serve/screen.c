@@ -1,4 +1,4 @@
-/* The keys of the screen of an app outside. */
+/* Handles the keys of the screen for the user's real app (`outage serve`). */
 #include "lab/screens/serve/screen.h"
 
 #include <stdlib.h>
@@ -12,7 +12,7 @@
 #include "lab/screens/serve/serving.h"
 #include "lab/serve/serve.h"
 
-/* A key opens the ports, or shows the app that is there. */
+/* Opens the ports or, if they are already open, shows the app's screen. */
 static bool press_serve(struct model *model, const struct key *key)
 {
     const struct part *app = look_part_id(&model->look, serving_app(model));
@@ -52,7 +52,7 @@ static void press_pull_lock(struct model *model)
     model_command(model, serving->line);
 }
 
-/* The life of the write that wrote the chosen key. */
+/* Opens the trace of the write to the selected key. */
 static void press_served_key(struct model *model)
 {
     struct served_keys keys;
@@ -67,12 +67,12 @@ static void press_served_key(struct model *model)
         return;
     }
     const struct external_app_key *row = &keys.rows[model->row < keys.count ? model->row : 0];
-    if (!model->ports_open) /* else the app would wait */
+    if (!model->ports_open) /* Pausing with open ports would block the app. */
         drive_play(model, false);
     screen_enter(model, "trace", row->write);
 }
 
-/* Esc: the list of what is gone was seen. */
+/* Esc dismisses the list of lost keys. */
 static bool press_served_seen(struct model *model, const struct key *key)
 {
     (void)key;
@@ -83,7 +83,7 @@ static bool press_served_seen(struct model *model, const struct key *key)
     return true;
 }
 
-/* In a call others look on: values need not be shown. */
+/* Values can be hidden, because other people may be watching the screen. */
 static void press_served_values(struct model *model)
 {
     serving_of(model)->no_values = !serving_of(model)->no_values;

@@ -1,4 +1,6 @@
-/* An app outside, behind real ports. */
+/*
+ * Declares the screen for the user's real app, which connects to the simulation through real ports.
+ */
 #ifndef LAB_SCREENS_SERVE_SCREEN_H
 #define LAB_SCREENS_SERVE_SCREEN_H
 

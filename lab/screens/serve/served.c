@@ -102,7 +102,8 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
         headline = SAY("Your app was connected, but it has no open connection now.",
                        "앱이 맺었던 커넥션이 지금은 모두 닫혀 있습니다.");
     }
-    if (view->model->asking == FIELD_PULL) { /* The box has no room for these on a small screen. */
+    /* On a small screen, the Redis box has no room for these settings. */
+    if (view->model->asking == FIELD_PULL) {
         const struct world *world = model_world(view->model);
         detail = stage_print(
             stage,
@@ -149,7 +150,7 @@ static struct ui_node app_node(struct served_view *view)
     return node;
 }
 
-/* One dot is always one key, so there are none if the keys outnumber `max_dots`. */
+/* Each dot represents exactly one key, so no dots are drawn if the keys outnumber `max_dots`. */
 static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
 {
     struct stage *stage = &view->stage;
@@ -217,8 +218,8 @@ static void picture_draw(struct served_view *view, struct canvas *canvas, struct
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
-/* The usual status bar counts only simulated clients, and forgets a lost write once its key is
- * written again. */
+/* This screen has its own status bar, because the usual one counts only simulated clients, and
+ * forgets a lost write once its key is written again. */
 static void status_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
     struct stage *stage = &view->stage;
@@ -229,8 +230,8 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     int64_t lost = external_app_keys(world, view->app->id, &newest, 1).lost;
     int64_t failed = app_metric(view, "refused") + app_metric(view, "timed_out");
     bool silent = app_metric(view, "no_answer") > (int64_t)SERVED_SLOW_NS;
-    /* Which keys are lost is known only when Redis has loaded its files, so writes count until
-     * then. */
+    /* The lost keys are known only after Redis has loaded its files, so lost writes are counted
+     * until then. */
     bool counts_writes = view->wiped && view->keys.counts.at_risk > 0;
     lost = counts_writes ? app_metric(view, "lost") : lost;
     const char *latency = NULL;

@@ -1,4 +1,4 @@
-/* The screen of an app outside.  See serving.h. */
+/* Implements the logic of the screen for the user's real app. See serving.h. */
 #include "lab/screens/serve/serving.h"
 
 #include <stdio.h>
@@ -13,8 +13,7 @@
 #include "lab/base/words/verb_words.h"
 #include "lab/session/language/script.h"
 
-/* --- whose screen -------------------------------------------------------------------------------
- */
+/* --- The app and its keys --------------------------------------------------------------------- */
 
 uint32_t serving_app(const struct model *model)
 {
@@ -53,16 +52,18 @@ static void keys_since(const struct model *model, uint64_t since_ns, struct serv
         return;
     keys->counts =
         external_app_keys_since(model_world(model), app, since_ns, keys->rows, SERVING_KEYS);
-    keys->count = keys->counts.all + keys->counts.back; /* those that may come back stand last */
+    /* Deleted keys that may reappear are listed last. */
+    keys->count = keys->counts.all + keys->counts.back;
     keys->count = keys->count < SERVING_KEYS ? keys->count : SERVING_KEYS;
 }
 
-/* After a fault its own losses count, and none of earlier faults; Esc closes their list. */
+/* After a fault, only that fault's losses count, not those of earlier faults. Esc dismisses the
+ * list. */
 void serving_keys(const struct model *model, struct served_keys *keys)
 {
     uint64_t pulled_ns = serving_of(model)->pulled_ns;
     uint64_t seen_ns = serving_of(model)->seen_ns;
-    if (seen_ns > model->look.now_ns) /* the clock went back */
+    if (seen_ns > model->look.now_ns) /* The clock was rewound. */
         seen_ns = 0;
     keys_since(model, pulled_ns ? pulled_ns - 1 : seen_ns, keys);
 }
@@ -131,10 +132,10 @@ bool serving_asked(struct model *model, const char *line)
     return true;
 }
 
-/* --- the plug -----------------------------------------------------------------------------------
- */
+/* --- Faults ----------------------------------------------------------------------------------- */
 
-/* After these the app has no answer, and keys may be gone.  A full disk takes none. */
+/* Returns whether the line is a fault that interrupts the app's requests and may lose keys. A
+ * full disk loses none, so it does not count. */
 static bool is_fault(const char *line)
 {
     struct script_line parsed;
@@ -178,8 +179,7 @@ void serving_did(struct model *model, const char *line)
     model->row = 0;
 }
 
-/* --- what can be done ---------------------------------------------------------------------------
- */
+/* --- Suggested actions ------------------------------------------------------------------------ */
 
 static void row_add(const struct model *model, struct panel_row *rows, unsigned *count,
                     const char *verb, const char *name)
@@ -200,7 +200,7 @@ static void again_add(struct panel_row *rows, unsigned *count, const char *label
     snprintf(row->line, sizeof row->line, "again set %s %s", store, change);
 }
 
-/* With an fsync at each write, no setting of the log is left to try. */
+/* With appendfsync always, there is no safer AOF setting left to try. */
 bool serving_offers_again(const struct model *model)
 {
     if (serving_stage(model) != SERVING_BACK)

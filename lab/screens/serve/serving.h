@@ -1,8 +1,9 @@
 /*
- * The screen of an app outside: what it said, the keys that it was told OK for, and the plug.
+ * Holds the logic of the screen for the user's real app: its commands, its acknowledged keys, and
+ * fault injection.
  *
- * The first fault of a session asks for a guess before it is carried out: how many of those keys
- * will be lost?  Until then the screen does not show what is on the disk.
+ * Before the first fault of a session is injected, the user is asked to guess how many of those
+ * keys will be lost. Until then, the screen does not show what is on disk.
  */
 #ifndef LAB_SCREENS_SERVE_SERVING_H
 #define LAB_SCREENS_SERVE_SERVING_H
@@ -13,42 +14,46 @@
 #define SERVING_KEYS 200u
 
 enum serving_stage {
-    SERVING_WAITS,  /* no app said anything yet */
-    SERVING_RUNS,   /* before a fault */
-    SERVING_BROKEN, /* what the app asks does not answer */
-    SERVING_BACK    /* it does again: what is gone? */
+    SERVING_WAITS,  /* No app has sent a command yet. */
+    SERVING_RUNS,   /* The app is running, and no result of a fault is pending. */
+    SERVING_BROKEN, /* The Redis that the app uses is not responding. */
+    SERVING_BACK    /* Redis responds again, and the lost keys are shown. */
 };
 
-uint32_t serving_app(const struct model *model);             /* the component; 0: there is none */
-const struct part *serving_store(const struct model *model); /* that it asks; NULL none */
+/* Returns the app's component ID, or 0 if there is none. */
+uint32_t serving_app(const struct model *model);
+/* Returns the Redis that the app uses, or NULL. */
+const struct part *serving_store(const struct model *model);
 enum serving_stage serving_stage(const struct model *model);
 
-/* Its keys: lost ones first, then those at risk. */
+/* The app's keys: first the lost keys, then those at risk. */
 struct served_keys {
     struct external_app_key rows[SERVING_KEYS];
-    uint32_t count; /* of rows */
+    uint32_t count; /* The number of entries in `rows`. */
     struct external_app_key_counts counts;
 };
 void serving_keys(const struct model *model, struct served_keys *keys);
-uint32_t serving_at_stake(const struct model *model); /* keys that a fault could take now */
+/* Returns the number of keys that a fault could affect now. */
+uint32_t serving_at_stake(const struct model *model);
 
-/* Shows the screen when the part is an app outside. */
+/* Shows the screen if the component is the user's app, and returns whether it is. */
 bool serving_open(struct model *model, const struct part *part);
 void serving_show(struct model *model, uint64_t unused);
 void serving_step(struct model *model, int by);
-void serving_begin(struct model *model); /* the ports are open */
-void serving_reset(struct model *model); /* its world is closed */
+void serving_begin(struct model *model); /* Called when the ports have been opened. */
+void serving_reset(struct model *model); /* Called when the world is closed. */
 
-/* A fault asks for the guess first: true, and the line waits for it. */
+/* Returns true if the line is a fault that has to wait for the guess, and opens the guess field. */
 bool serving_guards(struct model *model, const char *line);
-void serving_did(struct model *model, const char *line); /* it was carried out */
+void serving_did(struct model *model, const char *line); /* Called after a command has run. */
 
-/* "serve": ports are to be opened; false: another line. */
+/* Handles the `serve` command, which requests that the ports be opened. Returns false for any
+ * other line. */
 bool serving_asked(struct model *model, const char *line);
 
-/* The digits repeat the run with another setting. */
+/* Returns whether the digit keys offer a rerun with another setting. */
 bool serving_offers_again(const struct model *model);
-/* What can be done now, with its digit. */
+/* Fills in the actions that the digit keys run now, and returns their number. */
 unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MAX]);
 
 #endif

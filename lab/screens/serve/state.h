@@ -1,22 +1,25 @@
-/* What the screen of an app outside keeps. */
+/* The state of the screen for the user's real app. */
 #ifndef LAB_SCREENS_SERVE_STATE_H
 #define LAB_SCREENS_SERVE_STATE_H
 
 #include "lab/app/model/screens.h"
 #include "lab/serve/serve.h"
 
-/* An app outside (serving.h). */
+/* See serving.h. */
 struct serving {
-    bool wanted;            /* lab.c opens the ports at its next turn */
-    bool guessed;           /* the first guess was made: what is on the disk is shown */
-    bool skipped;           /* No guess applies to the result. */
-    bool no_values;         /* others look on */
-    uint32_t guess, keys;   /* keys: that the app had before the last fault */
-    uint32_t faults;        /* since the guess: it is about the first */
-    struct serve_deaf deaf; /* lab.c keeps it up to date */
-    uint64_t pulled_ns;     /* the last fault + 1; 0 none, or what it took was seen */
-    uint64_t seen_ns;       /* when its list of losses was closed */
-    char line[LINE_BYTES];  /* the fault that waits for the guess */
+    /* The user has asked for the ports, and the main loop opens them on its next iteration. */
+    bool wanted;
+    bool guessed;         /* The first guess was made, so the disk's contents are shown. */
+    bool skipped;         /* No guess applies to the result. */
+    bool no_values;       /* Values are hidden, because others may be watching. */
+    uint32_t guess, keys; /* `keys` is the number of keys that the app had before the last fault. */
+    uint32_t faults; /* The number of faults since the guess, which applies only to the first. */
+    /* Counts of half-open connections, which the main loop keeps up to date. */
+    struct serve_deaf deaf;
+    /* The time of the last fault + 1, or 0 if there was none or its result was dismissed. */
+    uint64_t pulled_ns;
+    uint64_t seen_ns;      /* When the last list of losses was dismissed. */
+    char line[LINE_BYTES]; /* The fault command that waits for the guess. */
 };
 
 extern const struct screen served_screen;

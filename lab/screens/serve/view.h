@@ -1,4 +1,4 @@
-/* What the parts of the screen of `outage serve` share while it is drawn. */
+/* The state that the parts of the `outage serve` screen share while it is drawn. */
 #ifndef LAB_SCREENS_SERVE_VIEW_H
 #define LAB_SCREENS_SERVE_VIEW_H
 

@@ -1,4 +1,6 @@
-/* The result of `report spof`: the system, and what its clients got while each component was down.
+/*
+ * Draws the result of `report spof`: the system, and the clients' availability while each component
+ * was down.
  */
 #include "lab/screens/spof/screen.h"
 
@@ -95,7 +97,8 @@ static void table_draw(struct stage *stage, struct canvas *canvas, struct rect a
     ui_scrollbar(canvas, area.row + 1, end + 1, visible, first, visible, count);
 }
 
-/* The selected row in full, with each client's availability if there are several. */
+/* Describes the selected row in full, with each client's availability if there are several
+ * clients. */
 static const char *selection_words(struct stage *stage, const struct spof *spof,
                                    const struct spof_part *part)
 {

@@ -1,4 +1,7 @@
-/* `report spof` opens this screen; Enter shows the run without one part. */
+/*
+ * Implements the screen that `report spof` opens. Enter replays the failure of the selected
+ * component.
+ */
 #include "lab/screens/spof/screen.h"
 
 #include <string.h>
@@ -12,16 +15,17 @@
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/language/script.h"
 
-#define SPEED_REPLAY 8 /* x5: thirty seconds take six */
+#define SPEED_REPLAY 8 /* The index of 5x speed, at which 30 seconds take 6. */
 
-/* Back to where they were taken away: what a lesson's step ran stays run. */
+/* Rewinds only to the time at which the search removed the components, so that what a lesson's
+ * step has run is kept. */
 static void go_back(struct model *model)
 {
     drive_rewind(model, singles_of(model)->at_ns);
     singles_of(model)->replay = false;
 }
 
-/* The picture marks the part at the cursor. */
+/* Selects the component at the cursor in the picture. */
 static void follow_cursor(struct model *model)
 {
     const struct singles *singles = singles_of(model);

@@ -1,4 +1,4 @@
-/* The screen of `report spof`. */
+/* Declares the screen of `report spof`, which lists single points of failure. */
 #ifndef LAB_SCREENS_SPOF_SCREEN_H
 #define LAB_SCREENS_SPOF_SCREEN_H
 

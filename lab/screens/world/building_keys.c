@@ -1,4 +1,7 @@
-/* The keys that edit the sandbox's system, and the commands `save` and `add` at its prompt. */
+/*
+ * Implements the keys that edit the sandbox's system, and the `save` and `add` commands at its
+ * prompt.
+ */
 #include "lab/screens/world/building_keys.h"
 
 #include <stdio.h>
@@ -11,9 +14,10 @@
 #include "sim/engine/need.h"
 #include "lab/session/language/script.h"
 
-static struct plan plan; /* It is large, and keys come one at a time. */
+static struct plan plan; /* It is static because it is large, and keys are handled one at a time. */
 
-static char said[LINE_BYTES]; /* The message of `save`, until all screens have let the line pass. */
+/* Keeps the message of `save` until the other screens have accepted the line. */
+static char said[LINE_BYTES];
 
 static bool has_part(const struct model *model)
 {
@@ -61,9 +65,9 @@ const struct action building_keys[] = {
     {"w", IF_ROOM, {"save", "저장"}, .call = ask_to_save, .here = has_part},
     {0}};
 
-/* --- typed lines ------------------------------------------------------------------------------ */
+/* --- Typed commands --------------------------------------------------------------------------- */
 
-/* All behind `save` is the name; NULL: it is another command. */
+/* Returns everything after `save` as the name, or NULL if the line is another command. */
 static const char *name_to_save(const struct model *model, const char *line)
 {
     return is_sandbox(model) ? line_text_after(line, "save") : NULL;
@@ -87,7 +91,8 @@ static bool save(struct model *model, const char *typed)
     return saved;
 }
 
-/* The machine that `add KIND NAME on MACHINE` names, if only that is missing. */
+/* If the line is `add KIND NAME on MACHINE` and the machine does not exist, plans both and
+ * returns true. */
 static bool plan_machine(const struct model *model, const char *line)
 {
     struct command command;
@@ -119,7 +124,8 @@ static void offer_say(struct model *model)
             &to, tr(model->language, " Or did you mean `{1}`?", " 비슷한 이름: `{1}`"), words);
 }
 
-/* What can fail is done here, so that the prompt stays open with the reason. */
+/* Work that can fail is done in this callback, so that the prompt stays open and shows the
+ * reason. */
 static bool guards(struct model *model, const char *line)
 {
     struct building *building = building_of(model);
@@ -162,7 +168,8 @@ static void looked(struct model *model)
     struct building *building = building_of(model);
     if (!is_sandbox(model))
         return;
-    building->leaves = building->leaves && model->asking; /* its name is being typed */
+    /* Stays set only while the name is being typed. */
+    building->leaves = building->leaves && model->asking;
     building_find_parts(model);
     broken_find(&building->broken, model_world(model), model->selected);
 }

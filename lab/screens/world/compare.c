@@ -8,7 +8,8 @@
 
 enum { MAX_OTHER_VARIANTS = 3 };
 
-/* A file's first watched metric is what its variants are about. The costs already cover clients. */
+/* Describes how the first watched metric differs, because that metric is what a file's variants
+ * are about. Client metrics are skipped, because the costs already cover them. */
 static const char *watched_difference(struct stage *stage)
 {
     const struct look *a = stage->looks[0], *b = stage->looks[1];

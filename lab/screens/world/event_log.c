@@ -1,4 +1,4 @@
-/* The full event log, with the timeline and the branches of the run. */
+/* Implements the full event log screen, with the timeline and the branches of the run. */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -15,7 +15,7 @@
 #define MAX_SPANS    64
 #define TIME_COLUMNS 9
 
-/* The branches come first, and only if there is more than one. */
+/* The rows of the log. Branches come first, and are listed only if there is more than one. */
 struct log {
     struct stage stage;
     struct session_branch branches[MAX_BRANCHES];

@@ -1,4 +1,4 @@
-/* The keys of a menu: selecting a row, searching for one, and editing its commands. */
+/* Handles the keys of a menu: selecting a row, searching for one, and editing its commands. */
 #include "lab/screens/world/menu.h"
 
 #include <string.h>
@@ -49,7 +49,7 @@ static void go_back(struct model *model)
     menu_step(model, (int)menu->parent_cursor - (int)menu->cursor);
 }
 
-/* --- search ----------------------------------------------------------------------------------- */
+/* --- Search ----------------------------------------------------------------------------------- */
 
 static bool contains(const char *text, const char *word)
 {
@@ -104,7 +104,7 @@ static void begin_search(struct model *model)
     model->asking = &search_field;
 }
 
-/* --- editing the commands --------------------------------------------------------------------- */
+/* --- Editing the commands --------------------------------------------------------------------- */
 
 bool menu_has_commands(const struct model *model)
 {
@@ -119,7 +119,8 @@ bool menu_has_commands(const struct model *model)
 /* Stores the field in the plan, and loads the command that is `by` lines further. */
 static void edit_step(struct model *model, int by)
 {
-    static struct plan old; /* It is large, and keys come one at a time. */
+    /* It is static because it is large, and keys are handled one at a time. */
+    static struct plan old;
     struct menu *menu = menu_of(model);
     char line[COMMAND_BYTES];
     unsigned count = 0;
@@ -172,7 +173,7 @@ static void begin_edit(struct model *model)
     edit_step(model, host && host->at == 0);
 }
 
-/* --- the screen ------------------------------------------------------------------------------- */
+/* --- The screen ------------------------------------------------------------------------------- */
 
 /* A typed command could remove what the rows refer to, so the menu closes first. */
 static void open_prompt(struct model *model)
@@ -216,7 +217,7 @@ static void translate(struct model *model)
         return;
     uint32_t cursor = menu_of(model)->cursor;
     menu_refill(model);
-    if (!menu_of(model)->count) /* Its component is gone. */
+    if (!menu_of(model)->count) /* The menu's component no longer exists. */
         model_back(model);
     else
         menu_step(model, (int)cursor - (int)menu_of(model)->cursor);

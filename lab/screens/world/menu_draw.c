@@ -97,7 +97,7 @@ static void draw_row(struct canvas *canvas, struct rect area, const struct menu 
                 spot_row((int)index - (int)menu->cursor));
 }
 
-/* A list that does not fit gives its last line to the number of hidden rows. */
+/* A list that does not fit uses its last line for the number of hidden rows. */
 static void draw_list(struct canvas *canvas, struct rect area, const struct menu *menu,
                       const struct layout *layout, enum language language)
 {
@@ -120,7 +120,8 @@ static void draw_list(struct canvas *canvas, struct rect area, const struct menu
         ui_printf(canvas, row, column, 0, STYLE_MUTED, more, "↓", count - first - shown);
 }
 
-/* Commands wrap, so the list starts late enough for the edited one to fit. */
+/* Commands wrap, so this returns the first command to show such that the edited command still
+ * fits. */
 static int first_command(const struct menu *menu, int rows, int columns)
 {
     char line[COMMAND_BYTES];

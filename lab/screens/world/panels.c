@@ -1,4 +1,4 @@
-/* What the sandbox shows below the fault bar: the latency, watched metrics and events. */
+/* Draws the panels below the sandbox's fault bar: the latency, watched metrics and events. */
 #include "lab/screens/world/panels.h"
 
 #include <string.h>
@@ -133,7 +133,7 @@ static bool is_shown_elsewhere(const struct look *look, const struct metric_name
     return false;
 }
 
-/* Whether the file or the lesson watches the metric, rather than the user at the prompt. */
+/* Returns whether the file or the lesson watches the metric, rather than the user at the prompt. */
 static bool is_watched_by_default(const struct model *model, const char *name)
 {
     struct script_cursor cursor = {.rest = model->script ? model->script : ""};
@@ -222,7 +222,7 @@ int panels_watched(struct stage *stage, unsigned side, struct canvas *canvas, st
     return 1 + count;
 }
 
-/* Names and values without sparklines, as many to a row as fit. */
+/* Draws names and values without sparklines, as many per row as fit. */
 static int watched_inline(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     const struct look *look = stage->looks[0];
@@ -291,7 +291,8 @@ void panels_draw(struct stage *stage, struct canvas *canvas, struct rect area, b
                    live_utilization(stage, canvas,
                                     (struct rect){side.row, side.column, side.rows / 4, columns}));
     } else {
-        /* The row that a message covers is a spare one, so that it never displaces the chart. */
+        /* The row that a message may cover counts as spare, so that a message never displaces
+         * the chart. */
         int foot = live_foot_rows(stage->model, canvas);
         skip_panel(&area, panels_watched(stage, 0, canvas, area));
         if (area.rows + foot > PANEL_CHART_ROWS && area.rows >= PANEL_CHART_ROWS &&

@@ -1,4 +1,4 @@
-/* The parts of the sandbox that world.c, compare.c and panels.c share. */
+/* Declares the sandbox's panels, which world.c, compare.c and panels.c share. */
 #ifndef LAB_SCREENS_WORLD_PANELS_H
 #define LAB_SCREENS_WORLD_PANELS_H
 
@@ -8,20 +8,20 @@
     6 /* A heading, three gridlines with a row between them, and the labels.                       \
        */
 
-/* Draws the metrics, the latency and the events.  From STATUS_CHART_ROWS on, with `tall`, the
- * charts replace the status bar. */
+/* Draws the metrics, the latency and the events. With `tall`, which needs STATUS_CHART_ROWS
+ * rows, the charts replace the status bar. */
 void panels_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool tall);
-/* The rows that panels_draw can use well.  The diagram gets any others. */
+/* Returns the number of rows that panels_draw() can use well. The diagram gets any others. */
 int panels_full_rows(const struct stage *stage);
-/* For an area without room for headings. */
+/* Draws the panels in an area that has no room for headings. */
 void panels_draw_compact(struct stage *stage, struct canvas *canvas, struct rect area);
-/* The rows that the compact form should get before the diagram takes the rest. */
+/* Returns the rows that the compact form should get before the diagram takes the rest. */
 int panels_compact_rows(const struct stage *stage);
-/* The watched metrics that are not elsewhere on the screen, with a heading.  Returns the rows that
- * it used. */
+/* Draws the watched metrics that are not shown elsewhere on the screen, with a heading. Returns
+ * the number of rows used. */
 int panels_watched(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area);
 int panels_count_watched(const struct stage *stage);
-/* The metric's label, or its identifier if it has none. */
+/* Returns the metric's label, or its identifier if it has none. */
 const char *watched_name(struct stage *stage, const struct look *look, const struct chart *chart);
 const char *watched_value(struct stage *stage, const struct look *look, const struct chart *chart);
 

@@ -1,4 +1,4 @@
-/* The sandbox's keys. */
+/* Defines the sandbox screen and its keys. */
 #include "lab/screens/world/screen.h"
 
 #include "lab/app/input/keys.h"
@@ -65,7 +65,8 @@ static const char *inspect_words(const struct model *model, uint32_t scroll_most
     return shorten_label(model, "inspect", "상세");
 }
 
-/* Other screens offer `m` and `F` themselves.  These rows only place them on the key line. */
+/* Other screens handle `m` and `F`. These entries only list those keys on the key line, and pass
+ * them on. */
 static bool pass_key_on(struct model *model, const struct key *key)
 {
     (void)model;

@@ -1,4 +1,7 @@
-/* The sandbox, which shows a whole system without a lesson, and its event log. */
+/*
+ * Declares the sandbox screen, which shows a whole system without a lesson, and its menu and event
+ * log.
+ */
 #ifndef LAB_SCREENS_WORLD_SCREEN_H
 #define LAB_SCREENS_WORLD_SCREEN_H
 

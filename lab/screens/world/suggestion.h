@@ -5,13 +5,14 @@
 #include "lab/app/model/actions.h"
 #include "lab/tui/ui/text.h"
 
-/* Whether the button is shown.  It is then the violet one, so no other button may be. */
+/* Returns whether the button is shown. It is then the primary (violet) button, so no other
+ * button may be. */
 bool suggestion_is_offered(const struct model *model);
 /* Draws the button, if there is one, below the caption that ends above `body`.  It uses the blank
  * row there so that the diagram does not move, or else takes the first row of `body`. */
 void suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *body);
 
-/* Enter, while the button is shown.  It goes before the screen's other rows for Enter. */
+/* Binds Enter while the button is shown. List it before the screen's other entries for Enter. */
 extern const struct action suggestion_keys[];
 
 #endif

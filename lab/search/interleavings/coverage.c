@@ -176,7 +176,7 @@ static void record_conflicts(struct race_coverage *coverage, const struct race_r
     }
 }
 
-/* A `throw` without a condition stages a rollback, and a retry is meant to be turned away. */
+/* A `throw` without a condition stages a rollback, and a retry is expected to be rejected. */
 static bool is_failure_intended(const struct race_run *run, const struct order_step *step)
 {
     const struct route_line *line = race_get_played_line(run, step);

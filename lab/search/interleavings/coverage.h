@@ -5,7 +5,7 @@
 #include "lab/search/interleavings/verdict.h"
 #include "sim/route/definition.h"
 
-/* Zeroed, it is empty. */
+/* A zeroed struct is empty. */
 struct race_coverage {
     struct race_scope scope;
     struct request_coverage {

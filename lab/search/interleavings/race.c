@@ -132,8 +132,8 @@ static void check_invariants(struct race_run *run)
     }
 }
 
-/* A request that a deadlock has ended leaves its work undone, which may break an invariant too. If
- * the request went on instead, a broken invariant is the worse news. */
+/* A request that a deadlock has ended leaves its work undone, which may break an invariant too.
+ * If the request continued instead, a broken invariant is the more serious outcome. */
 static enum order_outcome classify_finished_order(const struct race_run *run)
 {
     bool is_fatal = is_any_request_waiting(run), has_success = false;

@@ -51,7 +51,8 @@ struct race {
         uint32_t line;
     } invariants[RACE_INVARIANTS];
     int invariant_count;
-    uint64_t settle_ns; /* Everything runs freely for so long before the invariants are checked. */
+    /* The system runs freely for this long before the invariants are checked. */
+    uint64_t settle_ns;
     bool has_no_stalls;
 };
 
@@ -65,12 +66,14 @@ enum order_step_status {
 
 /* When a wait for a lock runs out, or a fixed lease expires. */
 struct lock_deadline {
-    uint64_t time_ns;     /* 0 if there is none. */
-    int side, move_count; /* The order had so many moves when the deadline was set. */
+    uint64_t time_ns; /* 0 if there is none. */
+    /* `move_count` is the number of moves in the order when the deadline was set. */
+    int side, move_count;
     bool is_lease;
 };
 
-/* What one move of an order did. Only `status` and `stall` are set for a move that is no line. */
+/* The effect of one move of an order. For a move that is not a line, only `status` and `stall`
+ * are set. */
 struct order_step {
     int side;
     uint8_t line;
@@ -91,7 +94,7 @@ struct race_side {
     enum side_state state;
     struct held_run run; /* Its `origin.run` is 0 until the request has reached its route. */
     int step;            /* The index of its line that is under way, or -1. */
-    int line_count;      /* Of its moves so far. */
+    int line_count;      /* The number of its moves so far. */
     uint64_t sent_ns;
     char outcome[NAME_BYTES]; /* Such as "ok" or "deadlock". It is empty if the process died. */
     int failed_step;          /* The index of its last move that had an error. */
@@ -103,8 +106,8 @@ struct race_side {
 enum order_outcome {
     ORDER_UNFINISHED,
     ORDER_SAFE,
-    ORDER_BROKEN,       /* An invariant does not hold. */
-    ORDER_DEADLOCK,     /* The database or a timeout ended one, or a request waits forever. */
+    ORDER_BROKEN,   /* An invariant does not hold. */
+    ORDER_DEADLOCK, /* The database or a timeout ended a deadlock, or a request waits forever. */
     ORDER_INCONCLUSIVE, /* The invariants hold, but no request succeeded even without a fault. */
     ORDER_TOO_LONG,     /* It has ORDER_MAX_MOVES moves, and could go on. */
     ORDER_ERROR
@@ -124,8 +127,8 @@ struct race_run {
     uint8_t
         finished[ORDER_MAX_MOVES]; /* The indexes of the steps, in the order in which they ended. */
     int finished_count;
-    bool met_deadlock;              /* The database has detected one. */
-    bool met_timeout_deadlock;      /* Only a timeout or a lease has ended one. */
+    bool met_deadlock;              /* The database has detected a deadlock. */
+    bool met_timeout_deadlock;      /* Only a timeout or an expired lease has ended a deadlock. */
     struct race_coverage *coverage; /* A search sets it after race_run_open(). May be NULL. */
     enum order_outcome outcome;
     bool is_excused; /* An invariant does not hold only because a request gave up its wait. */
@@ -136,7 +139,7 @@ struct race_run {
 /* Starts an empty order. `run` is zeroed or open, and an open one's memory is reused. */
 void race_run_open(struct race_run *run, const struct race *race);
 void race_run_close(struct race_run *run);
-/* Writes the letters of the moves that are possible now. There is one at least, unless the order
+/* Writes the letters of the moves that are possible now. There is at least one, unless the order
  * has its outcome. */
 void race_list_moves(const struct race_run *run, char letters[RACE_CHOICES + 1]);
 bool race_allows_move(const struct race_run *run, char letter);

@@ -211,7 +211,7 @@ static bool advance_race_clock(struct race_run *run, uint64_t time_ns)
     return true;
 }
 
-/* The steps grow, so that a long wait costs few looks at the world. */
+/* The time steps grow, so that a long wait needs few checks of the world. */
 static uint64_t get_next_tick_ns(const struct race_run *run, uint64_t start_ns)
 {
     return max_u64(2 * MS_NS, (session_now(run->session) - start_ns) / 8);

@@ -1,4 +1,4 @@
-/* What a route's code says about the things that no order of its lines can test. */
+/* Analyzes a route's code for things that no order of its lines can test. */
 #ifndef LAB_SEARCH_INTERLEAVINGS_ROUTE_FACTS_H
 #define LAB_SEARCH_INTERLEAVINGS_ROUTE_FACTS_H
 

@@ -4,7 +4,7 @@
 #include "lab/search/interleavings/route_facts.h"
 #include "sim/engine/names.h"
 
-#define STALLS_MAX   3 /* In one order, which is enough for a wait and both leases. */
+#define STALLS_MAX   3 /* The maximum per order, which is enough for one wait and both leases. */
 #define STALL_MAX_NS (3600 * SECOND_NS)
 
 /* A `set ... nx` with a TTL is a hand-written lock if the route deletes the key later.  Returns

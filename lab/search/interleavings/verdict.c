@@ -1,4 +1,4 @@
-/* The words of a verdict. See verdict.h. */
+/* Formats the verdict of an order search. See verdict.h. */
 #include "lab/search/interleavings/verdict.h"
 
 #include <assert.h>

@@ -28,7 +28,7 @@ enum race_gap_kind {
 struct race_gap {
     bool is_found;
     int side;
-    unsigned line; /* Of the route, from 0. */
+    unsigned line; /* The line of the route, counted from 0. */
     char route[NAME_BYTES], error[NAME_BYTES];
 };
 

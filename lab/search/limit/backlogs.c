@@ -8,8 +8,8 @@
 #include "sim/route/route.h"
 #include "sim/sql/replication.h"
 
-#define RELAY_RUNS_MIN 16    /* With so many runs, each period contains the end of a batch. */
-#define REQUESTS_MIN   22500 /* So many requests reveal an overload of 2%. */
+#define RELAY_RUNS_MIN 16    /* With this many runs, each period contains the end of a batch. */
+#define REQUESTS_MIN   22500 /* This many requests reveal an overload of 2%. */
 #define LAG_NOISE_NS   ((int64_t)(100 * MS_NS))
 #define LAG_CERTAIN_NS ((int64_t)SECOND_NS)
 
@@ -17,12 +17,13 @@ struct backlog {
     uint32_t id; /* The table or the replica. */
     const char *metric;
     enum goal_kind kind;
-    uint32_t relay, instances, batch; /* A table's route, how many processes run it, its `limit`. */
-    uint64_t runs;                    /* The relay's runs before the step. */
+    /* For a table: the relay's route, the number of processes that run it, and its `limit`. */
+    uint32_t relay, instances, batch;
+    uint64_t runs; /* The relay's runs before the step. */
     int64_t min, max, min_before;
 };
 
-/* --- relays --- */
+/* --- Relays ----------------------------------------------------------------------------------- */
 
 static const struct route_definition *definition_of(const struct world *world, uint32_t route)
 {
@@ -48,7 +49,8 @@ static const struct route_step *batch_step(const struct world *world, uint32_t r
     return NULL;
 }
 
-/* Whether the route deletes the table's rows (STEP_DELETE) or publishes them (STEP_PUBLISH). */
+/* Returns whether the route deletes the table's rows (STEP_DELETE) or publishes them
+ * (STEP_PUBLISH). */
 static bool consumes(const struct world *world, uint32_t route, uint32_t table, enum step_type type)
 {
     const struct route_definition *definition = definition_of(world, route);
@@ -60,8 +62,8 @@ static bool consumes(const struct world *world, uint32_t route, uint32_t table, 
     return false;
 }
 
-/* Returns the table's metric that counts the rows which wait for this route, or NULL if the route
- * is no relay.  A scheduled relay may leave the deletion to a consumer, or advance an offset. */
+/* Returns the table's metric that counts the rows waiting for this route, or NULL if the route
+ * is not a relay. A scheduled relay may leave the deletion to a consumer, or advance an offset. */
 static const char *drained_metric(const struct world *world, uint32_t route, uint32_t table,
                                   bool is_scheduled)
 {
@@ -107,7 +109,7 @@ static bool relay_find(const struct world *world, struct backlog *backlog)
     return false;
 }
 
-/* --- sampling --- */
+/* --- Sampling --------------------------------------------------------------------------------- */
 
 void backlogs_begin(struct backlogs *backlogs, struct world *world)
 {
@@ -126,7 +128,8 @@ void backlogs_begin(struct backlogs *backlogs, struct world *world)
     }
 }
 
-/* A primary repeats the lag of its replicas, and a replica that is down does not lag. */
+/* A primary is skipped because it repeats the lag of its replicas, and a replica that is down
+ * counts as not lagging. */
 static int64_t backlog_read(struct world *world, const struct backlog *backlog)
 {
     const struct component *component = component_at(world, backlog->id);
@@ -170,7 +173,7 @@ void backlogs_end(struct backlogs *backlogs)
     *backlogs = (struct backlogs){0};
 }
 
-/* --- judging --- */
+/* --- Judging ---------------------------------------------------------------------------------- */
 
 enum trend { TREND_STEADY, TREND_UNCLEAR, TREND_GROWS };
 

@@ -1,8 +1,8 @@
 /*
- * The backlogs that are not in a broker: tables that a relay drains, and replication lag.
+ * Tracks the backlogs that are not in a broker: tables that a relay drains, and replication lag.
  *
  * They rise and fall with every batch, so the lowest values of two periods are compared: one that
- * ends in the middle of the run, and one that ends with it.
+ * ends in the middle of the run, and one that ends with the run.
  */
 #ifndef LAB_SEARCH_LIMIT_BACKLOGS_H
 #define LAB_SEARCH_LIMIT_BACKLOGS_H
@@ -15,20 +15,21 @@ struct backlogs {
     uint32_t count;
 };
 
-/* Whether the process has a `scheduled` route that drains a table. */
+/* Returns whether the process has a `scheduled` route that drains a table. */
 bool backlogs_has_relay(const struct world *world, uint32_t process);
 
 void backlogs_begin(struct backlogs *backlogs, struct world *world);
 /* Call this at regular intervals. */
 void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
                      uint64_t planned_ns);
-/* Half of the planned time is over, or the run is about to be doubled. */
+/* Call this when half of the planned time is over, or before the run's length is doubled. */
 void backlogs_half(struct backlogs *backlogs);
-/* Adds the growing backlogs to `judged`.  Returns false if the run is too short to tell and
- * `may_continue`. */
+/* Adds the growing backlogs to `judged`. Returns false if the run is too short to decide and
+ * `may_continue` is set. */
 bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
                     bool may_continue, struct goals_judged *judged);
-/* Whether every backlog is within what chance explains, which for a lag in ns means none. */
+/* Returns whether every backlog is within random noise. For a lag in nanoseconds, that means no
+ * lag. */
 bool backlogs_are_negligible(const struct backlogs *backlogs, struct world *world);
 void backlogs_end(struct backlogs *backlogs);
 

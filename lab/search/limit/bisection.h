@@ -11,7 +11,7 @@ struct bisection {
     const struct limit_verdict *held, *broke;
     uint64_t first_low, first_high; /* The bounds at which the bisection began. */
     uint64_t estimate;              /* The limit that a failed run suggests, or 0. */
-    unsigned aimed_runs;            /* So many more runs follow the estimate. */
+    unsigned aimed_runs;            /* The number of further runs that follow the estimate. */
 };
 
 /* Returns the load to try next, or 0 if the gap is as small as it will be. */

@@ -1,9 +1,9 @@
 /*
- * A wall is named by moving it: at more load than the limit, settings are raised until it holds,
- * and then taken back.  What cannot be taken back is the wall.
+ * Identifies a bottleneck by experiment. At a load above the limit, settings are raised until the
+ * run passes, and are then reverted. The settings that cannot be reverted are the bottleneck.
  *
- * What is full only says where to begin, which saves steps.  It is never blamed for that, unless no
- * setting helps.
+ * Saturated resources only suggest where to begin, which saves steps. A resource is never blamed
+ * just for being saturated, unless no setting helps.
  */
 #include "lab/search/limit/bottleneck_table.h"
 
@@ -11,8 +11,8 @@
 
 #include "lab/base/files/alloc.h"
 
-/* Where requests queue up within half of this time, a setting that keeps all calm for all of it has
- * helped.  What fills slowly, or makes requests fail, takes a whole step. */
+/* If requests queue up within half of this time, a setting that prevents queueing for all of it
+ * counts as a fix. Resources that fill slowly, or that make requests fail, need a full step. */
 #define ENOUGH_NS (6 * SECOND_NS)
 
 enum answer { UNKNOWN, BREAKS, HOLDS };
@@ -21,17 +21,18 @@ struct naming {
     struct limit_trial_pool *bench;
     struct bottleneck_groups *groups;
     uint64_t load, enough_ns, short_ns;
-    const struct limit_step *retest;      /* The run that failed, if an ordinary one holds. */
-    bool is_first;                        /* It is the wall of the system as it is. */
+    const struct limit_step *retest;      /* The run that failed, if an ordinary run passes. */
+    bool is_first;                        /* This is the bottleneck of the unchanged system. */
     bool may_pass_short;                  /* A short run may show that a change helps. */
-    bool has_short_pass;                  /* One of them did. */
+    bool has_short_pass;                  /* A short run has passed. */
     bool was_misled;                      /* The full run contradicted the short runs. */
-    const struct limit_verdict *last;     /* step */
-    const struct bottleneck_signs *signs; /* of that one */
+    const struct limit_verdict *last;     /* The verdict of the last step. */
+    const struct bottleneck_signs *signs; /* The saturation signs from the last step. */
     struct limit_changes changes;
 };
 
-/* With the groups that are raised.  One for which there is no room is raised no longer. */
+/* Runs a step with the raised groups. A group that does not fit into the list of changes is no
+ * longer raised. */
 static enum answer try_it(struct naming *naming)
 {
     struct bottleneck_groups *groups = naming->groups;
@@ -60,8 +61,9 @@ static enum answer try_it(struct naming *naming)
     return verdict->held && !verdict->refused ? HOLDS : BREAKS;
 }
 
-/* Takes back what it can of these, with which it holds: all at once, or else each half in turn, the
- * dearer one first.  `needed`: it is known to break without them. */
+/* Reverts as many of these groups as possible while the run still passes: all at once, or else
+ * each half in turn, the more expensive half first. `needed` means that the run is known to fail
+ * without them. Returns false if a step is pending. */
 static bool take_back(struct naming *naming, struct bottleneck_group **these, uint32_t count,
                       bool needed)
 {
@@ -85,8 +87,8 @@ static bool take_back(struct naming *naming, struct bottleneck_group **these, ui
     return take_back(naming, these, half, !any_stays);
 }
 
-/* Raises more and more until it holds: what is surely full, all that is full, the load generator
- * with that, everything. */
+/* Raises more and more groups until the run passes: first those that are certainly saturated,
+ * then all that are saturated, then also the load generator, and finally everything. */
 static enum answer raise_enough(struct naming *naming)
 {
     enum { SURELY_FULL, FULL, GENERATOR, EVERYTHING };
@@ -119,7 +121,8 @@ static bool keep_the_needed(struct naming *naming)
     return take_back(naming, raised, count, true);
 }
 
-/* Twins are raised together, but those that were not saturated are blamed only if they matter. */
+/* Identical components are raised together, but those that were not saturated are blamed only if
+ * the fix needs them. */
 static bool drop_idle_twins(struct naming *naming, const struct bottleneck_signs *signs)
 {
     struct bottleneck_groups *groups = naming->groups;
@@ -137,7 +140,8 @@ static bool drop_idle_twins(struct naming *naming, const struct bottleneck_signs
     return true;
 }
 
-/* The load generator comes first: the system's wall is not known before it can send enough. */
+/* Copies the raised groups to wall->moved. If any belong to the load generator, only those are
+ * copied, because the system's bottleneck is unknown until the generator can send enough. */
 static void moved_take(const struct bottleneck_groups *groups, struct limit_wall *wall,
                        bool *of_generator)
 {
@@ -146,7 +150,8 @@ static void moved_take(const struct bottleneck_groups *groups, struct limit_wall
         *of_generator = *of_generator || (group->raised && bottleneck_is_generator(group));
     for (const struct bottleneck_group *group = groups->list; group < end; group++)
         if (group->raised && bottleneck_is_generator(group) == *of_generator)
-            (void)bottleneck_group_add(groups, group, &wall->moved); /* it had room in the step */
+            /* It fitted in the step, so it fits here. */
+            (void)bottleneck_group_add(groups, group, &wall->moved);
 }
 
 static bool queued_at_once(const struct limit_verdict *verdict)
@@ -156,8 +161,8 @@ static bool queued_at_once(const struct limit_verdict *verdict)
            (judged->broken[0].kind == GOAL_PILES_UP || judged->broken[0].kind == GOAL_SLOW);
 }
 
-/* Repeats the fix in a full run if it was chosen by short runs.  The search goes on after a fix of
- * the load generator, and that tests it anyway. */
+/* Repeats the fix in a full run if it was chosen by short runs. A fix of the load generator is
+ * not repeated, because the search continues after it and tests it anyway. */
 static enum answer confirm_fix(struct naming *naming, bool misses_users)
 {
     const struct bottleneck_groups *groups = naming->groups;
@@ -188,7 +193,7 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
 {
     struct bottleneck_groups *groups = naming->groups;
     enum answer answer = try_it(naming);
-    if (answer == HOLDS) { /* by luck */
+    if (answer == HOLDS) { /* The run passed by chance. */
         naming->load = breaks_at;
         answer = try_it(naming);
     }
@@ -227,7 +232,7 @@ bool limit_bottleneck_find(struct limit_trial_pool *bench, const struct limit_ch
 {
     struct naming *naming = malloc(sizeof *naming);
     uint64_t load = limit + (limit + 2) / 4, most = limit_trial_pool_raised(bench)->most;
-    bool known = true; /* without memory it stays without a name */
+    bool known = true; /* If allocation fails, the bottleneck stays unnamed. */
     wall->moved.count = 0;
     wall->words[LANGUAGE_EN][0] = wall->words[LANGUAGE_KO][0] = '\0';
     *of_generator = false;

@@ -1,4 +1,6 @@
-/* The settings of one world that can be walls, twins together; and which of them a step saw full.
+/*
+ * Collects the settings of a world that can be bottlenecks, grouping identical components, and
+ * records which of them a step saw saturated.
  */
 #include "lab/search/limit/bottleneck_table.h"
 
@@ -15,7 +17,7 @@
 
 _Static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
 
-/* --- twins ------------------------------------------------------------------------------------ */
+/* --- Identical components --------------------------------------------------------------------- */
 
 static uint64_t mixed(uint64_t hash, uint64_t number)
 {
@@ -34,14 +36,15 @@ static bool has_caller(const struct world *world, uint32_t target)
     return false;
 }
 
-/* Twins are of one kind and have the same settings, but for whom they join. */
+/* Returns a hash that is equal for identical components, which have the same kind and the same
+ * settings except for `join`. */
 static uint64_t likeness_of(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     uint64_t hash = mixed(1, component_at(world, id)->kind);
     if (kind->role == ROLE_USER)
         return mixed(hash, id);
-    /* An idle server or database is no twin of a busy one. */
+    /* An idle server or database is not identical to a busy one. */
     if (component_at(world, id)->kind == KIND_SERVER ||
         sql_is_database(component_at(world, id)->kind))
         hash = mixed(hash, has_caller(world, id));
@@ -56,7 +59,8 @@ static uint64_t likeness_of(const struct world *world, uint32_t id)
     return hash;
 }
 
-/* Machines are twins when what runs on them is; one on which nothing runs is left out. */
+/* Computes the hash of every component. Machines are identical if their processes are. A machine
+ * on which nothing runs is left out. */
 static bool likeness_take(struct bottleneck_groups *groups)
 {
     const struct world *world = groups->world;
@@ -76,9 +80,10 @@ static bool likeness_take(struct bottleneck_groups *groups)
     return groups->likeness != NULL;
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
-/* As it is with the changes so far.  False: the part has no such setting. */
+/* Writes the setting's value, including the changes so far. Returns false if the component has
+ * no such setting. */
 static bool value_now(const struct bottleneck_groups *groups, uint32_t id, const char *key,
                       struct text *to)
 {
@@ -108,7 +113,8 @@ static bool value_now(const struct bottleneck_groups *groups, uint32_t id, const
     return !to->cut;
 }
 
-/* Each item of a list is raised.  False: it is off, or has no limit. */
+/* Appends the raised value, raising each item if it is a list. Returns false if the setting is
+ * off or unlimited. */
 static bool more_add(struct text *to, const struct bottleneck_row *row,
                      const struct parameter *setting, const char *was, uint64_t least)
 {
@@ -128,7 +134,7 @@ static bool more_add(struct text *to, const struct bottleneck_row *row,
     return !to->cut;
 }
 
-/* Of a text such as "rate=10r/s burst=20", each number that begins a value is raised. */
+/* In a text such as "rate=10r/s burst=20", raises each number that begins a value. */
 static void numbers_raise(struct text *to, const struct bottleneck_row *row, const char *was)
 {
     for (const char *at = was; *at;) {
@@ -142,7 +148,8 @@ static void numbers_raise(struct text *to, const struct bottleneck_row *row, con
     }
 }
 
-/* To give calls_connections must not make the pool of a database smaller. */
+/* Returns the minimum for a raised value, because setting calls_connections must not shrink a
+ * database connection pool. */
 static uint64_t least_of(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
                          uint32_t id)
 {
@@ -156,7 +163,8 @@ static uint64_t least_of(const struct bottleneck_groups *groups, const struct bo
     return 2 * strtoull(size, NULL, 10);
 }
 
-/* False: in this part it is no wall, or there is no more of it. */
+/* Fills in the group. Returns false if the setting cannot be a bottleneck in this component, or
+ * cannot be raised further. */
 static bool group_take(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
                        uint32_t id, struct bottleneck_group *group)
 {
@@ -185,7 +193,7 @@ static bool group_take(const struct bottleneck_groups *groups, const struct bott
     return strcmp(group->was, group->value) != 0;
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Groups ----------------------------------------------------------------------------------- */
 
 bool bottleneck_is_generator(const struct bottleneck_group *group)
 {
@@ -288,7 +296,7 @@ bool bottleneck_group_add(const struct bottleneck_groups *groups,
     return true;
 }
 
-/* --- what is full ----------------------------------------------------------------------------- */
+/* --- Saturation ------------------------------------------------------------------------------- */
 
 static void sight_note(struct bottleneck_signs *signs, const struct world *world, uint32_t id,
                        const char *setting)

@@ -1,4 +1,7 @@
-/* The table of all that can be a wall: how much more of it is tried, and how it is said. */
+/*
+ * Lists everything that can be a bottleneck, with the factor by which it is raised and the phrase
+ * that names it.
+ */
 #include "lab/search/limit/bottleneck_table.h"
 
 #include "lab/search/limit/backlogs.h"
@@ -59,14 +62,15 @@ bool bottleneck_has_pool(const struct world *world, uint32_t id)
     return asks(world, id, true);
 }
 
-/* Once it is given, calls_connections is the size of a database's pool, too. */
+/* If calls_connections is set explicitly, it is also the size of a database connection pool. */
 static bool has_lines(const struct world *world, uint32_t id)
 {
     int row = parameter_find(component_kind(world, id), "calls_connections");
     return asks(world, id, false) || parameter_is_written(world, id, (unsigned)row);
 }
 
-/* The connections of people, and of a client that sends as fast as it can, are the load itself. */
+/* For WebSocket users, and for a client that sends as fast as it can, the connections are the
+ * load itself. */
 static bool sends_at_a_rate(const struct world *world, uint32_t id)
 {
     return !parameter_is_set_to(world, id, "op", "ws") &&

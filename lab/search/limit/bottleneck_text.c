@@ -7,7 +7,7 @@
 
 #define NAMES_SAID 3
 
-/* The first of some parts, and how many they are. */
+/* The first few components of a set, and the size of the set. */
 struct some {
     uint32_t first[NAMES_SAID], count;
 };
@@ -46,7 +46,7 @@ static struct some processes_on(const struct world *world, const struct some *ho
     return processes.count == hosts->count ? processes : (struct some){0};
 }
 
-/* Appends "CPU on web-1 (cores=2)".  A phrase that does not fit is left out whole. */
+/* Appends "CPU on web-1 (cores=2)". A phrase that does not fit is omitted entirely. */
 static void clause_add(struct limit_wall *wall, const struct world *world,
                        const struct bottleneck_row *row, const struct some *some, const char *was)
 {
@@ -79,7 +79,8 @@ static void clause_add(struct limit_wall *wall, const struct world *world,
     }
 }
 
-/* The parts that show a row's sign; of a machine, only those on it (0: any). */
+/* Returns the components that show a row's saturation sign. Unless `machine` is 0, only those on
+ * that machine are included. */
 static struct some some_showing(const struct world *world, const struct bottleneck_signs *signs,
                                 const struct bottleneck_row *row, uint32_t machine)
 {
@@ -142,7 +143,8 @@ bool bottleneck_words_of_backlog(struct limit_wall *wall, const struct goals_jud
     return true;
 }
 
-/* First what has no setting, then what is surely full.  Threads and pools would have helped. */
+/* Prefers a resource that has no setting, and then one with a hard hint. Thread and connection
+ * pools are not named, because raising them would have helped. */
 bool bottleneck_words_of_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
                                const struct bottleneck_signs *signs)
 {

@@ -47,7 +47,7 @@ struct capacity_verdict {
     uint64_t users;
     enum capacity_outcome outcome;
     enum capacity_cause cause; /* If the server keeps up, it is what will run out first. */
-    uint64_t estimate;         /* Of the limit. It is exact for CAPACITY_CONNECTIONS. */
+    uint64_t estimate;         /* An estimate of the limit. It is exact for CAPACITY_CONNECTIONS. */
 };
 
 /* --- One trial (capacity_trial.c) ------------------------------------------------------------- */
@@ -78,14 +78,15 @@ void capacity_trial_end(struct capacity_trial *trial); /* Accepts a zeroed trial
 
 /* --- The search (capacity_search.c) ----------------------------------------------------------- */
 
-/* Zeroed, it is about to try the world's own number of users. */
+/* A zeroed search first tries the world's own number of users. */
 struct capacity_search {
     unsigned trial_count;
     bool is_done;
     uint64_t next_users;
     struct capacity_verdict own;
-    uint64_t passed;                /* The most users with whom the server has kept up. */
-    struct capacity_verdict failed; /* The fewest with whom it has not; `users` is 0 until then. */
+    uint64_t passed; /* The highest number of users with which the server has kept up. */
+    /* The trial with the fewest users that failed. `users` is 0 until a trial has failed. */
+    struct capacity_verdict failed;
 };
 
 void capacity_search_record(struct capacity_search *search, const struct capacity_verdict *verdict);
@@ -97,7 +98,7 @@ static inline bool capacity_search_has_limit(const struct capacity_search *searc
     return search->is_done && search->failed.users != 0;
 }
 
-/* Keeps two significant digits, because the rest of a limit is chance. */
+/* Keeps two significant digits, because further digits of a limit are noise. */
 uint64_t capacity_round_down(uint64_t users);
 /* Returns the cause's name in files and in JSON. */
 const char *capacity_get_cause_name(enum capacity_cause cause);

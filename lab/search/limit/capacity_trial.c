@@ -24,7 +24,7 @@
 /* By Kingman's approximation, 1% of the messages wait longer than this many service times, divided
  * by the idle share of the bottleneck. It is ln(100) / 2. */
 #define P99_WAIT_FACTOR 2.3
-#define IDLE_PERMILLE   10 /* So fast a delivery has not waited in any queue. */
+#define IDLE_PERMILLE   10 /* A delivery this fast has not waited in any queue. */
 /* A thread that waits for the pool or the CPU is busy too, so such a small lead does not count. */
 #define CAUSE_TIE 0.95
 

@@ -1,4 +1,4 @@
-/* outage limit FILE: how much a world can take, and what ends it. */
+/* Implements `outage limit FILE`, which finds a world's capacity and its bottleneck. */
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 #include "lab/search/limit/report.h"
 #include "lab/tui/term/wall_clock.h"
 
-#define WORDS_MAX    256 /* of one option */
+#define WORDS_MAX    256 /* The maximum number of values for one option. */
 #define REPORT_BYTES 65536
 #define WIPE         "\r\033[K"
 
@@ -31,7 +31,7 @@ struct asking {
 
 static volatile sig_atomic_t ended_by;
 
-/* The second Ctrl-C does not wait. */
+/* Restores the default action, so that a second Ctrl-C exits immediately. */
 static void on_signal(int number)
 {
     ended_by = number;
@@ -88,7 +88,7 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     }
 }
 
-/* One line, which the next one wipes. */
+/* Prints one progress line, which the next one overwrites. */
 static void progress_tell(const struct limit_result *result, enum language language)
 {
     static const char *const stages[][LANGUAGES] = {
@@ -142,7 +142,8 @@ static void rows_put(struct asking *asking, const struct limit_result *result)
     fputs(words, stdout);
 }
 
-/* What is known is said; then the parent sees which signal ended this. */
+/* Prints the results so far, and then raises the signal again so that the parent process sees
+ * it. */
 static void leave_early(struct asking *asking, const struct limit_result *result)
 {
     enum language language = asking->options.language;
@@ -219,7 +220,7 @@ int limit_command(int argc, char **argv, enum language language)
         .began_ns = wall_ns()};
     size_t bytes;
     batch_guard();
-    signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
+    signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     asking.options.untils = asking.untils.at;
     asking.options.withs = asking.withs.at;
     asking.options.sets = asking.sets.at;

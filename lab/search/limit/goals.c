@@ -1,4 +1,4 @@
-/* Goals are taken from a file or the command line, and a world is judged by them. */
+/* Parses goals from a file or the command line, and judges a world against them. */
 #include "lab/search/limit/goals.h"
 
 #include <stdio.h>
@@ -9,10 +9,12 @@
 #include "sim/net/connector.h"
 #include "sim/worker/worker.h"
 
-#define UNANSWERED_LEAST 1000 /* requests, of which a tenth without an answer is no chance */
-#define CHANCE_ASKED     50   /* requests that a slow client may have missed by chance so far */
-#define SIGMAS           3    /* A difference of so many standard deviations is not chance. */
-#define MIN_HEADROOM     2    /* This percentage is half of the search's resolution. */
+/* With more requests than this, a tenth without a response is not chance. */
+#define UNANSWERED_LEAST 1000
+/* The number of requests by which a slow client may be behind its rate by chance. */
+#define CHANCE_ASKED 50
+#define SIGMAS       3 /* A difference of this many standard deviations is not chance. */
+#define MIN_HEADROOM 2 /* This percentage is half of the search's resolution. */
 
 struct goals_part {
     uint32_t id;
@@ -48,7 +50,7 @@ int64_t goals_left_out(struct world *world, uint32_t client)
     if (!goals_is_crowd(world, client))
         return 0;
     int64_t out = metric_by_name(world, client, "gave_up");
-    /* Phones that ask may connect for each question. */
+    /* Phones that poll may open a connection for each request. */
     if (parameter_get(world, client, CLIENT_OP) == CLIENT_OP_WS)
         return out + metric_by_name(world, client, "connecting");
     return metric_by_name(world, client, "waits") > (int64_t)SECOND_NS
@@ -83,7 +85,8 @@ int64_t goals_unprocessed(struct world *world)
     return sum > 0 ? sum : 0;
 }
 
-/* A phone that asks each second sees a move up to a second late, however idle the server is. */
+/* A phone that polls every second sees a location update up to a second late, however idle the
+ * server is. */
 int64_t goals_slowest_ns(const struct world *world, uint32_t client)
 {
     bool polls = parameter_get(world, client, CLIENT_OP) == CLIENT_OP_LOCATION &&
@@ -91,7 +94,7 @@ int64_t goals_slowest_ns(const struct world *world, uint32_t client)
     return (int64_t)(GOALS_P99_NS + (polls ? parameter_get(world, client, CLIENT_INTERVAL) : 0));
 }
 
-/* --- taking ----------------------------------------------------------------------------------- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
 static bool take(struct goals *goals, const struct command *condition, const char *sentence,
                  bool breaks, struct error *error)
@@ -143,7 +146,7 @@ bool goals_check(const struct goals *goals, struct session *session, uint32_t *w
     return true;
 }
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Measuring -------------------------------------------------------------------------------- */
 
 static bool p99_find(const struct world *world, uint32_t client, struct metric_ref *metric)
 {
@@ -153,7 +156,8 @@ static bool p99_find(const struct world *world, uint32_t client, struct metric_r
     return world_metric(world, name, metric, &error);
 }
 
-/* Its answers so far that were too slow, whatever the histogram's error of 1 % did to them. */
+/* Counts the client's responses so far that were too slow, with a margin for the histogram's 1%
+ * error. */
 static int64_t slow_answers(struct world *world, uint32_t client)
 {
     const struct histogram *all = &client_of(world, client)->latency;
@@ -187,7 +191,8 @@ bool goals_begin(struct goals_count *count, const struct goals *goals, struct se
         if (p99_find(world, id, &p99))
             world_watch_peak(world, p99);
     }
-    goals_check(goals, session, &which, &error); /* what is asked once is watched from then on */
+    /* Reading a metric once makes the session track it from then on. */
+    goals_check(goals, session, &which, &error);
     world_reset_peaks(world);
     return true;
 }
@@ -207,9 +212,10 @@ void goals_end(struct goals_count *count)
     *count = (struct goals_count){0};
 }
 
-/* --- judging ---------------------------------------------------------------------------------- */
+/* --- Judging ---------------------------------------------------------------------------------- */
 
-/* They stand in the order of their kinds; the least telling one makes room. */
+/* Inserts a violation in the order of the kinds. If the list is full, the least significant
+ * violation is dropped. */
 static void broken_put(struct goals_judged *judged, const struct goal_broken *broken)
 {
     uint32_t at = judged->count;
@@ -223,7 +229,8 @@ static void broken_put(struct goals_judged *judged, const struct goal_broken *br
     judged->broken[at] = *broken;
 }
 
-/* A crowd fails in three ways; the metric with the most failures shows it. */
+/* WebSocket and location users can fail in three ways. Returns the metric with the most
+ * failures. */
 static const char *failure_metric(struct world *world, uint32_t client)
 {
     static const char *const ways[] = {"failed", "missed", "connect_failures"};
@@ -278,7 +285,8 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
         goals_fail(judged, client, "acked_lost", GOAL_LOST, lost, asked);
 }
 
-/* A queue that grows slowly shows by its length: more than half a second's worth. */
+/* A queue that grows slowly is recognized by its length, which exceeds half a second's worth of
+ * requests. */
 static bool backlog_grows(int64_t before, int64_t waiting, int64_t a_second)
 {
     int64_t grown = waiting - before;
@@ -325,7 +333,8 @@ static void own_judge(const struct goals_count *count, uint32_t own, struct sess
     else
         broken.known = session_figure(session, metric, &broken.value) &&
                        session_holds(session, goal->condition, &holds, &broken.value, &error);
-    /* No latency, since nobody got an answer, is no good latency. */
+    /* A metric without a value, such as a latency without any responses, does not count as a
+     * pass. */
     if (broken.known ? holds == goal->breaks : !goal->breaks || judged->failed > 0)
         broken_put(judged, &broken);
 }
@@ -355,7 +364,7 @@ void goals_workers_sample(struct goals_count *count, struct world *world)
         if (!component_is_process(world, part->id) || !component_at(world, part->id)->up ||
             component_at(world, part->id)->kind != KIND_WORKER)
             continue;
-        /* A listener thread without a partition is no spare capacity. */
+        /* A listener thread without a partition is not spare capacity. */
         uint32_t listeners = listeners_wanted(world, part->id);
         int64_t threads = listeners ? listeners : worker_threads(world, part->id);
         int64_t busy = metric_by_name(world, part->id, "busy");
@@ -412,7 +421,7 @@ bool goals_workers_judge(const struct goals_count *count, struct world *world, b
     return decided || judged->count;
 }
 
-/* --- before the time is over ------------------------------------------------------------------ */
+/* --- Deciding early --------------------------------------------------------------------------- */
 
 bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns)
 {
@@ -421,7 +430,7 @@ bool goals_are_lost(const struct goals_count *count, struct world *world, uint64
         const struct goals_part *part = &count->parts[i];
         if (component_at(world, part->id)->kind != KIND_CLIENT ||
             parameter_get(world, part->id, CLIENT_RATE) == CLIENT_RATE_MAX)
-            continue; /* a closed loop may speed up */
+            continue; /* A closed loop may speed up. */
         int64_t asked = goals_asked(world, part->id) - part->asked;
         int64_t most =
             (asked + asked / 4 + CHANCE_ASKED) * (int64_t)(planned_ns / MS_NS) / counted_ms;

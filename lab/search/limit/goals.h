@@ -1,9 +1,9 @@
 /*
- * What a system must do to count as well: a file's own `goal`s, or the usual ones.
+ * Defines the goals that a run must meet to pass: a file's own `goal` lines, or else the default
+ * goals.
  *
- *     goals_begin(&count, goals, session);     counting begins
- *     goals_half(&count, session);             half of the time is over
- *     goals_judge(&count, session, &judged);
+ * Call goals_begin() when the measurement begins, goals_half() when half of the time is over, and
+ * goals_judge() at the end.
  */
 #ifndef LAB_SEARCH_LIMIT_GOALS_H
 #define LAB_SEARCH_LIMIT_GOALS_H
@@ -15,79 +15,82 @@
 #define GOALS_BROKEN_MAX  6
 #define GOALS_P99_NS      (200 * MS_NS)
 #define GOALS_FAIL_ONE_IN 1000
-#define GOALS_GROWTH_MIN  50 /* A backlog varies by so many messages by chance. */
+#define GOALS_GROWTH_MIN  50 /* A backlog varies by this many messages by chance. */
 
 struct search_goal {
-    char condition[200]; /* METRIC OP VALUE */
-    struct goal parsed;  /* The parts of the condition. */
-    char text[160];      /* its sentence; "" none */
-    bool breaks;         /* --until: it is broken when the condition holds */
+    char condition[200]; /* The condition as text: METRIC OP VALUE. */
+    struct goal parsed;  /* The parsed condition. */
+    char text[160];      /* The goal's description, or "" if it has none. */
+    bool breaks; /* Set for --until, where the goal is violated when the condition is true. */
 };
 
 struct goals {
     struct search_goal own[GOALS_MAX];
-    uint32_t count; /* 0: the usual ones */
+    uint32_t count; /* If this is 0, the default goals apply. */
 };
 
 enum goal_kind {
-    GOAL_PILES_UP,   /* more comes than it can do; found: how many wait */
-    GOAL_OWN,        /* goals.own[own]; `value` is what was found */
-    GOAL_SLOW,       /* found: p99 in ns */
-    GOAL_FAILS,      /* found of `of` failed */
-    GOAL_LEFT_OUT,   /* only found of `of` are connected */
-    GOAL_UNANSWERED, /* found of `of` have no answer */
-    GOAL_LOST,       /* found acked writes are gone */
+    GOAL_PILES_UP, /* Requests arrive faster than they complete. `found` is the number waiting. */
+    GOAL_OWN,      /* The custom goal goals.own[own] was violated. `value` is the measured value. */
+    GOAL_SLOW,     /* `found` is the p99 latency in ns. */
+    GOAL_FAILS,    /* `found` of `of` requests failed. */
+    GOAL_LEFT_OUT, /* Only `found` of `of` users are connected. */
+    GOAL_UNANSWERED, /* `found` of `of` requests have no response. */
+    GOAL_LOST,       /* `found` acknowledged writes were lost. */
     /* The remaining kinds are backlogs. */
-    GOAL_GROWS,         /* found wait in the part, and more each second */
-    GOAL_UNPROCESSED,   /* found: published messages that wait anywhere */
-    GOAL_TABLE_GROWS,   /* found: rows that wait for a relay */
-    GOAL_LAG_GROWS,     /* found: a database replica's lag in ns */
-    GOAL_WRITES_BEHIND, /* found: writes that a Redis replica lacks */
-    GOAL_SATURATED      /* found: the utilization of a worker's threads, in percent */
+    GOAL_GROWS,         /* `found` messages wait in the component, and the number is growing. */
+    GOAL_UNPROCESSED,   /* `found` published messages are waiting anywhere. */
+    GOAL_TABLE_GROWS,   /* `found` rows are waiting for a relay. */
+    GOAL_LAG_GROWS,     /* `found` is a database replica's lag in ns. */
+    GOAL_WRITES_BEHIND, /* `found` is the number of writes that a Redis replica lacks. */
+    GOAL_SATURATED      /* `found` is the utilization of a worker's threads, in percent. */
 };
 
 struct goal_broken {
     enum goal_kind kind;
     char part[NAME_BYTES];
-    const char *metric; /* of that part, which shows it; NULL of GOAL_OWN */
+    const char *metric; /* The component's metric that shows the violation. NULL for GOAL_OWN. */
     int64_t found, of;
     uint32_t own;
-    bool known; /* of GOAL_OWN: `value` is one */
+    bool known; /* For GOAL_OWN, whether `value` is valid. */
     struct value value;
 };
 
 struct goals_judged {
-    struct goal_broken broken[GOALS_BROKEN_MAX]; /* the most telling first */
-    uint32_t count;                              /* 0: all hold */
-    int64_t p99_ns;                              /* of the slowest client; -1: none had an answer */
-    int64_t asked, failed, lost;                 /* of all clients, while it was counted */
+    struct goal_broken broken[GOALS_BROKEN_MAX]; /* The most significant violation comes first. */
+    uint32_t count;                              /* 0 if all goals are met. */
+    int64_t p99_ns; /* The p99 of the slowest client, or -1 if no client got a response. */
+    int64_t asked, failed, lost; /* Totals over all clients during the measurement. */
 };
 
-/* What the metrics of own goals, left and right, had counted before a step. */
+/* The values before a step of the metrics on the left and right side of each custom goal. */
 struct goals_base {
     int64_t before[GOALS_MAX][2];
 };
 
-/* Of one part: what its counters were when counting began, and its queue half way. */
+/* One component's counters at the start of the measurement, and its queue length at the halfway
+ * point. */
 struct goals_part;
 struct goals_count {
     const struct goals *goals;
     struct goals_part *parts;
     uint32_t part_count;
     uint64_t began_ns;
-    const struct goals_base *base; /* NULL: own goals count from 0 s */
-    int64_t unprocessed;           /* This is goals_unprocessed half way. */
+    const struct goals_base *base; /* If NULL, custom goals are measured from 0 s. */
+    int64_t unprocessed;           /* The value of goals_unprocessed() at the halfway point. */
 };
 
-/* Takes `goal "TEXT" METRIC OP VALUE`, or the words of --until.  False: it is no condition, or
- * there are too many. */
+/* Add a goal from `goal "TEXT" METRIC OP VALUE`, or from the argument of --until. They return
+ * false if it is not a condition, or if there are too many goals. */
 bool goals_take(struct goals *goals, const struct command *goal, struct error *error);
 bool goals_take_until(struct goals *goals, const char *words, struct error *error);
-/* Does this world have all that they name?  *which: the one that is wrong. */
+/* Checks that the world has every metric that the goals name. On failure, *which is the invalid
+ * goal. */
 bool goals_check(const struct goals *goals, struct session *session, uint32_t *which,
                  struct error *error);
 
-/* Sets a mark in the session.  False: no memory.  goals_end gives it back. */
+/* Starts the measurement and resets the session's peaks. Returns false if memory runs out.
+ * goals_end() frees the state. */
 bool goals_begin(struct goals_count *count, const struct goals *goals, struct session *session);
 void goals_half(struct goals_count *count, struct session *session);
 void goals_judge(const struct goals_count *count, struct session *session,
@@ -97,41 +100,54 @@ void goals_end(struct goals_count *count);
 void goals_fail(struct goals_judged *judged, const struct component *part, const char *metric,
                 enum goal_kind kind, int64_t found, int64_t of);
 
-/* goals_step.c: own goals see only the step.  Counters and availability count from goals_base_take
- * on, and latencies from goals_begin on.  goals_step_holds is false when a side has no value. */
+/* Implemented in goals_step.c, so that custom goals see only the current step. Counters and
+ * availability are measured from goals_base_take() on, and latencies from goals_begin() on.
+ * goals_step_holds() returns false if the goal's metric has no value. */
 void goals_base_take(struct goals_base *base, const struct goals *goals, struct session *session);
 bool goals_step_holds(const struct goals_count *count, uint32_t own, struct session *session,
                       bool *holds, struct value *found);
 
-/* Both are for a steady load and the usual goals; with own goals they are false.
- * So many answers were slow or have failed that a goal breaks after `planned_ns`, even if all
- * further ones are good. */
+/*
+ * This function and the next assume a steady load and the default goals. With custom goals, they
+ * return false.
+ *
+ * Returns whether so many responses were slow or failed that a goal will be violated at
+ * `planned_ns`, even if all further responses are good.
+ */
 bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns);
-/* As judged now, nothing has failed, p99 is within half its goal, and no message waits. */
+/* Returns whether nothing has failed so far, p99 is within half of its goal, and no message is
+ * waiting. */
 bool goals_hold_easily(const struct goals_count *count, struct world *world,
                        const struct goals_judged *judged);
 
-/* Slow backlog growth looks like chance, so a worker must also show spare capacity in regular
- * samples.  The judgment returns false if the run is too short to tell and `may_continue`. */
+/* Slow backlog growth looks like noise, so a worker must also show spare capacity in regular
+ * samples. goals_workers_judge() returns false if the run is too short to decide and
+ * `may_continue` is set. */
 void goals_workers_sample(struct goals_count *count, struct world *world);
 bool goals_workers_judge(const struct goals_count *count, struct world *world, bool may_continue,
                          struct goals_judged *judged);
 
-/* What the usual goals look at, as it is now.  A metric that a part has not, or not yet, is 0. */
-bool goals_is_crowd(const struct world *world, uint32_t client); /* its connections are people */
-int64_t goals_asked(struct world *world, uint32_t client);       /* requests, deliveries, moves */
+/* The current values that the default goals use. A metric that a component lacks, or that has no
+ * value yet, counts as 0. */
+/* Returns whether the client's connections are WebSocket or location users. */
+bool goals_is_crowd(const struct world *world, uint32_t client);
+/* Counts requests, or for such users, deliveries and location updates. */
+int64_t goals_asked(struct world *world, uint32_t client);
 int64_t goals_failed(struct world *world, uint32_t client);
-int64_t goals_left_out(struct world *world, uint32_t client); /* people who are not connected */
-int64_t goals_waiting(struct world *world, uint32_t id);      /* messages, for a worker */
-int64_t goals_slowest_ns(const struct world *world, uint32_t client); /* that its p99 may be */
+/* Counts the users who are not connected. */
+int64_t goals_left_out(struct world *world, uint32_t client);
+/* Counts the messages that wait for a worker. */
+int64_t goals_waiting(struct world *world, uint32_t id);
+/* Returns the highest p99 that the client may have. */
+int64_t goals_slowest_ns(const struct world *world, uint32_t client);
 /* Counts the messages that clients published to RabbitMQ and that are neither started nor lost.
  * Without confirms they can wait in front of the broker, where no queue metric shows them. */
 int64_t goals_unprocessed(struct world *world);
 
-/* "p99 is 340 ms (goal: 200 ms)" */
+/* Appends a violation, such as "p99 is 340 ms (goal: 200 ms)". */
 void goals_broken_add(struct text *text, const struct goals *goals,
                       const struct goal_broken *broken, enum language language);
-/* "p99 within 200 ms, errors under 0.1%" */
+/* Appends the goals, such as "p99 within 200 ms, errors under 0.1%". */
 void goals_add(struct text *text, const struct goals *goals, enum language language);
 
 #endif

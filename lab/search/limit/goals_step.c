@@ -1,6 +1,6 @@
 /*
- * A file's own goals, over one step only.  The world has served before the step, and metrics that
- * count from 0 s would mix those answers in.
+ * Evaluates a file's own goals over a single step. The world has served requests before the step,
+ * so metrics that count from 0 s would include those responses.
  */
 #include <stdio.h>
 #include <string.h>
@@ -33,13 +33,14 @@ static enum reading reading_of(struct session *session, struct metric_ref metric
     if (strcmp(row->name, "availability") == 0)
         return AVAILABILITY;
     if (row->flags & METRIC_CONNECT)
-        return AS_IT_IS; /* the step's people connect before it is counted */
+        return AS_IT_IS; /* The step's users connect before the measurement begins. */
     snprintf(name, sizeof name, "%s.%s.since", component_at(world, metric.component)->name,
              row->name);
     return world_metric(world, name, &metric, &error) ? SINCE_MARK : AS_IT_IS;
 }
 
-/* Of one client; of all when `id` is the world. */
+/* Counts the successful or failed responses of one client, or of all clients if `id` is not a
+ * client. */
 static int64_t answers_of(struct world *world, uint32_t id, bool good)
 {
     int64_t sum = 0;
@@ -60,7 +61,7 @@ static int64_t before_take(struct session *session, struct metric_ref metric)
     switch (reading_of(session, metric)) {
     case GROWTH:
         return session_read(session, 0, metric, &value) ? value.number : 0;
-    case AVAILABILITY: /* a settled world has had no failure */
+    case AVAILABILITY: /* A warmed-up world has had no failures. */
         return answers_of(world, metric.component, true);
     case SINCE_MARK:
         metric.form = METRIC_SINCE;

@@ -1,9 +1,9 @@
-/* Goals, and how they broke, in words. */
+/* Formats goals and their violations as text. */
 #include <string.h>
 
 #include "lab/search/limit/goals.h"
 
-/* {0} the part, {1} what was found, {2} of how many */
+/* {0} is the component, {1} is `found` and {2} is `of`. */
 static const char *const broken_words[][LANGUAGES] = {
     [GOAL_PILES_UP] = {"requests arrive faster than they complete",
                        "요청 유입 속도가 처리 속도보다 빠릅니다"},

@@ -28,7 +28,7 @@ struct growth_series {
     int64_t samples[GROWTH_SAMPLES_MAX];
 };
 
-/* --- sampling --------------------------------------------------------------------------------- */
+/* --- Sampling --------------------------------------------------------------------------------- */
 
 static void growth_record(struct growth *growth, uint32_t owner, enum growth_resource resource,
                           int64_t used, int64_t capacity)
@@ -122,8 +122,9 @@ static void growth_sample_resources(struct growth *growth, struct world *world, 
         growth_sample_memory(growth, world, id, memory->used, memory->limit);
 }
 
-/* A crowd's messages do not count as in flight, and they can wait anywhere.  Their latency stands
- * in for their number, in steps that are coarse enough to hide jitter. */
+/* The messages of WebSocket and location users do not count as in flight, and they can wait
+ * anywhere. Their latency is used in place of their number, in steps that are coarse enough to
+ * hide jitter. */
 static int64_t growth_measure_pending(struct world *world, uint32_t client)
 {
     if (!goals_is_crowd(world, client))
@@ -175,7 +176,7 @@ void growth_release(struct growth *growth)
     *growth = (struct growth){0};
 }
 
-/* --- predicting ------------------------------------------------------------------------------- */
+/* --- Predicting ------------------------------------------------------------------------------- */
 
 struct growth_range {
     int64_t min, max;
@@ -208,7 +209,8 @@ static double growth_compute_slope(const struct growth *growth, const struct gro
     return earlier > 0 && later * 2 > earlier ? (double)(earlier + later) / (double)half_ns : 0;
 }
 
-/* Whether the kernel will free the resource fast enough, although it has not started to yet. */
+/* Returns whether the kernel will free the resource fast enough, although it has not started to
+ * yet. */
 static bool growth_is_bounded(const struct growth_series *series, struct world *world, double slope)
 {
     if (series->resource == GROWTH_PORTS || series->resource == GROWTH_GENERATOR_PORTS)
@@ -323,7 +325,7 @@ bool growth_needs_soak(const struct growth_forecast *forecast)
            forecast->is_fork_at_risk;
 }
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Text ------------------------------------------------------------------------------------- */
 
 /* In the clauses, {0} is the owner. */
 static const struct {

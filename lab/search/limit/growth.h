@@ -14,7 +14,8 @@
 enum growth_resource {
     GROWTH_NONE,
     GROWTH_PORTS,
-    GROWTH_GENERATOR_PORTS, /* They count against the range in the file, which the search widens. */
+    /* These count against the port range in the file, which the search widens. */
+    GROWTH_GENERATOR_PORTS,
     GROWTH_CONNECTIONS,
     GROWTH_FILES,
     GROWTH_QUEUE,
@@ -29,7 +30,7 @@ enum growth_resource {
 struct growth_forecast {
     enum growth_resource resource; /* The first one that runs out, if any does within an hour. */
     char owner[NAME_BYTES];
-    uint64_t after_ns;       /* It counts from the start of the run. */
+    uint64_t after_ns;       /* Measured from the start of the run. */
     bool is_latency_at_risk; /* Queueing could exceed the latency goal within LIMIT_SOAK_NS. */
     bool is_fork_at_risk;    /* A Redis snapshot or AOF rewrite could run out of memory. */
 };
@@ -50,9 +51,9 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
                                       struct world *world, int64_t p99_ns);
 void growth_release(struct growth *growth);
 
-/* Whether a resource other than latency runs out within LIMIT_SOAK_NS. */
+/* Returns whether a resource other than latency runs out within LIMIT_SOAK_NS. */
 bool growth_runs_out_soon(const struct growth_forecast *forecast);
-/* Whether a longer run could end differently. */
+/* Returns whether a longer run could end differently. */
 bool growth_needs_soak(const struct growth_forecast *forecast);
 
 /* Returns the resource's name in JSON. */

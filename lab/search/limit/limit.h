@@ -1,11 +1,9 @@
 /*
- * How much a world can take: the load rises until a goal breaks, and the wall is named by moving
- * it.
+ * Finds a world's capacity. The load is raised until a goal is violated, and the bottleneck (a
+ * "wall" in the code) is identified by raising settings until the load passes.
  *
- *     struct limit_search *search = limit_open(script, bytes, &options, &trouble);
- *     while (limit_work(search, TASK_EVENTS))
- *         draw(limit_result(search));
- *     limit_close(search);
+ * Open a search with limit_open(), call limit_work() until it returns false, and free it with
+ * limit_close(). limit_result() can be read between the calls.
  */
 #ifndef LAB_SEARCH_LIMIT_LIMIT_H
 #define LAB_SEARCH_LIMIT_LIMIT_H
@@ -19,30 +17,34 @@
 #define LIMIT_TRIED_MAX 256
 #define LIMIT_UNKNOWN   UINT64_MAX
 
-/* Lists end with NULL, or are NULL.  All is copied. */
+/* Each list is NULL or ends with NULL. The search copies everything. */
 struct limit_options {
-    const char *file;          /* as messages name it */
-    const char *raise;         /* NAME.SETTING; NULL: of the first client */
-    const char *const *untils; /* METRIC OP VALUE */
-    const char *const *withs;  /* lines that act when the world is built */
-    const char *const *sets;   /* NAME.SETTING=VALUE */
-    uint32_t walls;         /* how many are named; the limit is searched behind all but the last */
-    uint32_t seeds;         /* 1 at least */
-    bool no_way_back;       /* going back is not tried */
-    enum language language; /* of the trouble */
-    const struct world_limits *limits; /* of each world; NULL and 0: the defaults */
+    const char *file; /* The file's name in messages. */
+    /* The setting to raise, as NAME.SETTING. If NULL, the first client's load is raised. */
+    const char *raise;
+    const char *const *untils; /* Conditions of the form METRIC OP VALUE. */
+    const char *const *withs;  /* Commands that run when the world is built. */
+    const char *const *sets;   /* Overrides of the form NAME.SETTING=VALUE. */
+    /* The number of bottlenecks to identify. The limit is searched again after fixing each one
+     * but the last. */
+    uint32_t walls;
+    uint32_t seeds;         /* At least 1. */
+    bool no_way_back;       /* Skip the test of recovery from an overload. */
+    enum language language; /* The language of error messages. */
+    /* Size limits for each world. NULL here and 0 below select the defaults. */
+    const struct world_limits *limits;
     uint64_t arena_bytes;
 };
 
-/* Why it cannot begin, in whole sentences. */
+/* The reason why a search cannot start, in complete sentences. */
 struct limit_trouble {
     char words[1024];
 };
 
-/* A step of a search, in the order in which they were asked for. */
+/* One step of a search. Steps are listed in the order in which they were requested. */
 struct limit_tried {
     uint64_t load;
-    uint32_t moved; /* how many walls were moved for it */
+    uint32_t moved; /* The number of bottlenecks that had been fixed for this step. */
     bool held;
     struct goals_judged judged;
     struct limit_usage busiest[LIMIT_USAGES];
@@ -50,47 +52,52 @@ struct limit_tried {
 };
 
 struct limit_wall {
-    struct limit_changes moved; /* what had to be raised; none: no setting moves it */
-    char words[2][256];         /* by enum language: "CPU on web-1 (cores=2)"; "" unknown */
-    uint64_t limit;             /* that holds once it is moved; LIMIT_UNKNOWN: not measured */
-    uint64_t breaks_at;         /* 0: nothing broke */
+    /* The settings that had to be raised. It is empty if no setting helps. */
+    struct limit_changes moved;
+    /* A description for each enum language, such as "CPU on web-1 (cores=2)", or "" if unknown. */
+    char words[2][256];
+    /* The highest load that passes after the fix, or LIMIT_UNKNOWN if it was not measured. */
+    uint64_t limit;
+    uint64_t breaks_at; /* The lowest load that fails after the fix, or 0 if none failed. */
 };
 
-/* What is known; each stage has all that those before it have. */
+/* The stages of a search. Each comment lists the results that are known at that stage, in
+ * addition to those of the earlier stages. */
 enum limit_stage {
-    LIMIT_SEARCHING,  /* tried */
-    LIMIT_NAMING,     /* outcome, limit, breaks_at, held, broke */
-    LIMIT_SEEDING,    /* walls[0] but for its limit */
-    LIMIT_GOING_BACK, /* the verified limit, lowest, seeds, retest: the first answer */
-    LIMIT_MOVING,     /* recovers_at */
+    LIMIT_SEARCHING, /* `tried`. */
+    LIMIT_NAMING,    /* `outcome`, `limit`, `breaks_at`, `held` and `broke`. */
+    LIMIT_SEEDING,   /* walls[0], except for its limit. */
+    /* The verified limit, `lowest`, `seeds` and `retest`, which make the first answer. */
+    LIMIT_GOING_BACK,
+    LIMIT_MOVING, /* `recovers_at`. */
     LIMIT_DONE
 };
 
 enum limit_outcome {
     LIMIT_FOUND,
-    LIMIT_NEVER_HOLDS,  /* not even a load of 1: `broke` says why */
-    LIMIT_NEVER_BREAKS, /* `limit` is the largest load that was tried */
-    LIMIT_NO_PORTS,     /* the same, since the machine `generator` has no more ports */
-    LIMIT_FAILED        /* `error` */
+    LIMIT_NEVER_HOLDS,  /* Even a load of 1 fails, and `broke` gives the reason. */
+    LIMIT_NEVER_BREAKS, /* No load failed. `limit` is the largest load that was tried. */
+    LIMIT_NO_PORTS,     /* Likewise, because the machine `generator` ran out of ports. */
+    LIMIT_FAILED        /* See `error`. */
 };
 
-/* The limit and the way back of another search. */
+/* A summary of another search: its limit and its recovery from an overload. */
 struct limit_brief {
     bool known, went_back, cured;
     enum limit_outcome outcome;
     uint64_t limit, recovers_at;
 };
 
-/* When the file's scheduled lines, which the search leaves out, first act; TIME_NEVER: it has none.
- */
+/* When the file's scheduled commands, which the search omits, first run. TIME_NEVER means that
+ * there are none. */
 struct limit_plans {
     uint64_t once_ns, every_ns;
 };
 
 /* The lowest load that failed while the limit was verified. */
 struct limit_retest {
-    uint64_t load; /* It is 0 if none failed. */
-    uint32_t seed; /* It counts as `--seed` does. */
+    uint64_t load; /* 0 if no load failed. */
+    uint32_t seed; /* The seed as `--seed` takes it. */
     uint64_t after_ns;
     struct goals_judged judged;
 };
@@ -104,56 +111,59 @@ struct limit_result {
     struct limit_plans plans;
     struct limit_tried tried[LIMIT_TRIED_MAX];
     uint32_t tried_count;
-    uint64_t trying; /* the load of the step that is waited for; 0: none */
+    uint64_t trying; /* The load of the pending step, or 0 if there is none. */
     uint64_t limit, breaks_at;
-    struct goals_judged held, broke; /* at these two */
-    struct route_outcomes outcomes;  /* at `limit` */
-    uint64_t breaks_within_ns;       /* how long `outage run` has to go on at `breaks_at` */
+    struct goals_judged held, broke; /* The judgments at `limit` and at `breaks_at`. */
+    struct route_outcomes outcomes;  /* Measured at `limit`. */
+    /* How long `outage run` must run at `breaks_at` to reproduce the failure. */
+    uint64_t breaks_within_ns;
     uint64_t lowest, highest;        /* The limit after and before it was verified. */
-    uint32_t seeds;                  /* All of them passed `limit`. */
+    uint32_t seeds;                  /* The number of seeds, all of which passed at `limit`. */
     uint64_t min_run_ns, max_run_ns; /* The lengths of their runs. */
-    struct growth_forecast forecast; /* at `limit` */
+    struct growth_forecast forecast; /* Measured at `limit`. */
     struct limit_retest retest;
     struct limit_wall walls[LIMIT_WALLS_MAX];
     uint32_t wall_count;
-    char generator[NAME_BYTES];  /* the machine of the client */
-    struct limit_changes helped; /* what the load generator got, to send as much */
-    bool went_back;              /* it was tried */
-    uint64_t recovers_at;        /* the load at which it was well again; 0: at none */
+    char generator[NAME_BYTES]; /* The machine of the client that generates the load. */
+    /* The settings that the load generator needed in order to send this load. */
+    struct limit_changes helped;
+    bool went_back;       /* Recovery from an overload was tested. */
+    uint64_t recovers_at; /* The load at which the system recovered, or 0 if it did not recover. */
     uint64_t recovers_after_ns, overload_ns;
-    bool cured;                 /* that is the first that was tried, 80 % of the limit */
-    struct limit_changes cures; /* that are on, as the changes that switch them off */
-    struct limit_brief without; /* them; known at LIMIT_DONE */
+    bool cured; /* It recovered at the first load tried, which is 80% of the limit. */
+    struct limit_changes cures; /* The enabled mitigations, as the changes that disable them. */
+    struct limit_brief without; /* The result without the mitigations. It is known at LIMIT_DONE. */
     uint32_t runs;
 };
 
 struct limit_search;
 
-/* Builds the world and checks all options: it takes a moment only.  NULL with the trouble. */
+/* Builds the world and validates all options, which is quick. On failure, fills in `trouble` and
+ * returns NULL. */
 struct limit_search *limit_open(const char *script, size_t bytes,
                                 const struct limit_options *options, struct limit_trouble *trouble);
-/* About `budget` events, without threads.  True: more is to do. */
+/* Simulates about `budget` events on the caller's thread. Returns true if there is more to do. */
 bool limit_work(struct limit_search *search, uint64_t budget);
 /* Completes the search with `jobs` threads, or one per core if it is 0.  `goes_on` is called on the
  * caller's thread as steps finish and ten times a second; if it returns false, so does this. */
 bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*goes_on)(void *user, const struct limit_result *result), void *user);
-/* As far as it is known; it stays where it is until the search is closed. */
+/* Returns the result so far. The pointer stays valid until the search is closed. */
 const struct limit_result *limit_result(const struct limit_search *search);
-/* Adds a world file that runs this load, with the first `moved` walls moved. */
+/* Appends a world file that runs this load, with the first `moved` bottlenecks fixed. */
 void limit_script_add(struct text *text, const struct limit_search *search, uint64_t load,
                       uint32_t moved);
-void limit_close(struct limit_search *search); /* at any time */
+void limit_close(struct limit_search *search); /* May be called at any stage. */
 
-/* --- in words: summary_text.c
- * ---------------------------------------------------------------------------
- */
+/* --- Text (summary_text.c) -------------------------------------------------------------------- */
 
-uint64_t limit_about(uint64_t load); /* It rounds down to three digits: 3,847 is 3,840. */
-/* "4,000 users", "170 requests/s" */
+/* Rounds down to three significant digits: 3,847 becomes 3,840. */
+uint64_t limit_about(uint64_t load);
+/* Appends a load, such as "4,000 users" or "170 requests/s". */
 void limit_load_add(struct text *text, const struct limit_raised *raised, uint64_t load,
                     enum language language);
-/* "The limit is about 4,000 users. Bottleneck: CPU on web-1 (cores=2)."  From LIMIT_NAMING on. */
+/* Appends "The limit is about 4,000 users. Bottleneck: CPU on web-1 (cores=2)." It can be called
+ * from LIMIT_DIAGNOSING on. */
 void limit_answer_add(struct text *text, const struct limit_result *result, enum language language);
 /* Appends "All 5 runs of 20 to 120 s passed." */
 void limit_evidence_append(struct text *text, const struct limit_result *result,
@@ -161,7 +171,7 @@ void limit_evidence_append(struct text *text, const struct limit_result *result,
 /* Continues a headline with that sentence, and with the resource that will run out. */
 void limit_caveats_append(struct text *text, const struct limit_result *result,
                           enum language language);
-/* "set chat maxThreads=400" */
+/* Appends the changes as commands, such as "set chat maxThreads=400". */
 void limit_changes_add(struct text *text, const struct limit_changes *changes);
 
 #endif

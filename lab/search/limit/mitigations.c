@@ -1,17 +1,18 @@
-/* Which cures a world has, and a search's answer in one line.  See mitigations.h. */
+/* Finds a world's mitigations, and summarizes a search's result in one line. See mitigations.h. */
 #include "lab/search/limit/mitigations.h"
 
 #include <string.h>
 
 #include "lab/world_edit/edit.h"
 
-/* Each is off by default; a queue is a cure when it is shorter than by default. */
+/* Each of these is off by default, except that a queue counts as a mitigation if it is shorter
+ * than its default. */
 static const char *const keys[] = {"breaker",           "rate_limit",    "bulkhead",
                                    "retry_budget",      "queue",         "queue_timeout",
                                    "concurrency_limit", "limit_req",     "limit_conn",
                                    "livenessProbe",     "readinessProbe"};
 
-/* The default, or what the server's stack makes of it. */
+/* Returns the default queue length, taking the preset of the server's stack into account. */
 static uint64_t usual_queue(const struct world *world, uint32_t id, int row)
 {
     const struct kind *kind = component_kind(world, id);
@@ -24,7 +25,7 @@ static uint64_t usual_queue(const struct world *world, uint32_t id, int row)
     return value_parse(queue->initial, queue->unit, queue->named, &usual, &error) ? usual : 0;
 }
 
-/* Adds the value that switches it off.  False: it is off. */
+/* Appends the value that disables the mitigation. Returns false if it is already disabled. */
 static bool off_add(struct text *to, const struct world *world, uint32_t id, int at)
 {
     const struct parameter *row = &component_kind(world, id)->parameters[at];

@@ -7,7 +7,8 @@
 #define WAVE_REQUESTS 50000           /* This many requests give a short run its baseline. */
 #define WAVE_WAITING  50
 
-/* Was the last second well?  Before the peak it only learns what is usual. */
+/* Returns whether the system was healthy in the last second. Before the overload, it only
+ * records the baseline. */
 static bool second_is_well(struct limit_worker *worker, bool learns)
 {
     struct world *world = world_of(worker->session);

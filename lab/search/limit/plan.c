@@ -1,4 +1,7 @@
-/* Which steps are asked for, and what they tell: the load is doubled, then the gap is halved. */
+/*
+ * Decides which steps a capacity search needs, and derives the result from their verdicts. The load
+ * is doubled until a step fails, and then the gap is bisected.
+ */
 #include <string.h>
 
 #include "lab/search/limit/trial_pool.h"
@@ -7,14 +10,14 @@
 #include "lab/search/limit/verify.h"
 #include "lab/search/limit/bottleneck.h"
 
-#define AHEAD_MOST    3          /* steps that are begun before they are needed */
-#define HELPS_MOST    8          /* so often the load generator gets more */
-#define WITHOUT_CURES UINT32_MAX /* in place of the number of walls that were moved */
+#define AHEAD_MOST    3          /* The maximum number of steps that are started speculatively. */
+#define HELPS_MOST    8          /* How often the load generator's settings may be raised. */
+#define WITHOUT_CURES UINT32_MAX /* Passed in place of the number of fixed bottlenecks. */
 
 /* The minimum length of a short run.  Utilization is measured only after the first second. */
 #define SHORT_SEARCH_NS (1500 * MS_NS)
 
-/* A run that would end the search by passing has its full length at once. */
+/* A run that would end the search by passing gets its full length immediately. */
 static void step_choose_length(const struct limit_trial_pool *bench, struct bisection gap,
                                struct limit_step *step)
 {
@@ -25,9 +28,9 @@ static void step_choose_length(const struct limit_trial_pool *bench, struct bise
                                                                     : SHORT_SEARCH_NS;
 }
 
-/* Other cores go on as if this step held: if it breaks, it mostly does so soon, and little of their
- * work is in vain.  While the load doubles they go only one step ahead, since worlds grow with it.
- */
+/* Lets other cores continue as if this step passed. A step that fails usually does so early, so
+ * little of their work is wasted. While the load is doubling they go only one step ahead,
+ * because worlds grow with the load. */
 static void next_foresee(struct limit_trial_pool *bench, struct bisection gap,
                          struct limit_step step)
 {
@@ -42,7 +45,8 @@ static void next_foresee(struct limit_trial_pool *bench, struct bisection gap,
     }
 }
 
-/* Asks for the step, and with `in_full` also for its full run if the verdict is a short one. */
+/* Requests the step. With `in_full`, also requests its full run if the verdict came from a short
+ * run. */
 static const struct limit_verdict *step_ask(struct limit_trial_pool *bench, struct limit_step step,
                                             bool in_full)
 {
@@ -79,7 +83,8 @@ static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t mov
             return false;
         }
         bisection_record_load_verdict(gap, step.load, verdict);
-        /* Behind a wall the search begins at twice what held: that much may be refused. */
+        /* After a fix, the search begins at twice the load that passed, and that load may be
+         * rejected. */
         bool too_bold = moved && moved != WITHOUT_CURES && step.load == start;
         if (verdict->refused ? !too_bold : gap->broke && gap->broke->refused)
             break;
@@ -117,8 +122,8 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
     uint32_t tried_count = search->result.tried_count;
     if (!gap_narrow(search, start, moved, false, gap))
         return false;
-    /* After a fix, a limit on the number of users is shown by the users who did and did not get
-     * in, and a longer run would only repeat the messages of those who did. */
+    /* After a fix, a limit on the number of users is evident from the users who could and could
+     * not connect, and a longer run would only repeat the messages of the connected users. */
     if (moved && moved != WITHOUT_CURES && gap->broke && gap->broke->judged.count &&
         gap->broke->judged.broken[0].kind == GOAL_LEFT_OUT)
         return true;
@@ -133,7 +138,8 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
 
 static enum limit_outcome outcome_of(const struct limit_setup *setup, const struct bisection *gap)
 {
-    if (gap->broke && gap->broke->refused) /* the lab's own room, or the setting's range, ends */
+    /* The simulator's capacity or the setting's range was exceeded. */
+    if (gap->broke && gap->broke->refused)
         return gap->low ? LIMIT_NEVER_BREAKS : LIMIT_FAILED;
     if (!gap->low)
         return LIMIT_NEVER_HOLDS;
@@ -193,8 +199,8 @@ static void limit_put(struct limit_search *search, const struct bisection *gap)
 
 enum found { FOUND_NOTHING, FOUND_GAP, FOUND_WALL };
 
-/* The limit with the first `moved` walls moved, and the wall there.  Where that is the load
- * generator, it gets more and the search goes on. */
+/* Finds the limit with the first `moved` bottlenecks fixed, and the bottleneck at that limit. If
+ * the bottleneck is the load generator, its settings are raised and the search continues. */
 static enum found wall_reach(struct limit_search *search, uint64_t start, uint32_t moved,
                              struct bisection *gap)
 {
@@ -216,7 +222,7 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
                                    moved == 0, wall, &of_generator))
             return FOUND_GAP;
         if (!of_generator || helps == HELPS_MOST) {
-            /* Without walls this was only to see whether it is the load generator. */
+            /* If no bottlenecks were requested, this only checked for the load generator. */
             result->wall_count = search->walls ? moved + 1 : 0;
             return FOUND_WALL;
         }
@@ -235,7 +241,7 @@ static bool walls_move(struct limit_search *search)
         if (wall->moved.count == 0)
             break;
         changes_join(&search->changes, &wall->moved);
-        /* What held before the wall was moved is tried only if twice as much breaks. */
+        /* The load that passed before the fix is tried only if twice that load fails. */
         uint64_t start = held * 2 <= result->raised.most ? held * 2 : held;
         enum found found = wall_reach(search, start, moved, &gap);
         if (found == FOUND_NOTHING)
@@ -249,7 +255,8 @@ static bool walls_move(struct limit_search *search)
     return true;
 }
 
-/* The same search once more, with all cures off.  The load generator keeps what it got. */
+/* Repeats the search with all mitigations disabled. The load generator keeps its raised
+ * settings. */
 static bool without_find(struct limit_search *search)
 {
     struct limit_result *result = &search->result, *bare = &search->bare;
@@ -271,7 +278,8 @@ static bool without_find(struct limit_search *search)
     return true;
 }
 
-/* What comes later is asked for, too, while something is missing: other cores may be idle. */
+/* Requests the steps of later stages even while an earlier stage is pending, because other cores
+ * may be idle. */
 static void stages_go(struct limit_search *search)
 {
     struct limit_result *result = &search->result;

@@ -1,4 +1,4 @@
-/* How far the current run of a search has come, for a screen that works in slices. */
+/* Reports the progress of a search's current run, for a screen that works in time slices. */
 #ifndef LAB_SEARCH_LIMIT_PROGRESS_H
 #define LAB_SEARCH_LIMIT_PROGRESS_H
 
@@ -13,7 +13,8 @@ struct limit_progress {
     /* The simulated time of this activity.  The plan is an estimate, because a run may end early or
      * be extended, but it is never less than `done_ns`. */
     uint64_t done_ns, planned_ns;
-    uint64_t connected, users; /* While users with lasting connections connect; otherwise 0. */
+    /* Set while users with persistent connections are connecting, and otherwise 0. */
+    uint64_t connected, users;
 };
 
 /* Call this between two calls of limit_work.  It does not affect the result. */

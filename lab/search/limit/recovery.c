@@ -1,4 +1,7 @@
-/* Going back: after too much load, at how little is the system well again? */
+/*
+ * Tests recovery from an overload: finds how far the load must drop before the system is healthy
+ * again.
+ */
 #include "lab/search/limit/bottleneck.h"
 
 #define SHARES 4
@@ -26,7 +29,8 @@ bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes 
     step.short_ns = limit_allows_short_run(bench, step.load) ? SECOND_NS : 0;
     result->went_back = result->cured = false;
     result->recovers_at = result->recovers_after_ns = 0;
-    if (raised->kept_as != UNIT_RATE) /* people who have connected are not sent away */
+    /* Connected users are never disconnected, so only a rate can be lowered. */
+    if (raised->kept_as != UNIT_RATE)
         return true;
     for (unsigned i = 0; i < SHARES; i++) {
         step.wave.down = share_of(result, i);
@@ -37,7 +41,9 @@ bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes 
             verdict = limit_ask(bench, &step);
         }
         if (verdict == NULL) {
-            for (unsigned k = i + 1; i != 0 && k < SHARES; k++) { /* mostly the first one holds */
+            /* The first load usually passes, so the others are prefetched only after it has
+             * failed. */
+            for (unsigned k = i + 1; i != 0 && k < SHARES; k++) {
                 step.wave.down = share_of(result, k);
                 limit_foresee(bench, &step);
             }

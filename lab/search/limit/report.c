@@ -1,4 +1,4 @@
-/* The result of a search, as rows for people and as JSON. */
+/* Formats the result of a capacity search as a text table and as JSON. */
 #include "lab/search/limit/report.h"
 
 #include <stdlib.h>
@@ -151,7 +151,8 @@ static void set_add(struct text *text, const char *part, const char *key, const 
     word_add(text, word);
 }
 
-/* A plain run prints no latency and no queue: --print names the metric of the goal that broke. */
+/* A plain run prints neither latencies nor queues, so --print names the metric of the violated
+ * goal. */
 static void print_add(struct text *text, const struct limit_result *result)
 {
     const struct goal_broken *broken = result->broke.broken;
@@ -168,8 +169,9 @@ static void print_add(struct text *text, const struct limit_result *result)
     word_add(text, word);
 }
 
-/* The search left the file's scheduled lines out, so the command takes them back.  Not with --with:
- * that would take back the line that it asks to put into the file, too. */
+/* The search omitted the file's scheduled commands, so the reproduce command cancels them. It
+ * does not do so with --with, because that would also cancel the line that the user is told to
+ * add to the file. */
 static void plans_add(struct text *text, const struct limit_result *result,
                       const struct limit_options *options, uint64_t until_s)
 {
@@ -302,7 +304,8 @@ static void number_put(struct json *json, const char *name, bool known, uint64_t
         json_null(json, name);
 }
 
-/* A plain number is one; what has a unit is the word that `set` takes. */
+/* A plain number is written as a JSON number. A value with a unit is written as the string that
+ * `set` accepts. */
 static void changes_put(struct json *json, const char *name, const struct limit_changes *changes,
                         bool before)
 {

@@ -1,4 +1,4 @@
-/* A search from its beginning to its end: in slices, or with a thread for each core. */
+/* Drives a capacity search from start to end, either in time slices or with one thread per core. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -110,7 +110,7 @@ bool limit_work_all(struct limit_search *search, unsigned jobs,
     return complete;
 }
 
-/* --- a step as a file ------------------------------------------------------------------------- */
+/* --- Writing a step as a world file ----------------------------------------------------------- */
 
 static void lines_put(struct text *text, const struct limit_lines *lines)
 {

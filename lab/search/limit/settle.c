@@ -1,10 +1,11 @@
 /*
- * The world that steps go on from.  Everybody connects in silence; then the file's own load runs,
- * so that caches, pools and connections are as they are in service.  The world is taken at a moment
- * without a queue.
+ * Prepares the warmed-up ("settled") world from which steps are copied. All clients first connect
+ * without sending. Then the file's own load runs, so that caches, pools and connections are as they
+ * would be in production. The world is ready at a moment when nothing is queued.
  *
- * A step must not inherit what a higher load left behind.  So the load is halved until it is no
- * more than the step's, and again while it builds a queue or fails.  Silence is the last resort.
+ * A step must not inherit the effects of a higher load. The warm-up load is therefore halved until
+ * it does not exceed the step's load, and halved again while it builds a queue or causes failures.
+ * The last resort is no load at all.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -12,16 +13,17 @@
 #include "lab/search/limit/worker.h"
 #include "sim/client/client.h"
 
-#define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to believe it */
+#define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
 #define SETTLE_MOST_NS  (3600 * SECOND_NS)
 #define WARM_LEAST_NS   (5 * SECOND_NS)
 #define WARM_ANSWERS    20000
-#define FIRST_TICKS     50 /* their mean backlog is what the load brings by itself */
-#define LOADS_TRIED     4
+/* The mean backlog over these ticks is the normal backlog for the load. */
+#define FIRST_TICKS 50
+#define LOADS_TRIED 4
 /* How long to wait for a moment without a queue. */
 #define CALM_WAIT_NS (6 * SECOND_NS)
 
-/* --- voices ----------------------------------------------------------------------------------- */
+/* --- Pausing and resuming the clients --------------------------------------------------------- */
 
 uint64_t connecting_ns(const struct world *world, uint32_t client)
 {
@@ -32,7 +34,7 @@ uint64_t connecting_ns(const struct world *world, uint32_t client)
     return seconds < SETTLE_MOST_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MOST_NS;
 }
 
-/* Returns the time by which all clients have started and connected. */
+/* Saves each client's rate. Returns the time by which all clients have started and connected. */
 static uint64_t voices_note(struct settled *settled)
 {
     struct world *world = world_of(settled->session);
@@ -83,14 +85,14 @@ void voices_return(struct limit_worker *worker, struct session *session)
     }
 }
 
-/* --- which load ------------------------------------------------------------------------------- */
+/* --- Choosing the warm-up load ---------------------------------------------------------------- */
 
-/* It depends only on the step, and not on the steps that this worker had before. */
+/* The result depends only on the step, and not on the steps that this worker ran before. */
 static unsigned halvings_for(const struct limit_worker *worker)
 {
     uint64_t own = worker->setup->raised.start;
     unsigned first = 0;
-    if (!worker->setup->raised_is_load) /* no load to halve */
+    if (!worker->setup->raised_is_load) /* There is no load to halve. */
         return worker->settled.too_much ? SETTLED_SILENT : 0;
     while (own >> first > worker->step.load)
         first++;
@@ -117,7 +119,8 @@ void settle_begin(struct limit_worker *worker)
         return;
     }
     worker->phase = PHASE_SETTLES;
-    if (world_of(settled->session)->shapes.count) /* a spike belongs to the step */
+    /* A spike belongs to the step, so the warm-up has no load. */
+    if (world_of(settled->session)->shapes.count)
         settled->too_much = UINT64_MAX;
     settled->halvings = halvings_for(worker);
     for (uint32_t i = 0; settled->changes && i < settled->changes->count; i++) {
@@ -145,15 +148,15 @@ bool settle_with_less(struct limit_worker *worker)
     return true;
 }
 
-/* --- under load ------------------------------------------------------------------------------- */
+/* --- Warming up ------------------------------------------------------------------------------- */
 
 static int64_t harm_of(struct world *world, uint32_t client)
 {
     return goals_failed(world, client) + metric_by_name(world, client, "acked_lost");
 }
 
-/* Requests and messages that are under way or wait; *queued: requests that wait for a thread or for
- * a connection of a pool. */
+/* Returns the number of requests and messages that are in flight or waiting. *queued receives
+ * the requests that wait for a thread or for a pooled connection. */
 static int64_t backlog_of(struct world *world, int64_t *queued)
 {
     int64_t backlog = 0;
@@ -187,18 +190,20 @@ static void load_begin(struct limit_worker *worker)
     voices_return(worker, settled->session);
 }
 
-/* A step draws the gaps between its requests from the beginning of the stream.  So its luck does
- * not depend on the load before it, and `outage run` at its load has the same bursts.  Keys go on:
- * the same ones again would all be in the cache. */
+/* Rewinds the random streams, so that a step draws its inter-arrival times from their beginning.
+ * Its arrivals then do not depend on the warm-up load, and `outage run` at the same load has the
+ * same bursts. The key streams are not rewound, because repeated keys would all be in the cache. */
 static void arrivals_rewind(const struct settled *settled)
 {
     struct world *world = world_of(settled->session);
     for (uint32_t i = 0; i < settled->voice_count; i++)
-        if (!goals_is_crowd(world, settled->voices[i].client)) /* a crowd would repeat its draws */
+        /* WebSocket and location users would repeat their draws. */
+        if (!goals_is_crowd(world, settled->voices[i].client))
             client_of(world, settled->voices[i].client)->arrivals = settled->voices[i].arrivals;
 }
 
-/* False: the load is too much. */
+/* Checks the warm-up, and marks the world as ready when it is. Returns false if the load is too
+ * high. */
 static bool load_look(struct limit_worker *worker)
 {
     struct settled *settled = &worker->settled;

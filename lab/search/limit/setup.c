@@ -1,4 +1,7 @@
-/* What is tried: the lines of a file that build its world, its goals, and what rises. */
+/*
+ * Prepares a capacity search: extracts the lines of a file that build its world, its goals, and the
+ * setting to raise.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +14,7 @@
 
 #define LINE_BYTES  (2 * COMMAND_BYTES)
 #define LOAD_MOST   1000000000000u
-#define START_USUAL 50 /* where the file's own value is none: 0/s, max, auto */
+#define START_USUAL 50 /* The starting load if the file gives no number: 0/s, max or auto. */
 
 struct opening {
     struct limit_trial_pool *bench;
@@ -34,7 +37,7 @@ static bool wrong(struct opening *opening, const char *place, const struct comma
     return false;
 }
 
-/* {0} is what was given. */
+/* In the message, {0} is replaced with `given`. */
 static bool refuse(struct opening *opening, const char *given, const char *en, const char *ko)
 {
     TEXT_TEMPLATE(&opening->trouble, opening->options->language == LANGUAGE_KO ? ko : en, given);
@@ -64,9 +67,10 @@ void limit_set_add(struct text *text, const char *part, const char *key, const c
         text_add(text, words[i]);
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- The file --------------------------------------------------------------------------------- */
 
-/* What is none of the lab's own commands stays: the world takes it, or says what is wrong. */
+/* Every line that is not one of the lab's own commands is kept. The world accepts it or reports
+ * an error. */
 static bool line_builds(const struct command *command)
 {
     const char *name = command_word(command, 0);
@@ -152,7 +156,7 @@ static bool world_build(struct opening *opening)
     return true;
 }
 
-/* --- the options ------------------------------------------------------------------------------ */
+/* --- The options ------------------------------------------------------------------------------ */
 
 static bool start_add(struct opening *opening, const char *option, const char *line)
 {
@@ -178,7 +182,7 @@ static bool sets_take(struct opening *opening)
     return true;
 }
 
-/* A time in it counts from the first request. */
+/* Adds a scheduled --with command, whose time is measured from the first request. */
 static bool later_add(struct opening *opening, const struct command *command)
 {
     char line[LINE_BYTES];
@@ -238,7 +242,7 @@ static bool goals_settle(struct opening *opening)
     return wrong(opening, goals->own[which].breaks ? "--until" : place, NULL, &error);
 }
 
-/* --- what rises ------------------------------------------------------------------------------- */
+/* --- The setting to raise --------------------------------------------------------------------- */
 
 static bool cannot_rise(struct opening *opening)
 {
@@ -324,7 +328,8 @@ static void raised_put(struct limit_setup *setup, const struct world *world, uin
     raised->start = raised->start < raised->most ? raised->start : raised->most;
 }
 
-/* The load generator is no part of the system: it may use all ports of its machine. */
+/* The load generator is not part of the system under test, so it may use all ports of its
+ * machine. */
 static bool ports_widen(struct opening *opening, uint32_t client)
 {
     struct limit_setup *setup = opening->setup;
@@ -375,7 +380,7 @@ void limit_setup_load_add(struct text *text, const struct limit_setup *setup, ui
         text_printf(text, " people=%s", value);
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- Opening and closing ---------------------------------------------------------------------- */
 
 bool limit_setup_open(struct limit_trial_pool *bench, const char *script, size_t bytes,
                       const struct limit_options *options, struct limit_trouble *trouble)

@@ -5,7 +5,7 @@
 
 #include "sim/client/client.h"
 
-#define HIGH_LOAD    5000  /* Below so many users or requests a second, a full run is cheap. */
+#define HIGH_LOAD    5000  /* Below this many users or requests per second, a full run is cheap. */
 #define MIN_REQUESTS 10000 /* At the highest error rate that passes, ten of them would fail. */
 #define STUCK_NS     (5 * SECOND_NS)
 

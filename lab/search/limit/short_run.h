@@ -1,7 +1,8 @@
 /*
- * Short runs.  A run under a high load is expensive, and most runs of a search only decide which
- * load is tried next.  Such a run may stop once its trend is clear, and its verdict is then marked
- * `is_short`.  The search repeats the runs that its answer rests on at their full length.
+ * Implements short runs. A run under a high load is expensive, and most runs of a search only
+ * decide which load is tried next. Such a run may stop once its trend is clear, and its verdict is
+ * then marked `is_short`. The search repeats the runs that its result depends on at their full
+ * length.
  */
 #ifndef LAB_SEARCH_LIMIT_SHORT_RUN_H
 #define LAB_SEARCH_LIMIT_SHORT_RUN_H
@@ -21,8 +22,8 @@ bool short_run_end_if_passing(struct limit_worker *worker);
  * dropped half of the users, and a short run also if the server accepts no more of them. */
 void short_run_end_if_connections_stall(struct limit_worker *worker);
 
-/* Whether half of a large crowd is disconnected.  Its reconnect storm is the most expensive part of
- * a run, and cannot make the run pass. */
+/* Returns whether half of a large crowd is disconnected. Its reconnect storm is the most
+ * expensive part of a run, and cannot make the run pass. */
 bool short_run_has_lost_crowd(const struct limit_worker *worker);
 
 /* Returns the load at which this failed run suggests the limit is, or 0. */

@@ -1,6 +1,4 @@
-/*
- * Runs one step: a copy of the settled world gets the load, and is counted.
- */
+/* Runs one step: applies the load to a copy of the warmed-up world, and measures it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,8 +7,9 @@
 #include "sim/client/client.h"
 
 #define EXTEND_MAX_NS (3600 * SECOND_NS) /* A longer run is not doubled again. */
-#define PILE_LEAST    20                 /* so many wait by chance */
-#define SOAK_REQUESTS 1000000 /* After so many, a resource that still grows is extrapolated. */
+#define PILE_LEAST    20                 /* This many requests may be waiting by chance. */
+/* After this many requests, a resource that is still growing is extrapolated. */
+#define SOAK_REQUESTS 1000000
 #define LINE_BYTES    320
 
 void step_refuse(struct limit_worker *worker)
@@ -50,7 +49,7 @@ int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint
     return sum;
 }
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Measuring -------------------------------------------------------------------------------- */
 
 int64_t piled_up(struct world *world)
 {
@@ -94,7 +93,8 @@ static bool has_left_out(const struct goals_judged *judged)
     return false;
 }
 
-/* Own goals may allow a long wait: with them a step ends early only when one is broken, too. */
+/* Custom goals may allow a long wait, so with them a growing queue ends a step early only if a
+ * goal is also violated. */
 static bool ends_early(struct limit_worker *worker)
 {
     struct goals_judged *judged = &worker->verdict.judged;
@@ -124,8 +124,8 @@ int64_t step_count_requests(const struct limit_worker *worker)
     return clients_sum(world_of(worker->session), goals_asked) - worker->asked;
 }
 
-/* Is the verdict known before the planned time?  Only where the rest of it brings nothing new: no
- * scheduled fault, no spike. */
+/* Returns whether the verdict is known before the planned end. That is possible only if the rest
+ * of the run has no scheduled fault and no spike. */
 static bool is_decided(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
@@ -147,9 +147,10 @@ static bool is_decided(struct limit_worker *worker)
     return verdict->held || (lost && verdict->judged.count);
 }
 
-/* The planned time, not the counted one: a plain run has other random moments, and may need longer
- * to break than a step that ended early.  Memory and ports began to fill under the load before the
- * step; a queue did not, and more time would only blur the step's latency. */
+/* Uses the planned time and not the measured time, because a plain run has different random
+ * timing, and may take longer to fail than a step that ended early. Memory and ports began to
+ * fill during the warm-up, so its time is added. A queue did not, and more time would only blur
+ * the step's latency. */
 static uint64_t plain_run_ns(const struct limit_worker *worker)
 {
     const struct settled *settled = &worker->settled;
@@ -219,7 +220,7 @@ static bool finish_or_extend(struct limit_worker *worker)
 static void count_tick(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
-    /* Half of the shortest count tells how long the answers will take to come. */
+    /* The request rate in the first half of the minimum length determines the planned length. */
     if (verdict->counted_ns == COUNT_LEAST_NS / 2 && worker->setup->later.count == 0)
         worker->planned_ns =
             compute_run_length_ns(step_count_requests(worker), verdict->counted_ns);
@@ -256,7 +257,7 @@ static void count_tick(struct limit_worker *worker)
     worker->phase = PHASE_OVER;
 }
 
-/* --- from phase to phase ---------------------------------------------------------------------- */
+/* --- Phase transitions ------------------------------------------------------------------------ */
 
 static void count_begin(struct limit_worker *worker)
 {
@@ -302,8 +303,8 @@ static void branch(struct limit_worker *worker)
         count_begin(worker);
         return;
     }
-    /* The additional people connect in silence.  Additional users of a closed loop all ask at once,
-     * and that burst is not counted. */
+    /* Additional WebSocket and location users connect without sending. Additional users of a
+     * closed loop all send at once, and that burst is not measured. */
     worker->phase = PHASE_CONNECTS;
     (think_ns ? voices_return : voices_silence)(worker, worker->session);
     step_load_set(worker, worker->session, worker->step.load);
@@ -395,7 +396,8 @@ void limit_worker_begin(struct limit_worker *worker, const struct limit_setup *s
 void limit_worker_release(void *state)
 {
     struct limit_worker *worker = state;
-    if (worker->entry && worker->entry->state == STEP_RUNS) /* Another runner may take it up. */
+    /* Another runner may pick up the step. */
+    if (worker->entry && worker->entry->state == STEP_RUNS)
         worker->entry->state = STEP_WAITS;
     step_end(worker);
     session_close(worker->spent);

@@ -1,14 +1,11 @@
 /*
- * One step of a search for the limit: the world at one load, with some settings changed.
+ * Defines a step of the capacity search: one run of the world at one load, with some settings
+ * changed.
  *
- * Who searches is a plain function that asks for steps.  An answer that is not there yet is NULL:
- * the function gives up, the step is run (in slices, or on another core), and the function is
- * called again from its beginning.  So it keeps no state, and what it finds cannot depend on how
- * many cores there are.
- *
- *     const struct limit_verdict *verdict = limit_ask(bench, &step);
- *     if (verdict == NULL)
- *         return false;
+ * The search logic is a plain function that requests steps with limit_request_step(). If a verdict
+ * is not available yet, that call returns NULL and the function returns false. The step is then
+ * run, in time slices or on another core, and the function is called again from the beginning. It
+ * therefore keeps no state, and its result cannot depend on the number of cores.
  */
 #ifndef LAB_SEARCH_LIMIT_STEP_H
 #define LAB_SEARCH_LIMIT_STEP_H
@@ -19,53 +16,55 @@
 
 #define LIMIT_CHANGES_MAX 256
 #define LIMIT_NOTES_BYTES 1024
-/* A crowd's first messages may fill the heap or the memory, so its short runs last at least so
+/* A crowd's first messages may fill the heap or the memory, so its short runs last at least this
  * long. */
 #define LIMIT_SHORT_CROWD_NS (2 * SECOND_NS)
-#define LIMIT_SEED_FIRST     1u /* as `--seed` takes it; all steps of the search itself have it */
+/* The seed, as `--seed` takes it, that all steps of the main search use. */
+#define LIMIT_SEED_FIRST 1u
 
-/* set PART KEY=VALUE */
+/* The command `set PART KEY=VALUE`. */
 struct limit_change {
     char part[NAME_BYTES];
     char key[48];
-    char value[64], was[64]; /* as a person types them */
+    char value[64], was[64]; /* The new and the old value, as a user would type them. */
 };
 
-/* Of two for the same setting the later one wins. */
+/* If two changes have the same setting, the later one wins. */
 struct limit_changes {
     uint32_t count;
     struct limit_change list[LIMIT_CHANGES_MAX];
 };
 
 enum limit_purpose {
-    LIMIT_FOR_SEARCH, /* of the limit itself */
+    LIMIT_FOR_SEARCH, /* The search for the limit itself. */
     LIMIT_FOR_SEED,
     LIMIT_FOR_WALL,
-    LIMIT_FOR_MOVED, /* the search behind a wall that was moved */
+    LIMIT_FOR_MOVED, /* The search after a bottleneck was fixed. */
     LIMIT_FOR_BACK
 };
 
-/* Going back: 10 s at the step's load, 10 s at `peak`, then at `down` for 30 s.  A short run
- * may shorten each part. */
+/* An overload and recovery test: 10 s at the step's load, 10 s at `peak`, and then 30 s at
+ * `down`. A short run may shorten each phase. */
 struct limit_wave {
-    uint64_t peak, down; /* peak 0: the load stays */
+    uint64_t peak, down; /* If `peak` is 0, the load is constant. */
 };
 
 struct limit_step {
-    uint64_t load;                       /* a count; of a rate: a second */
-    uint32_t seed;                       /* 0: the first; 1, 2, ...: the others */
-    const struct limit_changes *changes; /* copied; NULL: none */
+    uint64_t load;                       /* A count or, for a rate, the number per second. */
+    uint32_t seed;                       /* 0 is the first seed, and 1, 2, ... are the others. */
+    const struct limit_changes *changes; /* The changes are copied. May be NULL. */
     struct limit_wave wave;
-    uint64_t
-        enough_ns; /* whole seconds: it has held if the goals hold easily then; 0: no such time */
+    /* If not 0, the step passes at this time (whole seconds) if the goals are met easily. */
+    uint64_t enough_ns;
     /* A short run (see short_run.h) may pass from this time on.  With TIME_NEVER it may only fail
      * early, and with 0 it is a full run. */
     uint64_t short_ns;
     bool is_soak; /* The run is extended up to LIMIT_SOAK_NS while something grows. */
     enum limit_purpose purpose;
-    /* Called when counting begins (`counted_ns` 0), each second, and at the end, from any thread.
-     * It may only read; `notes` are LIMIT_NOTES_BYTES, zero at first, and end up in the verdict.
-     * NULL: none.  A step with another function is another step. */
+    /* An optional observer. It is called when the measurement begins (`counted_ns` is 0), every
+     * second, and at the end, from any thread. It must not modify the session. `notes` has
+     * LIMIT_NOTES_BYTES, starts zeroed, and ends up in the verdict. Steps with different
+     * observers are different steps. */
     void (*look)(struct session *session, uint64_t counted_ns, void *notes);
 };
 
@@ -77,7 +76,8 @@ struct limit_usage {
     unsigned percent;
 };
 
-/* How the runs of the routes ended while a step was counted.  Further outcomes are left out. */
+/* How the runs of the routes ended while a step was measured. Outcomes beyond this number are
+ * omitted. */
 #define LIMIT_OUTCOMES_MAX 32
 struct route_outcomes {
     uint32_t count;
@@ -88,8 +88,9 @@ struct route_outcomes {
 };
 
 struct limit_verdict {
-    bool held;     /* of a wave: it was well again */
-    bool refused;  /* a change or the load was not taken, or the world is full: `error` */
+    bool held; /* The step passed. In a recovery test, the system recovered. */
+    /* A change or the load was rejected, or the world reached a size limit. See `error`. */
+    bool refused;
     bool is_short; /* The run stopped at a clear trend, so a full run might end differently. */
     struct error error;
     struct goals_judged judged;
@@ -97,13 +98,17 @@ struct limit_verdict {
     uint64_t passed_ns;
     struct goals_judged passed;
     struct growth_forecast forecast; /* Only LIMIT_FOR_SEARCH has one. */
-    bool was_at_risk;  /* Some forecast doubted that p99 would meet its goal for LIMIT_SOAK_NS. */
-    uint64_t estimate; /* of the limit, from what a failed run under a high load served; or 0 */
-    uint64_t overload_ns;   /* of a wave */
-    uint64_t counted_ns;    /* less than planned when it ended early */
-    uint64_t plain_run_ns;  /* a run with the load from 0 s on needs so long to count as much */
-    uint64_t well_after_ns; /* of a wave: since the load went down; TIME_NEVER: not within 30 s */
-    uint64_t free_ports;    /* the fewest that the client had */
+    /* Some forecast predicted that p99 might miss its goal within LIMIT_SOAK_NS. */
+    bool was_at_risk;
+    /* The limit as estimated from the throughput of a failed run under a high load, or 0. */
+    uint64_t estimate;
+    uint64_t overload_ns; /* In a recovery test, the length of the overload. */
+    uint64_t counted_ns; /* The measured time, which is less than planned if the run ended early. */
+    /* How long a run that has this load from 0 s on needs to measure as much. */
+    uint64_t plain_run_ns;
+    /* In a recovery test, the time from the load drop to recovery, or TIME_NEVER if over 30 s. */
+    uint64_t well_after_ns;
+    uint64_t free_ports; /* The lowest number of free ports that the client had. */
     struct limit_usage busiest[LIMIT_USAGES]; /* Sorted; only for LIMIT_FOR_SEARCH. */
     struct route_outcomes outcomes;
     /* For each type, the highest mean utilization outside the load generator, however low. */
@@ -112,42 +117,46 @@ struct limit_verdict {
 };
 
 enum limit_unit {
-    LIMIT_REQUESTS, /* a second */
-    LIMIT_WRITES,   /* a second */
-    LIMIT_MESSAGES, /* a second */
+    LIMIT_REQUESTS, /* Requests per second. */
+    LIMIT_WRITES,   /* Writes per second. */
+    LIMIT_MESSAGES, /* Messages per second. */
     LIMIT_PEOPLE,
     LIMIT_CONNECTIONS,
-    LIMIT_EACH_SENDS, /* messages a second of each person */
-    LIMIT_OTHER       /* the setting's name says it */
+    LIMIT_EACH_SENDS, /* Messages per second for each user. */
+    LIMIT_OTHER       /* The setting's name serves as the unit. */
 };
 
-/* What rises. */
+/* The setting that the search raises. */
 struct limit_raised {
     char part[NAME_BYTES], key[48];
     enum limit_unit unit;
-    enum unit kept_as;    /* of the setting */
-    uint64_t one;         /* what a load of 1 is kept as: RATE_ONE of a rate */
-    bool with_people;     /* the client's `people` rise with its connections */
-    uint64_t start, most; /* loads: the file's own, and the largest that is tried */
+    enum unit kept_as; /* The unit of the setting. */
+    uint64_t one;      /* The stored value for a load of 1, such as RATE_ONE for a rate. */
+    bool with_people;  /* The client's `people` setting is raised together with its connections. */
+    uint64_t start, most; /* The file's own load, and the largest load to try. */
 };
 
 struct limit_trial_pool;
 
-/* The verdict, which stays where it is; NULL: it is not known yet, and will be worked on.  Asking
- * for several before giving up lets them run side by side. */
+/* Returns the step's verdict, whose address is stable, or NULL if it is not known yet. In that
+ * case, the step is scheduled. Requesting several steps before returning lets them run in
+ * parallel. */
 const struct limit_verdict *limit_ask(struct limit_trial_pool *bench,
                                       const struct limit_step *step);
-/* It may be asked for next: a core that has nothing to do begins with it.  The verdict, if
- * there is one, may only choose what else is foreseen: whether it is there depends on the cores. */
+/* Marks a step that may be requested next, so that an idle core can start it. Whether its
+ * verdict is available depends on the cores, so the result may only be used to choose further
+ * steps to prefetch. */
 const struct limit_verdict *limit_foresee(struct limit_trial_pool *bench,
                                           const struct limit_step *step);
 
-/* Whether the load is high enough, and the system steady enough, for a step to set `short_ns`. */
+/* Returns whether the load is high enough, and the system steady enough, for a step to set
+ * `short_ns`. */
 bool limit_allows_short_run(const struct limit_trial_pool *bench, uint64_t load);
-/* Whether requests queued or users could not connect, which even a short run shows. */
+/* Returns whether requests queued or users could not connect, which even a short run shows. */
 bool limit_failure_is_overload(const struct goals_judged *judged);
 
-/* The world as it is built, with --set and --with, at 0 s: to read its parts and settings. */
+/* Returns the world as it is built at 0 s, with --set and --with applied, for reading its
+ * components and settings. */
 struct world *limit_trial_pool_world(const struct limit_trial_pool *bench);
 const struct limit_raised *limit_trial_pool_raised(const struct limit_trial_pool *bench);
 

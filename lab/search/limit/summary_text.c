@@ -1,9 +1,10 @@
-/* The limit in words. */
+/* Formats the result of a capacity search as sentences. */
 #include <string.h>
 
 #include "lab/search/limit/limit.h"
 
-/* In English of one and of many, and in Korean.  {0} the number, {1} the part, {2} the setting */
+/* The English singular, the English plural, and Korean. {0} is the number, {1} the component and
+ * {2} the setting. */
 static const char *const load_words[][3] = {
     [LIMIT_REQUESTS] = {"1 request/s", "{0} requests/s", "초당 요청 {0}건"},
     [LIMIT_WRITES] = {"1 write/s", "{0} writes/s", "초당 쓰기 {0}건"},
@@ -14,7 +15,7 @@ static const char *const load_words[][3] = {
                           "사용자별 초당 메시지 {0}건"},
     [LIMIT_OTHER] = {"{1}.{2}={0}", "{1}.{2}={0}", "{1}.{2}={0}"}};
 
-/* {0} the load, {1} why, {2} the generator's machine */
+/* {0} is the load, {1} the reason and {2} the load generator's machine. */
 static const char *const answer_words[][LANGUAGES] = {
     [LIMIT_FOUND] = {"The limit is about {0}.", "한계는 {0}입니다."},
     [LIMIT_NEVER_HOLDS] = {"The system misses its goal even at {0}: {1}.",

@@ -1,4 +1,6 @@
-/* The steps of a search: those that were run, and those that are waited for. */
+/*
+ * Stores the steps of a capacity search, both finished and pending, and picks the next one to run.
+ */
 #include "lab/search/limit/trial_pool.h"
 
 #include <stdlib.h>
@@ -93,8 +95,8 @@ bool limit_trial_pool_wants(const struct limit_trial_pool *bench, const struct l
     return entry->asked_in == bench->pass || entry->foreseen_in == bench->pass;
 }
 
-/* The first that is asked for; after it what was foreseen before others were asked for, since that
- * brings the next answer nearer. */
+/* The first requested step has priority. The others follow in the order in which they were
+ * requested or prefetched, because an earlier prefetch brings the next verdict closer. */
 struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *bench)
 {
     struct limit_entry *first = NULL, *asked = NULL;

@@ -1,4 +1,7 @@
-/* What the files of the search share: the world to try, the steps so far, and who runs one. */
+/*
+ * Declares the state that the files of the capacity search share: the world to test, the steps so
+ * far, and the search itself.
+ */
 #ifndef LAB_SEARCH_LIMIT_TRIAL_POOL_H
 #define LAB_SEARCH_LIMIT_TRIAL_POOL_H
 
@@ -7,13 +10,13 @@
 #define LIMIT_PORTS      "1024 65535"
 #define LIMIT_PORTS_MOST 64511
 
-/* Lines that a bench owns. */
+/* A list of command lines, which owns its strings. */
 struct limit_lines {
     char **at;
     uint32_t count, room;
 };
 
-/* The same changes are kept once, so that a pointer tells them apart. */
+/* An interned list of changes. Equal lists are stored once, so they can be compared by pointer. */
 struct limit_kept {
     struct limit_kept *next;
     uint32_t count;
@@ -23,28 +26,33 @@ struct limit_kept {
 enum limit_state { STEP_WAITS, STEP_RUNS, STEP_DONE };
 
 struct limit_entry {
-    struct limit_step step; /* without its changes */
+    struct limit_step step; /* Its `changes` member is NULL. */
     const struct limit_kept *changes;
     enum limit_state state;
-    uint32_t asked_in, foreseen_in; /* the last pass of the plan that did so */
-    uint32_t place;                 /* in that pass */
+    /* The last pass of the plan that requested or prefetched the step. */
+    uint32_t asked_in, foreseen_in;
+    uint32_t place; /* The step's position in that pass. */
     struct limit_verdict verdict;
 };
 
-/* What is tried; nothing of it changes once it is open, so all threads read it. */
+/* The system under test. It does not change once it is open, so all threads may read it. */
 struct limit_setup {
-    char *script;             /* the lines that build the world; the others are empty */
-    struct limit_lines start; /* that follow them: --set, the ports, --with */
-    struct limit_lines later; /* of --with: what is scheduled, counted from the first request */
+    char *script; /* The lines that build the world. All other lines are blanked. */
+    /* The commands that follow the script: --set, the port range and --with. */
+    struct limit_lines start;
+    struct limit_lines later; /* The scheduled --with commands, timed from the first request. */
     struct limit_plans plans;
     bool has_faults;
     struct world_limits limits;
     uint64_t arena_bytes;
     struct limit_raised raised;
-    bool raised_is_load; /* rate, send or connections of a client; others are set from the start */
-    bool ports_end_it;   /* raised.most is what one machine's ports allow */
+    /* The raised setting is a client's rate, send or connections. Other settings are applied
+     * from the start. */
+    bool raised_is_load;
+    bool ports_end_it; /* raised.most is the maximum that one machine's ports allow. */
     char generator[NAME_BYTES];
-    struct limit_change ports; /* of that machine; part "": it had all */
+    /* The wider port range for that machine. `part` is "" if it already had all ports. */
+    struct limit_change ports;
     uint64_t own_ports;
     struct goals goals;
 };
@@ -58,20 +66,21 @@ struct limit_trial_pool {
     uint32_t pass, places, asked;
 };
 
-/* setup.c */
+/* --- setup.c ---------------------------------------------------------------------------------- */
 bool limit_setup_open(struct limit_trial_pool *bench, const char *script, size_t bytes,
                       const struct limit_options *options, struct limit_trouble *trouble);
 void limit_setup_close(struct limit_trial_pool *bench);
-/* The world at 0 s.  NULL with the error. */
+/* Builds the world at 0 s. On failure, sets the error and returns NULL. */
 struct session *limit_setup_build(const struct limit_setup *setup, uint32_t seed,
                                   struct error *error);
-/* The line that sets the load. */
+/* Appends the command that sets the load. */
 void limit_setup_load_add(struct text *text, const struct limit_setup *setup, uint64_t load);
 void limit_set_add(struct text *text, const char *part, const char *key, const char *value);
 
-/* trial_pool.c */
+/* --- trial_pool.c ----------------------------------------------------------------------------- */
 void limit_trial_pool_begin_pass(struct limit_trial_pool *bench);
-/* The most urgent step that nobody runs, which then runs; NULL: none. */
+/* Marks the most urgent waiting step as running and returns it, or returns NULL if there is
+ * none. */
 struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *bench);
 bool limit_trial_pool_wants(const struct limit_trial_pool *bench, const struct limit_entry *entry);
 void limit_trial_pool_close(struct limit_trial_pool *bench);
@@ -81,14 +90,15 @@ struct limit_search {
     uint32_t walls, seeds;
     bool no_way_back;
     struct limit_result result;
-    struct limit_result bare;     /* of the world without its cures */
-    struct limit_changes changes; /* the plan's own */
-    struct runner *runner;        /* of limit_work */
-    bool (*goes_on)(void *user, const struct limit_result *result); /* of limit_work_all */
+    struct limit_result bare;     /* The result for the world without its mitigations. */
+    struct limit_changes changes; /* The plan's working list of changes. */
+    struct runner *runner;        /* Used by limit_work(). */
+    /* The callback of limit_work_all(). */
+    bool (*goes_on)(void *user, const struct limit_result *result);
     void *user;
 };
 
-/* plan.c: the result as far as the steps so far tell it; asks for those that are missing. */
+/* Computes the result from the steps so far, and requests the missing steps (plan.c). */
 void limit_plan(struct limit_search *search);
 /* Appends a run to `tried`.  Returns NULL if that list is full. */
 struct limit_tried *limit_record_run(struct limit_result *result, uint64_t load, uint32_t moved,

@@ -12,7 +12,8 @@ void usage_reset(struct limit_worker *worker)
     worker->usage = NULL;
 }
 
-/* Of two that are equally busy, the one that a request needs later is the cause and comes first. */
+/* Inserts a resource into the sorted list. Of two equally busy resources, the one that a request
+ * needs later is the cause, so it comes first. */
 static void rank(struct limit_usage *busiest, const char *owner, enum resource_type type,
                  unsigned percent)
 {
@@ -34,7 +35,7 @@ static void visit(void *user, uint32_t id, const struct resource *resource, int 
         worker->usage[id][resource->type].now = percent;
 }
 
-/* As in the sandbox, a host that runs only one component goes by that component's name. */
+/* As in the sandbox, a host that runs only one component is shown under that component's name. */
 static const char *owner_name(const struct world *world, uint32_t owner)
 {
     uint32_t hosted = 0, count = 0;

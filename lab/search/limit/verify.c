@@ -10,7 +10,7 @@
 /* The runs of all seeds at one load. */
 struct load_check {
     const struct limit_verdict *first;  /* The first seed's longest run. */
-    const struct limit_verdict *failed; /* It is NULL if the load is verified. */
+    const struct limit_verdict *failed; /* NULL if the load is verified. */
     uint32_t failed_seed;
     uint64_t min_run_ns, max_run_ns;
 };

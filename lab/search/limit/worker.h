@@ -1,14 +1,17 @@
-/* The state of one worker.  settle.c prepares the settled world; step.c runs a copy of it. */
+/*
+ * The state of one worker. settle.c prepares the warmed-up ("settled") world, and step.c runs a
+ * copy of it.
+ */
 #ifndef LAB_SEARCH_LIMIT_WORKER_H
 #define LAB_SEARCH_LIMIT_WORKER_H
 
 #include "lab/search/limit/backlogs.h"
 #include "lab/search/limit/trial_pool.h"
 
-#define TICK_NS   (100 * MS_NS) /* between two looks at what waits */
+#define TICK_NS   (100 * MS_NS) /* The interval between two checks of the queues. */
 #define SETTLE_NS (5 * SECOND_NS)
 
-/* A full run aims at COUNT_ANSWERS requests, within these lengths. */
+/* A full run aims at COUNT_REQUESTS requests, within these lengths. */
 #define COUNT_MOST_NS  (20 * SECOND_NS)
 #define COUNT_LEAST_NS (5 * SECOND_NS)
 #define COUNT_ANSWERS  200000
@@ -23,7 +26,7 @@ struct wave {
     uint64_t peak_ns, down_ns; /* When the overload began and ended; 0 before that. */
     int64_t asked_at_peak, failed_at_peak, retries_at_peak;
     int64_t min_waiting; /* The shortest backlog since the overload. */
-    uint64_t drained_ns; /* The last second in which it shrank while no request failed. */
+    uint64_t drained_ns; /* The last second in which the backlog shrank while no request failed. */
 };
 
 /* A client's `rate` or `send` setting, saved while the worker holds it at 0. */
@@ -31,7 +34,7 @@ struct voice {
     uint32_t client;
     unsigned row;
     uint64_t value;
-    struct stream arrivals; /* as they stood before the load */
+    struct stream arrivals; /* The arrival stream's state before the warm-up load. */
 };
 
 /* The world that steps are copied from, with one seed and one list of changes. */
@@ -40,30 +43,34 @@ struct settled {
     bool is_ready;
     uint32_t seed;
     const struct limit_kept *changes;
-    unsigned halvings; /* of the file's own load: what it carries; SETTLED_SILENT: nothing */
-    uint64_t too_much; /* a bit for each number of halvings that left a queue or a failure */
+    /* How often the file's load was halved for the warm-up. SETTLED_SILENT means no load. */
+    unsigned halvings;
+    /* One bit for each number of halvings that left a queue or caused a failure. */
+    uint64_t too_much;
     struct voice *voices;
     uint32_t voice_count;
-    uint64_t lead_ns;    /* until all clients have started and a fault is noticed */
-    uint64_t loaded_ns;  /* when the load began */
-    int64_t asked, harm; /* until then */
-    int64_t backlog_sum; /* of the first ticks under load */
-    uint64_t warm_ns;    /* from then on it may be taken; 0: not known yet */
+    uint64_t lead_ns; /* The time until all clients have started and any fault has been detected. */
+    uint64_t loaded_ns;  /* When the warm-up load began. */
+    int64_t asked, harm; /* The requests, and the failures and losses, before that time. */
+    int64_t backlog_sum; /* The sum of the backlog over the first ticks under load. */
+    /* The warm-up time after which the world may be ready, or 0 if not known yet. */
+    uint64_t warm_ns;
 };
 #define SETTLED_SILENT 63u
 #define WARM_MOST_NS   (20 * SECOND_NS)
 
 struct limit_worker {
     const struct limit_setup *setup;
-    struct limit_entry *entry; /* of the current or last step */
+    struct limit_entry *entry; /* The entry of the current or last step. */
     struct settled settled;
     struct limit_step step;
     struct session *session;
-    struct session *spent; /* of the last step: the next one takes over its memory */
+    struct session *spent; /* The last step's session, whose memory the next step reuses. */
     enum phase phase;
     uint64_t until_ns, began_ns, planned_ns;
     int64_t asked;
-    /* While a crowd connects: the time of its next check, its peak, and when it reached that. */
+    /* While a crowd connects: the time of its next check, when it reached its peak, and that
+     * peak. */
     uint64_t check_ns, grew_ns;
     int64_t max_connected;
     struct goals_base base;
@@ -72,7 +79,7 @@ struct limit_worker {
     struct growth growth;
     struct wave wave;
     struct usage_sum {
-        int now, total;         /* in percent */
+        int now, total;         /* In percent. */
         bool listed;            /* The status bar would have named it at some point. */
     } (*usage)[RESOURCE_TYPES]; /* For each of the first `usage_count` components. */
     uint32_t usage_count;
@@ -92,20 +99,20 @@ void limit_worker_begin(struct limit_worker *worker, const struct limit_setup *s
 bool limit_worker_work(struct limit_worker *worker, uint64_t budget);
 void limit_worker_release(void *state);
 
-/* --- step.c: a line that is not taken refuses the step ---------------------------------------- */
+/* --- step.c: a rejected command makes the step end as refused --------------------------------- */
 void step_refuse(struct limit_worker *worker);
 void step_set(struct limit_worker *worker, struct session *session, const char *part,
               const char *key, const char *value);
 void step_load_set(struct limit_worker *worker, struct session *session, uint64_t load);
 int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id));
-int64_t piled_up(struct world *world); /* how many wait, if more than half a second's worth; or 0 */
+/* Returns the number of waiting requests if it exceeds half a second's worth, or else 0. */
+int64_t piled_up(struct world *world);
 
 int64_t step_count_requests(const struct limit_worker *worker);
 /* Records the fewest free ports, and calls the step's own observer. */
 void step_observe(struct limit_worker *worker);
 
-/* --- overload_trial.c
- * ----------------------------------------------------------------------------------- */
+/* --- overload_trial.c ------------------------------------------------------------------------- */
 void wave_tick(struct limit_worker *worker);
 
 /* --- usage.c ---------------------------------------------------------------------------------- */
@@ -114,15 +121,18 @@ void usage_reset(struct limit_worker *worker);
 void usage_sample(struct limit_worker *worker, bool last);
 
 /* --- settle.c --------------------------------------------------------------------------------- */
-bool settled_fits(const struct limit_worker *worker); /* this step may go on from it */
+/* Returns whether the current step can start from the warmed-up world. */
+bool settled_fits(const struct limit_worker *worker);
 void settle_begin(struct limit_worker *worker);
-void settle_tick(struct limit_worker *worker); /* at until_ns; it may make the world ready */
-/* The load was too much: it begins again with less.  False: the world carried none. */
+/* Called at until_ns. It may mark the world as ready. */
+void settle_tick(struct limit_worker *worker);
+/* Restarts the warm-up with a lower load. Returns false if there was no load. */
 bool settle_with_less(struct limit_worker *worker);
-/* Until the last of a client's people has had a turn to connect. */
+/* Returns the time until the last of a client's users has had its turn to connect. */
 uint64_t connecting_ns(const struct world *world, uint32_t client);
 void voices_silence(struct limit_worker *worker, struct session *session);
-void voices_return(struct limit_worker *worker, struct session *session); /* not the raised one */
+/* Restores the clients' saved rates, except for the raised setting. */
+void voices_return(struct limit_worker *worker, struct session *session);
 
 /* Adds the runs so far to the verdict's outcomes, or subtracts them if `sign` is -1. */
 void outcomes_count(struct limit_worker *worker, int sign);

@@ -1,4 +1,4 @@
-/* All pairs of parts, those first that are likely to break a goal. */
+/* Lists all pairs of components, starting with those most likely to violate a goal. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,8 +10,8 @@ enum likely { LIKELY_UNUSED, LIKELY_ANY, LIKELY_SAME_KIND, LIKELY_TWINS, LIKELY_
 struct table {
     const struct world *world;
     uint32_t count;
-    uint32_t *row_of; /* by component: its part + 1; 0 none */
-    uint8_t *likely;  /* count * count: enum likely, at [lower][higher] */
+    uint32_t *row_of; /* For each component ID, its index in `parts` + 1, or 0 if it has none. */
+    uint8_t *likely;  /* A count * count matrix of enum likely, indexed by [lower][higher]. */
 };
 
 static void rows_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
@@ -23,7 +23,7 @@ static void rows_raise(struct table *table, uint32_t a, uint32_t b, enum likely 
         *at = (uint8_t)likely;
 }
 
-/* Their machines take them away, too. */
+/* Also raises the pairs with their machines, because losing a machine takes down its components. */
 static void parts_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
 {
     const uint32_t ones[] = {a, component_at(table->world, a)->machine};
@@ -32,7 +32,8 @@ static void parts_raise(struct table *table, uint32_t a, uint32_t b, enum likely
         rows_raise(table, table->row_of[ones[i / 2]], table->row_of[others[i % 2]], likely);
 }
 
-/* A copy and its master; parts of which any one is enough for this one. */
+/* Raises the pair of a replica and its primary, and each pair of dependencies of which either
+ * one is enough for this component. */
 static void relatives_raise(struct table *table, uint32_t id)
 {
     const struct kind *kind = component_kind(table->world, id);

@@ -1,11 +1,11 @@
-/* What the search for the worst case found: for people, and as JSON. */
+/* Formats the result of the worst-case search as text and as JSON. */
 #include <string.h>
 
 #include "lab/output/export/json.h"
 #include "lab/base/words/printable.h"
 #include "lab/search/spof/worst_case.h"
 
-#define WORDS_BYTES 262144 /* of one set: its command has each --set */
+#define WORDS_BYTES 262144 /* The text of one set, whose command repeats every --set. */
 
 static char words[WORDS_BYTES];
 
@@ -25,7 +25,7 @@ static void fault_add(struct text *text, const struct worst_fault *fault)
     text_add(text, fault->line);
 }
 
-/* As a shell takes it. */
+/* Appends a word, quoted for a shell. */
 static void word_add(struct text *text, const char *before, const char *word)
 {
     text_add(text, before);
@@ -54,7 +54,7 @@ static void repeat_add(struct text *text, const struct worst_set *set,
     }
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Text ------------------------------------------------------------------------------------- */
 
 static void head_add(struct said *said, bool given)
 {
@@ -107,7 +107,7 @@ static void set_add(struct said *said, const struct worst_set *set, bool given)
     for (uint32_t i = 0; i < set->judged.count; i++) {
         const struct goal_broken *broken = &set->judged.broken[i];
         if (i && broken->kind == GOAL_UNANSWERED && broken->found * 10 <= broken->of)
-            continue; /* the few that are on their way to fail like the others */
+            continue; /* These few requests are about to fail like the others. */
         text_add(text, "\n    ");
         if (broken->part[0] && broken->kind != GOAL_GROWS)
             text_printf(text, "%s: ", broken->part);

@@ -1,4 +1,4 @@
-/* The rounds of tries, on all cores, and which sets are kept. */
+/* Runs the rounds of the worst-case search on all cores, and keeps the minimal sets of faults. */
 #include "lab/search/spof/search.h"
 
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "lab/search/spof/trial.h"
 #include "lab/session/runner/runner.h"
 
-/* --- what is tried ---------------------------------------------------------------------------- */
+/* --- Building the sets of faults -------------------------------------------------------------- */
 
 static void line_add(struct worst_set *set, const char *line, uint64_t after_ns)
 {
@@ -46,7 +46,7 @@ static void set_make(const struct worst_search *search, uint32_t which, struct w
     part_add(search, set, turned ? pair->first : pair->second, search->gaps_ns[search->gap]);
 }
 
-/* --- what is kept ----------------------------------------------------------------------------- */
+/* --- Keeping the results ---------------------------------------------------------------------- */
 
 static void set_keep(struct worst *worst, const struct worst_set *set)
 {
@@ -62,7 +62,8 @@ static int smaller(const void *a, const void *b)
     return (x->place > y->place) - (x->place < y->place);
 }
 
-/* Drops each set and pair that holds all parts of a set before it.  named[a][a] is a single. */
+/* Drops each set and pair that contains all components of an earlier set. named[a][a] marks a
+ * single fault. */
 static void round_sum(struct worst_search *search)
 {
     struct worst *worst = search->worst;
@@ -91,7 +92,7 @@ static void round_sum(struct worst_search *search)
     free(named);
 }
 
-/* --- rounds ----------------------------------------------------------------------------------- */
+/* --- Rounds ----------------------------------------------------------------------------------- */
 
 struct set_worker {
     struct worst_try try;
@@ -111,8 +112,9 @@ static bool set_start(void *user, void *state, uint64_t index)
     return true;
 }
 
-/* A gap between the faults makes the run longer, so one of them alone may be enough to break a
- * goal.  When such a pair breaks one, each fault is therefore tried alone over the same time. */
+/* A gap between the faults makes the run longer, so one of them alone may be enough to violate a
+ * goal. When such a pair violates a goal, each fault is therefore tried alone over the same
+ * time. */
 static bool set_step(void *user, void *state, uint64_t max_events)
 {
     const struct worst_search *search = user;
@@ -153,7 +155,7 @@ static void set_release(void *state)
     worst_try_release(&((struct set_worker *)state)->try);
 }
 
-/* After a failure the runner still finishes the earlier tries, so only `goes_on` cancels it. */
+/* After a failure the runner still finishes the earlier trials, so only `goes_on` cancels it. */
 static bool round_poll(void *user)
 {
     const struct worst_search *search = user;
@@ -161,7 +163,8 @@ static bool round_poll(void *user)
     return !options->goes_on || options->goes_on(options->user, search->worst);
 }
 
-/* The tries of the rounds of pairs from this one on, if no more pair breaks a goal. */
+/* Returns the number of trials in the rounds of pairs from `gap` on, assuming that no further
+ * pair violates a goal. */
 static uint64_t tries_from(const struct worst_search *search, uint32_t gap)
 {
     uint64_t tries = 0;
@@ -189,7 +192,8 @@ static void round_run(struct worst_search *search, uint32_t tries, uint32_t next
     worst->not_tried = search->round_place + tries - worst->tried + tries_from(search, next_gap);
 }
 
-/* At once, before anybody has noticed the first fault, in the middle of failover, and after it. */
+/* The second fault comes simultaneously, before the first is detected, in the middle of a
+ * failover, and after it. */
 static void gaps_choose(struct worst_search *search)
 {
     const uint64_t settle_ns = search->options->spof->settle_ns;
@@ -200,7 +204,8 @@ static void gaps_choose(struct worst_search *search)
             search->gaps_ns[search->gap_count++] = gaps_ns[i];
 }
 
-/* False: no fault is to be tried, e.g. since a goal breaks without one. */
+/* Runs the baseline without faults. Returns false if no fault should be tried, for example
+ * because a goal is already violated. */
 static bool untouched_holds(struct worst_search *search)
 {
     struct worst *worst = search->worst;

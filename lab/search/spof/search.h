@@ -1,4 +1,4 @@
-/* What the files of the search for the worst case share. */
+/* Declarations shared by the files of the worst-case search. */
 #ifndef LAB_SEARCH_SPOF_SEARCH_H
 #define LAB_SEARCH_SPOF_SEARCH_H
 
@@ -7,23 +7,25 @@
 #define WORST_GAPS_MAX 4
 
 struct worst_pair {
-    uint16_t first, second; /* rows of `parts` */
+    uint16_t first, second; /* Indexes into `parts`. */
 };
 
 struct worst_search {
     struct worst *worst;
     const struct worst_options *options;
     struct session *settled;
-    struct worst_set given; /* by `withs` */
+    struct worst_set given; /* The set of faults from `withs`. */
     struct spof_part *parts;
     uint32_t part_count;
-    struct worst_pair *pairs; /* that have broken nothing so far, the likely ones first */
+    /* The pairs that have not violated a goal so far, the most likely first. */
+    struct worst_pair *pairs;
     uint32_t pair_count;
-    uint64_t gaps_ns[WORST_GAPS_MAX]; /* of the rounds of pairs; the first is 0 */
+    /* The delay between the two faults in each round of pairs. The first is 0. */
+    uint64_t gaps_ns[WORST_GAPS_MAX];
     uint32_t gap_count, gap;
 
-    uint32_t tries;       /* of the present round */
-    uint64_t round_place; /* of its first try */
+    uint32_t tries;       /* The number of trials in the current round. */
+    uint64_t round_place; /* The position of that round's first trial. */
     bool ended;
 };
 
@@ -42,7 +44,7 @@ bool worst_settle_until(struct worst_search *search, uint64_t until_ns);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */
 
-/* Fills `pairs` with all pairs of parts. */
+/* Fills `pairs` with all pairs of components. */
 void worst_pairs_list(struct worst_search *search);
 
 #endif

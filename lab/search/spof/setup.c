@@ -1,4 +1,7 @@
-/* Before the tries: the file's world and goals, the faults of --with, and the settling. */
+/*
+ * Prepares the worst-case search: reads the file's world and goals and the faults of --with, and
+ * warms up the world.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +9,8 @@
 #include "lab/search/spof/search.h"
 #include "sim/client/client.h"
 
-#define SETTLED_NS      (30 * SECOND_NS) /* replicas have their copy, Sentinels know each other */
+/* By then, replicas have synced and Sentinels have discovered each other. */
+#define SETTLED_NS      (30 * SECOND_NS)
 #define SETTLED_MOST_NS (600 * SECOND_NS)
 #define AFTER_MOST_NS   (3600 * SECOND_NS)
 
@@ -41,9 +45,10 @@ bool worst_fail(struct worst_search *search, const char *place, const struct err
     return worst_refuse(search, has_line ? NULL : place, words, words);
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- The file --------------------------------------------------------------------------------- */
 
-/* Keeps the lines before the first `run` that are no commands of the lab, each at its number. */
+/* Keeps the lines before the first `run` that are not lab commands, each at its original line
+ * number. */
 static bool script_take(struct worst_search *search, char *rest, uint32_t goal_lines[GOALS_MAX])
 {
     struct worst *worst = search->worst;
@@ -147,7 +152,7 @@ static bool withs_take(struct worst_search *search)
     return true;
 }
 
-/* --- settling --------------------------------------------------------------------------------- */
+/* --- Warm-up ---------------------------------------------------------------------------------- */
 
 static bool all_have_come(struct world *world)
 {

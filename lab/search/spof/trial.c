@@ -1,4 +1,7 @@
-/* One try: a copy of the settled world gets its faults, has time to recover, and is judged. */
+/*
+ * Runs one trial: injects the faults into a copy of the warmed-up world, gives it time to recover,
+ * and judges it.
+ */
 #include <stdlib.h>
 
 #include "lab/search/spof/trial.h"
@@ -19,7 +22,8 @@ static int64_t clients_lost(struct world *world)
     return lost;
 }
 
-/* Requests may fail while failover has its time; acked writes may not get lost then. */
+/* Requests may fail during the time allowed for failover, but acknowledged writes must not be
+ * lost even then. */
 static void losses_judge(struct goals_judged *judged, int64_t lost)
 {
     uint32_t kept = 0;
@@ -86,7 +90,8 @@ bool worst_try_step(const struct worst_search *search, struct worst_try *try, ui
         try->lost_before = clients_lost(world);
         schedule_fault(search, try);
         return false;
-    case TRY_FAULTS: /* A part may have died with its machine, so only --with has to succeed. */
+    /* A component may have died with its machine, so only --with commands have to succeed. */
+    case TRY_FAULTS:
         if (!session_line(try->session, try->set->faults[try->fault++].line, &try->error) &&
             try->set == &search->given)
             return try_fail(try, "--with");

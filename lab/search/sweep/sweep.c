@@ -1,6 +1,4 @@
-/*
- * outage sweep FILE: a world with many seeds and settings, on all cores.
- */
+/* Implements `outage sweep FILE`, which runs a world with many seeds and settings on all cores. */
 #include <getopt.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -14,9 +12,10 @@
 #include "lab/search/sweep/sweep_plan.h"
 #include "lab/session/runner/runner.h"
 
-#define WARNINGS_MAX   64
-#define WARNING_BUILDS 256   /* The combinations that are built in advance to find warnings. */
-#define OUTPUT_BYTES   65536 /* more than a line: each is written whole */
+#define WARNINGS_MAX 64
+/* The number of combinations that are built in advance to find warnings. */
+#define WARNING_BUILDS 256
+#define OUTPUT_BYTES   65536 /* Larger than a line, so that each line is written whole. */
 #define SEEDS          "1..100"
 
 struct sweep {
@@ -27,12 +26,12 @@ struct sweep {
     const char *metrics[SWEEP_METRICS_MAX];
     uint32_t metric_count;
     uint64_t shard, shards;
-    bool said[SWEEP_COMBINATIONS_MAX]; /* why a run of this combination ended early */
+    bool said[SWEEP_COMBINATIONS_MAX]; /* Whether an error has been printed for this combination. */
     uint32_t expects_left;
-    uint64_t taken; /* runs whose results are in the output */
+    uint64_t taken; /* The number of runs whose results are in the output. */
 };
 
-/* --- options ---------------------------------------------------------------------------------- */
+/* --- Options ---------------------------------------------------------------------------------- */
 
 static bool usage(const struct sweep *sweep, const char *word)
 {
@@ -66,7 +65,7 @@ static bool jobs_take(struct sweep *sweep, struct error *error)
     return true;
 }
 
-/* "2/8": the second of eight parts. */
+/* Parses a shard such as "2/8", which is the second of eight. */
 static bool shard_take(struct sweep *sweep, struct error *error)
 {
     char *slash, *end = NULL;
@@ -103,7 +102,7 @@ static bool value_take(struct sweep *sweep, int option, struct error *error)
     }
 }
 
-/* False with the reason on standard error. */
+/* On failure, prints the reason to standard error and returns false. */
 static bool option_take(struct sweep *sweep, int option, const char *name)
 {
     char words[32];
@@ -141,7 +140,7 @@ static bool options_read(struct sweep *sweep, int argc, char **argv)
     return sweep_form_open(&sweep->form, sweep->plan.file);
 }
 
-/* --- what comes ------------------------------------------------------------------------------- */
+/* --- Collecting results ----------------------------------------------------------------------- */
 
 static void say_error(struct sweep *sweep, const struct sweep_run *run, const char *said)
 {
@@ -150,7 +149,8 @@ static void say_error(struct sweep *sweep, const struct sweep_run *run, const ch
     fprintf(stderr, "%s%s\n  %s\n", sweep->plan.tells ? "\r\033[K" : "", PRINTABLE(said), words);
 }
 
-/* The runs of one number: a line each, at once, or kept for the table. */
+/* Handles the results of one run number, which are written immediately as CSV lines or kept for
+ * the table. */
 static bool outcome_take(void *user, uint64_t number, struct sweep_outcome *outcome)
 {
     struct sweep *sweep = user;
@@ -185,7 +185,7 @@ static bool outcome_take(void *user, uint64_t number, struct sweep_outcome *outc
     return !sweep->form.csv || fflush(stdout) == 0;
 }
 
-/* --- the whole -------------------------------------------------------------------------------- */
+/* --- Running the sweep ------------------------------------------------------------------------ */
 
 static bool prepare(struct sweep *sweep)
 {
@@ -208,7 +208,7 @@ static bool prepare(struct sweep *sweep)
            sweep_look(plan, sweep->metrics, sweep->metric_count, &sweep->results.columns);
 }
 
-/* Threads may still be at work: nothing is given back, the program just ends. */
+/* Threads may still be running, so the program exits without freeing anything. */
 static _Noreturn void leave_early(struct sweep *sweep)
 {
     int number = sweep_signal();
@@ -224,14 +224,15 @@ static _Noreturn void leave_early(struct sweep *sweep)
                 sweep->taken, sweep->plan.end - sweep->plan.first);
     int status = batch_flush(STATUS_WRONG, sweep->plan.language);
     output_files_remove();
-    if (number) { /* the parent sees which signal ended this */
+    if (number) { /* Raise the signal again, so that the parent process sees it. */
         signal(number, SIG_DFL);
         raise(number);
     }
     _exit(status);
 }
 
-/* Prints each warning once.  One that the first combination does not get names its settings. */
+/* Prints each warning once. A warning that the first combination does not have is followed by
+ * the settings that cause it. */
 static void warnings_print(const struct sweep_plan *plan)
 {
     uint32_t printed[WARNINGS_MAX][3], count = 0;
@@ -290,7 +291,7 @@ int batch_sweep(int argc, char **argv, enum language language)
     sweep.form.command = "sweep";
     sweep.plan.until_ns = TIME_NEVER;
     batch_guard();
-    signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
+    signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     setvbuf(stdout, NULL, _IOFBF, OUTPUT_BYTES);
     int status = options_read(&sweep, argc, argv) ? sweep_all(&sweep) : STATUS_WRONG;
     output_file_drop(sweep.form.svg);

@@ -1,8 +1,8 @@
 /*
- * What `outage sweep` and `outage merge` share: the results of many runs of a world, and what is
- * written of them.
+ * Declares what `outage sweep` and `outage merge` share: the results of many runs of a world, and
+ * their output formats.
  *
- * Runs that differ only in their seed are a group: a row of the table.
+ * Runs that differ only in their seed form a group, which is one row of the table.
  */
 #ifndef LAB_SEARCH_SWEEP_SWEEP_H
 #define LAB_SEARCH_SWEEP_SWEEP_H
@@ -13,52 +13,53 @@
 #include "lab/base/files/grow.h"
 #include "lab/base/files/output_file.h"
 
-#define SWEEP_SETTINGS_MAX 72        /* of one run: --set and --vary */
-#define SWEEP_METRICS_MAX  32        /* of one run */
-#define SWEEP_NO_VALUE     INT64_MIN /* a metric that has none at the end of the run */
+#define SWEEP_SETTINGS_MAX 72 /* The maximum number of --set and --vary settings in one run. */
+#define SWEEP_METRICS_MAX  32 /* The maximum number of metrics in one run. */
+#define SWEEP_NO_VALUE     INT64_MIN /* Marks a metric that has no value at the end of the run. */
 
 struct sweep_metric {
     char name[2 * NAME_BYTES];
-    enum unit unit; /* of those that are numbers */
+    enum unit unit; /* Always a numeric unit. */
     enum metric_sense sense;
 };
 
-/* What the lines hold beside the cells that all have. */
+/* The settings and metrics that a CSV line has in addition to the fixed columns. */
 struct sweep_columns {
     uint32_t setting_count, metric_count;
-    char *settings[SWEEP_SETTINGS_MAX]; /* "cache.appendfsync" */
+    char *settings[SWEEP_SETTINGS_MAX]; /* For example, "cache.appendfsync". */
     struct sweep_metric metrics[SWEEP_METRICS_MAX];
 };
 
-/* What the runs of a group have in common; from SWEEP_SETTINGS on the values of its settings. */
+/* The labels that the runs of a group share. The values of its settings start at SWEEP_SETTINGS. */
 enum sweep_label {
     SWEEP_FILE,
-    SWEEP_VARIANT, /* "": the world has none */
-    SWEEP_UNTIL,   /* "": to its own end */
+    SWEEP_VARIANT, /* "" if the world has no variants. */
+    SWEEP_UNTIL,   /* "" if the world runs to its own end. */
     SWEEP_VERSION,
     SWEEP_SETTINGS
 };
 
 struct sweep_group {
-    uint32_t number;      /* combinations have one each, from 1, in the order of the command line */
-    uint32_t label_count; /* SWEEP_SETTINGS and the settings */
-    uint32_t place;       /* among the groups, once they are in order */
+    uint32_t number;      /* The combination's number, from 1, in the order of the command line. */
+    uint32_t label_count; /* SWEEP_SETTINGS plus the number of settings. */
+    uint32_t place;       /* The group's index after sorting. */
     uint32_t run_count;
-    struct sweep_run **runs; /* by their seed, once they are in order */
+    struct sweep_run **runs; /* Ordered by seed after sorting. */
     char *labels[];
 };
 
 struct sweep_run {
     struct sweep_group *group;
     uint64_t seed, digest;
-    uint32_t expects_failed; /* a `run until` that went past its max counts as one */
-    char *error;             /* why it ended early, in English; NULL: it did not */
-    int64_t values[];        /* one for each metric, as JSON writes it without the point */
+    uint32_t expects_failed; /* A `run until` that exceeded its maximum counts as one. */
+    char *error;             /* Why the run ended early, in English, or NULL if it did not. */
+    /* One value for each metric, as JSON writes it but without the decimal point. */
+    int64_t values[];
 };
 
 struct sweep_results {
     struct sweep_columns columns;
-    void *tree; /* of the groups */
+    void *tree; /* A tsearch() tree of the groups. */
     struct sweep_group **groups;
     uint32_t group_count, group_limit;
     struct sweep_run **runs;
@@ -68,82 +69,88 @@ struct sweep_results {
 
 /* --- sweep_results.c -------------------------------------------------------------------------- */
 
-/* Both abort when memory is gone. */
-void *sweep_memory(size_t bytes); /* zeroed */
+/* Both functions abort if memory runs out. */
+void *sweep_memory(size_t bytes); /* Returns zeroed memory. */
 char *sweep_words(const char *words, size_t bytes);
 
 struct sweep_run *sweep_run_new(const struct sweep_columns *columns);
 void sweep_run_free(struct sweep_run *run);
-int sweep_run_status(const struct sweep_run *run); /* as `outage run` would end */
+/* Returns the exit status that `outage run` would have. */
+int sweep_run_status(const struct sweep_run *run);
 
-/* The group with these labels, SWEEP_SETTINGS and the settings of them; a new one is made. */
+/* Returns the group with these labels, creating it if necessary. `labels` has SWEEP_SETTINGS
+ * entries followed by the values of the settings. */
 struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
                                 const char *const *labels);
-void sweep_keep(struct sweep_results *results, struct sweep_run *run); /* theirs from now on */
-/* Puts runs in the order of their seeds, then of their groups, and drops doubled ones.  The first
- * run that is there twice with different results; NULL: none is. */
+/* The results take ownership of the run. */
+void sweep_keep(struct sweep_results *results, struct sweep_run *run);
+/* Sorts the runs by seed and then by group, and drops duplicates. Returns the first run that
+ * appears twice with different results, or NULL. */
 const struct sweep_run *sweep_order(struct sweep_results *results);
 void sweep_close(struct sweep_results *results);
 
-/* What a group's runs say of one metric. */
+/* The statistics of one metric over a group's runs. */
 struct sweep_statistics {
-    uint32_t runs;              /* that have a value */
-    int64_t low, median, high;  /* 5th, 50th, 95th percentile: values that a run had */
-    int64_t worst, best;        /* the largest or the smallest, by what the metric counts */
-    const struct sweep_run *at; /* the run with the worst, of the smallest seed */
+    uint32_t runs; /* The number of runs that have a value. */
+    /* The 5th, 50th and 95th percentiles, each the value of an actual run. */
+    int64_t low, median, high;
+    int64_t worst, best; /* The extremes. The metric's sense decides which one is the worst. */
+    /* The run with the worst value. On a tie, it has the smallest seed. */
+    const struct sweep_run *at;
 };
 struct sweep_statistics sweep_statistics(const struct sweep_group *group,
                                          const struct sweep_columns *columns, uint32_t metric);
 bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t than);
-/* The same of each group, for free(), and which of them has the worst run. */
+/* Returns the statistics of every group, which the caller frees. *worst receives the group with
+ * the worst run. */
 struct sweep_statistics *sweep_statistics_of_all(const struct sweep_results *results,
                                                  uint32_t metric, uint32_t *worst);
-/* Has each run of each group this metric, and the same? */
+/* Returns whether every run of every group has the same value for the metric. */
 bool sweep_is_constant(const struct sweep_results *results, const struct sweep_statistics *found);
-/* Does this label tell the groups apart? */
+/* Returns whether this label differs between the groups. */
 bool sweep_differs(const struct sweep_results *results, uint32_t label);
 
 /* --- sweep_lines.c: CSV ----------------------------------------------------------------------- */
 void sweep_header_put(FILE *file, const struct sweep_columns *columns);
 void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struct sweep_run *run);
-/* Reads such lines, in any order, with headers anywhere.  False with the error and its line. */
+/* Reads such CSV lines in any order, skipping headers anywhere. On failure, sets the error and
+ * its line and returns false. */
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error);
 
-/* --- sweep_table.c, sweep_document.c, sweep_chart.c, sweep_output.c
- * ------------------------------------------- */
+/* --- sweep_table.c, sweep_document.c, sweep_chart.c, sweep_output.c --------------------------- */
 void sweep_table(const struct sweep_results *results, enum language language);
 void sweep_json(FILE *file, const struct sweep_results *results);
-/* The words of a shell that open this run alone. */
+/* Appends the shell command that opens this run alone. */
 void sweep_command_add(struct text *text, const struct sweep_columns *columns,
                        const struct sweep_run *run);
 
-/* How the results are written. */
+/* The output options. */
 struct sweep_form {
     enum language language;
-    const char *command; /* "sweep", "merge": whose help is named */
+    const char *command; /* "sweep" or "merge", for the help that usage errors refer to. */
     bool csv, json, no_header;
-    const char *svg_path;    /* NULL: no picture */
-    struct output_file *svg; /* open from the beginning, so that no run is in vain */
+    const char *svg_path;    /* NULL if no chart was requested. */
+    struct output_file *svg; /* Opened before the runs, so that a bad path does not waste them. */
 };
 /* Reads --csv, --no-header, --json or --svg by its letter; false for any other option. */
 bool sweep_form_take(struct sweep_form *form, int option, const char *argument);
-/* Once all are taken.  `input`: the file that is read.  False, said why, when they do not go
- * together, or a file cannot be written. */
+/* Call this after all options are read. `input` is the file that is read. Prints the reason and
+ * returns false if the options conflict or a file cannot be written. */
 bool sweep_form_open(struct sweep_form *form, const char *input);
-/* Draws how each metric spreads, if a picture was asked for: the status, or STATUS_WRONG, said why,
- * when it could not be written. */
+/* Draws the distribution of each metric if a chart was requested. Returns `status`, or prints
+ * the reason and returns STATUS_WRONG if the chart could not be written. */
 int sweep_form_close(struct sweep_form *form, const struct sweep_results *results, int status);
 void sweep_chart(FILE *file, const struct sweep_results *results, enum language language);
 
-/* How the runs ended, told in their order. */
+/* Counts how the runs ended. Runs are added in order. */
 struct sweep_tally {
-    int status; /* the gravest */
+    int status; /* The most severe exit status. */
     uint64_t runs, failed, ended;
-    char first[4096]; /* the command of the first run with a failed expect */
+    char first[4096]; /* The command of the first run with a failed expect. */
 };
 void sweep_tally_add(struct sweep_tally *tally, const struct sweep_columns *columns,
                      const struct sweep_run *run);
-/* One line each of what was wrong; the exit status. */
+/* Prints a summary of each kind of failure, and returns the exit status. */
 int sweep_tally_say(const struct sweep_tally *tally, const struct sweep_form *form);
 
 #endif

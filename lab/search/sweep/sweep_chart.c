@@ -1,6 +1,4 @@
-/*
- * A sweep as a picture: for each metric a row a combination, with the box of its runs.
- */
+/* Draws a sweep as an SVG chart, with a box plot for each metric and a row for each combination. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,11 +6,11 @@
 #include "lab/output/export/svg.h"
 
 #define WIDTH       1280
-#define TOP         76 /* the title */
-#define ROW         44 /* of a combination */
+#define TOP         76 /* The height of the title. */
+#define ROW         44 /* The height of one combination's row. */
 #define BOX         22
-#define SEED_ROOM   190 /* right of a plot */
-#define NAMES_MOST  420 /* left of it */
+#define SEED_ROOM   190 /* The width to the right of a plot. */
+#define NAMES_MOST  420 /* The maximum width of the names to its left. */
 #define WORDS_BYTES 512
 
 #define BOX_COLOUR    "#9ec5e8"
@@ -31,11 +29,12 @@ struct chart {
     struct svg svg;
     const struct sweep_results *results;
     enum language language;
-    char **names; /* of the rows, from the lowest: the values that differ */
+    char **names; /* The rows' names from the bottom up, made of the values that differ. */
     double top;
 };
 
-/* The settings that tell the rows apart, or their values in one row. */
+/* Appends the names of the labels that differ between the rows or, if `group` is given, their
+ * values in that row. */
 static void differing_add(struct text *text, const struct sweep_results *results,
                           const struct sweep_group *group)
 {
@@ -64,7 +63,7 @@ static void names_make(struct chart *chart)
         if (!text.used)
             text_add(&text, said[SAID_ALL][chart->language]);
         while (svg_text_width(words, SVG_SIZE) > NAMES_MOST && text.used > 4) {
-            do /* to the beginning of a letter */
+            do /* Back up to the start of a UTF-8 character. */
                 text.used--;
             while (text.used > 4 && ((unsigned char)words[text.used] & 0xC0) == 0x80);
             strcpy(words + text.used, "...");
@@ -90,7 +89,7 @@ static void row_put(struct chart *chart, const struct svg_plot *plot, int64_t pl
              words);
 }
 
-/* From the least to the largest value of all rows. */
+/* Returns an axis from the smallest to the largest value of all rows. */
 static struct svg_axis values_axis(const struct sweep_results *results, uint32_t metric,
                                    const struct sweep_statistics *found)
 {
@@ -133,7 +132,7 @@ static void metric_put(struct chart *chart, uint32_t metric, const struct sweep_
     chart->top = plot.top + plot.height + 2 * SVG_ROW;
 }
 
-/* Those that are the same in each run say nothing in a picture. */
+/* A metric that is the same in every run is not worth drawing. */
 static bool is_drawn(const struct sweep_results *results, uint32_t metric,
                      struct sweep_statistics **found)
 {

@@ -1,6 +1,4 @@
-/*
- * A sweep as one JSON document: its combinations with their statistics, and each run.
- */
+/* Writes a sweep as one JSON document: its combinations with their statistics, and each run. */
 #include "lab/search/sweep/sweep.h"
 
 #include "lab/output/export/json.h"

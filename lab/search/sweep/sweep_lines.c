@@ -1,8 +1,8 @@
 /*
- * A sweep's runs as lines of CSV, written and read again.
+ * Writes a sweep's runs as CSV lines, and reads them back.
  *
- * Each line stands alone: its last cell names the settings and metrics that it holds, with their
- * units, so that lines can be joined, sorted and split without their header.
+ * Each line is self-describing: its last cell names the settings and metrics that it holds, with
+ * their units, so that lines can be joined, sorted and split without their header.
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
@@ -22,7 +22,7 @@
 #define LAST_CELLS  5
 #define CELLS_MAX   (FIRST_CELLS + SWEEP_SETTINGS_MAX + SWEEP_METRICS_MAX + LAST_CELLS)
 
-/* The units that a number of a metric can have, by unit_name. */
+/* The units that a numeric metric can have. They are matched by unit_name(). */
 static const enum unit units[] = {UNIT_COUNT,   UNIT_DURATION, UNIT_SIZE,
                                   UNIT_PERCENT, UNIT_BOOLEAN,  UNIT_PER_SECOND,
                                   UNIT_FACTOR,  UNIT_UNIXTIME, UNIT_DOLLARS};
@@ -44,7 +44,7 @@ static unsigned decimals_of(const struct sweep_metric *metric)
     return metric->unit == UNIT_PERCENT ? 3 : 0;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 void sweep_header_put(FILE *file, const struct sweep_columns *columns)
 {
@@ -60,7 +60,8 @@ void sweep_header_put(FILE *file, const struct sweep_columns *columns)
     fputs("," LAST "\n", file);
 }
 
-/* "cache.appendfsync= orders.acked_lost:count": the settings first. */
+/* Writes the `columns` cell, with the settings first: "cache.appendfsync=
+ * orders.acked_lost:count". */
 static void columns_put(FILE *to, const struct sweep_columns *columns)
 {
     char *cell;
@@ -111,9 +112,10 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
     putc('\n', file);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
-/* Cuts the line into its cells, in place; 0 when a quote is not closed or there are too many. */
+/* Splits the line into cells in place. Returns their number, or 0 if a quote is not closed or
+ * there are too many. */
 static uint32_t cells_cut(char *line, char *cells[CELLS_MAX])
 {
     uint32_t count = 0;
@@ -144,7 +146,7 @@ static uint32_t cells_cut(char *line, char *cells[CELLS_MAX])
 
 static bool metric_read_name(struct sweep_metric *metric, const char *word, size_t bytes)
 {
-    const char *colon = NULL; /* the last one */
+    const char *colon = NULL; /* The last colon. */
     for (size_t i = 0; i < bytes; i++)
         if (word[i] == ':')
             colon = word + i;
@@ -164,7 +166,7 @@ static bool metric_read_name(struct sweep_metric *metric, const char *word, size
     return false;
 }
 
-/* What the last cell of a line names. */
+/* Parses the last cell of a line, which names its columns. */
 static bool columns_read(struct sweep_columns *columns, const char *words)
 {
     while (*words) {
@@ -187,7 +189,7 @@ static bool number_read(const char *words, int base, uint64_t *number)
     return words[0] >= '0' && words[0] <= (base == 16 ? 'f' : '9') && *end == 0;
 }
 
-/* "99.5" of a percentage is 99500. */
+/* Parses a fixed-point value. For a percentage, "99.5" becomes 99500. */
 static bool value_read(const char *words, const struct sweep_metric *metric, int64_t *number)
 {
     unsigned decimals = decimals_of(metric);
@@ -321,7 +323,7 @@ bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *e
         while (bytes > 0 && (line[bytes - 1] == '\n' || line[bytes - 1] == '\r'))
             line[--bytes] = 0;
         if (number == 1 && strncmp(at, "\xEF\xBB\xBF", 3) == 0)
-            at += 3; /* a byte order mark */
+            at += 3; /* Skip the byte order mark. */
         if (*at && strncmp(at, FIRST ",", strlen(FIRST) + 1) != 0)
             right = line_read(results, at, error);
     }

@@ -1,5 +1,6 @@
 /*
- * outage merge FILE...: the lines of several sweeps, or of the parts of one, as one sweep.
+ * Implements `outage merge FILE...`, which combines the CSV lines of several sweeps, or of the
+ * shards of one sweep.
  */
 #include <errno.h>
 #include <getopt.h>
@@ -46,7 +47,7 @@ static bool file_read(struct sweep_results *results, const char *path, enum lang
     return right;
 }
 
-/* All files, as one sweep: its runs in order, none twice. */
+/* Reads all files as one sweep, sorts its runs and removes duplicates. */
 static bool files_read(struct sweep_results *results, char **paths, enum language language)
 {
     for (; *paths; paths++)
@@ -85,7 +86,7 @@ int batch_merge(int argc, char **argv, enum language language)
     struct sweep_form form = {.language = language, .command = "merge"};
     int status = STATUS_WRONG;
     batch_guard();
-    signal(SIGPIPE, SIG_DFL); /* when the reader leaves, so does this */
+    signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     if (options_read(&form, argc, argv) && files_read(&results, argv + optind, language))
         status = merge(&results, &form);
     output_file_drop(form.svg);

@@ -1,6 +1,6 @@
 /*
- * What a sweep counts: each combination is built once before anything runs, and its names are
- * looked up there.
+ * Chooses the metrics that a sweep records. Each combination is built once before anything runs,
+ * which validates its settings, and the metric names are resolved in the first one.
  */
 #include <string.h>
 
@@ -14,9 +14,10 @@ struct look {
     struct world *world;
 };
 
-/* --- what can be wrong ------------------------------------------------------------------------ */
+/* --- Errors ----------------------------------------------------------------------------------- */
 
-/* Which option has the word that is wrong; none has a line of the file. */
+/* Returns the source of a failed command: the option that gave it, or the file if the command
+ * has a line number. */
 static const char *place_of(const struct sweep_plan *plan, const struct command *command)
 {
     if (command->line)
@@ -35,7 +36,7 @@ static void on_error(void *user, const struct command *command, const struct err
     batch_error(place_of(plan, command), command, error, plan->language);
 }
 
-/* NULL, said why, when it cannot be built. */
+/* Prints the reason and returns NULL if the combination cannot be built. */
 static struct session *build(struct look *look, uint32_t combination)
 {
     const struct sweep_plan *plan = look->plan;
@@ -54,9 +55,9 @@ static struct session *build(struct look *look, uint32_t combination)
     return NULL;
 }
 
-/* --- which metrics ---------------------------------------------------------------------------- */
+/* --- Choosing the metrics --------------------------------------------------------------------- */
 
-/* False with the error when it is no number of this world. */
+/* Sets the error and returns false if the name is not a numeric metric of this world. */
 static bool metric_add(struct look *look, const char *name, struct error *error)
 {
     struct sweep_columns *columns = look->columns;
@@ -78,7 +79,7 @@ static bool metric_add(struct look *look, const char *name, struct error *error)
     return true;
 }
 
-/* One that is no number here is passed over. */
+/* A metric that is not numeric in this world is skipped. */
 static void metric_offer(void *look, const char *name)
 {
     struct error error;

@@ -1,6 +1,4 @@
-/*
- * In which form a sweep is written, how its runs ended, and the exit status.
- */
+/* Handles a sweep's output options, counts how its runs ended, and determines the exit status. */
 #include <inttypes.h>
 
 #include "lab/base/errors.h"

@@ -1,5 +1,6 @@
 /*
- * Seeds and settings of a sweep, as the command line writes them, and their combinations.
+ * Parses the seeds and settings of a sweep from the command line, and enumerates their
+ * combinations.
  */
 #include "lab/search/sweep/sweep_plan.h"
 
@@ -10,7 +11,7 @@
 
 #define VALUE_BYTES 1024
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static void value_add(struct sweep_setting *setting, const char *value)
 {
@@ -19,7 +20,7 @@ static void value_add(struct sweep_setting *setting, const char *value)
     strcat(strcat(strcpy(set, setting->name), "="), value);
     for (uint32_t i = 0; i < setting->count; i++)
         if (strcmp(setting->sets[i], set) == 0) {
-            free(set); /* the same run again tells nothing */
+            free(set); /* A duplicate value would only repeat the same run. */
             return;
         }
     setting->sets =
@@ -27,7 +28,8 @@ static void value_add(struct sweep_setting *setting, const char *value)
     setting->sets[setting->count++] = set;
 }
 
-/* One value of a list, without its quotes; *words goes on to the comma or the end behind it. */
+/* Reads one value of a list and removes its quotes. Advances *words to the following comma or to
+ * the end. */
 static bool value_next(const char **words, char value[VALUE_BYTES])
 {
     bool quoted = false;
@@ -94,9 +96,9 @@ void sweep_sets(const struct sweep_plan *plan, uint32_t combination,
     sets[plan->setting_count] = NULL;
 }
 
-/* --- seeds ------------------------------------------------------------------------------------ */
+/* --- Seeds ------------------------------------------------------------------------------------ */
 
-/* Keeps them in order, and joins those that touch. */
+/* Keeps the ranges sorted, and merges those that overlap or touch. */
 static void seeds_add(struct sweep_plan *plan, struct sweep_seeds seeds)
 {
     uint32_t at = 0, behind;
@@ -154,7 +156,7 @@ uint64_t sweep_seed_of(const struct sweep_plan *plan, uint64_t run)
     return seeds->from + place;
 }
 
-/* --- runs ------------------------------------------------------------------------------------- */
+/* --- Runs ------------------------------------------------------------------------------------- */
 
 static bool combinations_count(struct sweep_plan *plan, struct error *error)
 {
@@ -170,7 +172,7 @@ static bool combinations_count(struct sweep_plan *plan, struct error *error)
     return error_set(error, ERROR_SWEEP_COMBINATIONS, 0, number, most);
 }
 
-/* Where the part of a shard begins: the parts differ by one run at most. */
+/* Returns the first run of a shard. The shards' sizes differ by at most one run. */
 static uint64_t begin_of(uint64_t runs, uint64_t shard, uint64_t shards)
 {
     uint64_t each = runs / shards, more = runs % shards;

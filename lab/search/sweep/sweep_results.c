@@ -1,13 +1,11 @@
-/*
- * The results of a sweep: kept by group, put in order, counted.
- */
+/* Stores the results of a sweep by group, sorts them, and computes their statistics. */
 #include "lab/search/sweep/sweep.h"
 
 #include <search.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* --- memory ----------------------------------------------------------------------------------- */
+/* --- Memory ----------------------------------------------------------------------------------- */
 
 void *sweep_memory(size_t bytes)
 {
@@ -46,9 +44,10 @@ int sweep_run_status(const struct sweep_run *run)
     return run->expects_failed ? STATUS_FAILED : STATUS_HELD;
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Groups ----------------------------------------------------------------------------------- */
 
-/* By file, then as the command line has the combinations, then by the other labels. */
+/* Orders by file, then by the combinations' order on the command line, and then by the other
+ * labels. */
 static int group_compare(const void *a, const void *b)
 {
     const struct sweep_group *x = a, *y = b;
@@ -94,7 +93,7 @@ struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
     return results->groups[results->group_count++] = group;
 }
 
-/* --- runs ------------------------------------------------------------------------------------- */
+/* --- Runs ------------------------------------------------------------------------------------- */
 
 void sweep_keep(struct sweep_results *results, struct sweep_run *run)
 {
@@ -118,7 +117,8 @@ static bool is_same(const struct sweep_run *a, const struct sweep_run *b, uint32
            memcmp(a->values, b->values, metrics * sizeof *a->values) == 0;
 }
 
-/* Of equal neighbours the first stays. */
+/* Of adjacent identical runs, only the first is kept. Returns the first duplicate whose results
+ * differ, or NULL. */
 static const struct sweep_run *doubles_drop(struct sweep_results *results)
 {
     const struct sweep_run *twice = NULL;
@@ -138,7 +138,7 @@ static const struct sweep_run *doubles_drop(struct sweep_results *results)
     return twice;
 }
 
-/* Each group gets its part of one array. */
+/* Gives each group a slice of one shared array of runs. */
 static void runs_share_out(struct sweep_results *results)
 {
     uint32_t at = 0;
@@ -191,7 +191,7 @@ void sweep_close(struct sweep_results *results)
     *results = (struct sweep_results){0};
 }
 
-/* --- statistics ------------------------------------------------------------------------------- */
+/* --- Statistics ------------------------------------------------------------------------------- */
 
 bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t than)
 {
@@ -204,7 +204,7 @@ static int value_compare(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-/* The nearest rank: so many percent of the runs had at most this. */
+/* Returns the nearest-rank percentile: `percent` percent of the runs had at most this value. */
 static int64_t percentile(const int64_t *values, uint32_t count, uint32_t percent)
 {
     uint64_t rank = ((uint64_t)count * percent + 99) / 100;

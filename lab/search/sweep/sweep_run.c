@@ -1,5 +1,6 @@
 /*
- * One run of a sweep: what `outage run FILE --seed N --set ...` makes, without its words.
+ * Executes one run of a sweep, which equals `outage run FILE --seed N --set ...` without its
+ * output.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -13,9 +14,9 @@ struct sweep_running {
     const struct sweep_plan *plan;
     uint64_t seed;
     const char *sets[SWEEP_SETTINGS_MAX + 1];
-    struct session *session; /* NULL: it could not be opened */
+    struct session *session; /* NULL if the session could not be opened. */
     struct sweep_outcome *outcome;
-    char *error; /* in English */
+    char *error; /* In English. */
 };
 
 struct session_options sweep_options(const struct sweep_plan *plan, const char *const *sets,
@@ -37,7 +38,7 @@ static char *sentence(const char *file, const struct command *command, const str
     return sweep_words(words, text.used);
 }
 
-/* The last one is why it ended. */
+/* Keeps only the last error, which is the reason why the run ended. */
 static void on_error(void *user, const struct command *command, const struct error *error)
 {
     struct sweep_running *running = user;
@@ -61,7 +62,8 @@ static void values_read(const struct sweep_columns *columns, struct world *world
     }
 }
 
-/* Largest values and growth are counted from the start on, as when the script names them. */
+/* Reads each peak and growth metric once, so that it is tracked from the start, as it is when
+ * the script names it. */
 static void peaks_ask(const struct sweep_columns *columns, struct session *session)
 {
     for (uint32_t i = 0; i < columns->metric_count; i++) {
@@ -95,7 +97,7 @@ static void result_take(struct sweep_running *running, struct session *session, 
     run->expects_failed = over;
     for (uint32_t i = 0; i < session_expectations(session); i++) {
         const struct expectation *expectation = session_expectation(session, i);
-        /* That of a variant which is gone counts for the first one. */
+        /* An expectation of a variant that no longer exists counts for the first variant. */
         uint32_t where = expectation->variant < 0 ? 0 : (uint32_t)expectation->variant;
         run->expects_failed += !expectation->held && where == variant;
     }
@@ -143,7 +145,8 @@ static void finish(struct sweep_running *running)
     struct sweep_outcome *outcome = running->outcome;
     struct session *session = running->session;
     enum session_state state = session_finish(session, running->plan->until_ns);
-    if (state != SESSION_FAILED) { /* what was said is no reason to end: an expect tells it */
+    /* Any error so far did not end the run, and a failed expect reports it. */
+    if (state != SESSION_FAILED) {
         free(running->error);
         free(outcome->said);
         running->error = outcome->said = NULL;

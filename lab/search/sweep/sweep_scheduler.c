@@ -1,13 +1,13 @@
 /*
  * Schedules the runs of a sweep on the runner.
  *
- * A run that comes to a time from which other runs differ leaves a stem: a copy that they go on
- * from.  A worker uses up its own stems before it begins anything else, so it keeps at most one for
- * each such time.  It helps with the stems of other workers only when no run is left to begin at 0
- * s.
+ * When a run reaches a time at which other runs begin to differ, it leaves a checkpoint: a copy
+ * from which they continue. A worker uses up its own checkpoints before it starts anything else, so
+ * it keeps at most one for each such time. It takes over the checkpoints of other workers only when
+ * no run can start at 0 s.
  *
- * Outcomes wait in a ring until those before them are taken, so that memory stays bounded and the
- * order is that of the numbers.
+ * Outcomes wait in a ring buffer until the earlier ones are delivered, so that memory stays bounded
+ * and they arrive in the order of their run numbers.
  */
 #include <inttypes.h>
 #include <signal.h>
@@ -19,48 +19,49 @@
 #include "lab/session/runner/runner.h"
 #include "lab/tui/term/wall_clock.h"
 
-#define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */
-#define LOOK_MS 100u                          /* between two progress lines */
+/* The number of outcomes that may wait for an earlier one. */
+#define RING    (4u * SWEEP_COMBINATIONS_MAX)
+#define LOOK_MS 100u /* The interval between two progress lines. */
 
-/* The runs at the places from `next` up to `end` go on from one session. */
+/* The runs at the places from `next` up to `end` continue from one session. */
 struct stem {
     struct stem *older;
-    struct session *session; /* NULL: they start at 0 s */
-    uint32_t level;          /* so many times of the tree lie behind them */
+    struct session *session; /* NULL if the runs start at 0 s. */
+    uint32_t level; /* The number of the tree's branching times that the runs have passed. */
     uint64_t next, end;
-    uint32_t readers; /* workers that are copying the session */
+    uint32_t readers; /* The number of workers that are copying the session. */
     const struct sweep_worker *owner;
 };
 
-/* A run's first step copies its stem.  Each later step advances it to the next time at which other
- * runs branch off, and the last one takes it to its end. */
+/* A run's first step copies its checkpoint. Each later step advances it to the next time at
+ * which other runs branch off, and the last step runs it to its end. */
 struct sweep_worker {
     uint64_t place, run;
     uint32_t level;
-    struct sweep_running *running; /* NULL before the first step */
-    struct stem *source;           /* The run is copied from this stem. */
-    struct stem *grown;            /* The last step made this stem, and run_sync publishes it. */
-    struct stem *used_up;          /* The next step frees this stem, outside the lock. */
+    struct sweep_running *running; /* NULL before the first step. */
+    struct stem *source;           /* The run is copied from this checkpoint. */
+    struct stem *grown;   /* The last step made this checkpoint, and run_sync() publishes it. */
+    struct stem *used_up; /* The next step frees this checkpoint, outside the lock. */
     struct sweep_outcome *outcome;
 };
 
 struct crew {
     const struct sweep_plan *plan;
     struct sweep_tree tree;
-    struct stem root, *stems; /* the newest first */
+    struct stem root, *stems; /* The list starts with the newest checkpoint. */
     bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome);
     void *user;
-    uint64_t first; /* the first run whose outcome was not taken */
+    uint64_t first; /* The first run whose outcome has not been delivered. */
     uint64_t finished;
     uint64_t began_ns, said_ns;
     struct sweep_outcome *ring[RING];
 };
 
-/* --- signals ---------------------------------------------------------------------------------- */
+/* --- Signals ---------------------------------------------------------------------------------- */
 
 static volatile sig_atomic_t ended_by;
 
-/* The second Ctrl-C does not wait for what is written of the first. */
+/* A second Ctrl-C exits without waiting for the output that the first one triggers. */
 static void on_signal(int number)
 {
     if (ended_by) {
@@ -83,7 +84,7 @@ static void signals_catch(void)
     sigaction(SIGTERM, &action, NULL);
 }
 
-/* --- progress --------------------------------------------------------------------------------- */
+/* --- Progress --------------------------------------------------------------------------------- */
 
 static void say_how_far(struct crew *crew, uint64_t now_ns)
 {
@@ -103,9 +104,9 @@ static void say_how_far(struct crew *crew, uint64_t now_ns)
     crew->said_ns = now_ns;
 }
 
-/* --- work ------------------------------------------------------------------------------------- */
+/* --- Running ---------------------------------------------------------------------------------- */
 
-/* NULL: no run can begin now. */
+/* Returns NULL if no run can start now. */
 static struct stem *stem_choose(struct crew *crew, const struct sweep_worker *worker)
 {
     struct stem *root = &crew->root, *other = NULL;
@@ -140,7 +141,8 @@ static bool run_start(void *user, void *state, uint64_t index)
     return true;
 }
 
-/* Makes a stem for the runs that equal this one up to its level's time, or NULL if none do. */
+/* Makes a checkpoint for the runs that equal this one up to its level's time. Returns NULL if
+ * there are none. */
 static struct stem *stem_grow(const struct sweep_tree *tree, const struct sweep_worker *worker)
 {
     uint32_t level = worker->level;
@@ -178,7 +180,7 @@ static bool run_step(void *user, void *state, uint64_t max_events)
     return worker->outcome != NULL;
 }
 
-/* Unlinks a stem after its last copy, and publishes a new one. */
+/* Unlinks a checkpoint after its last copy, and publishes a new one. */
 static bool run_sync(void *user, void *state)
 {
     struct crew *crew = user;
@@ -207,7 +209,7 @@ static bool run_finish(void *user, void *state)
     return true;
 }
 
-/* Hands over the outcomes that are next in order, which makes room in the ring. */
+/* Delivers the outcomes that are next in order, which makes room in the ring. */
 static bool deliver_outcomes(void *user)
 {
     struct crew *crew = user;

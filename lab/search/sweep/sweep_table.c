@@ -1,6 +1,6 @@
 /*
- * A sweep as a table for people: a row for each combination, and the command that opens the worst
- * run.
+ * Prints a sweep as a human-readable table, with a row for each combination of settings and the
+ * command that reproduces the worst run.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -11,12 +11,12 @@
 
 #include "lab/base/words/printable.h"
 
-#define CELLS      11 /* of a number */
+#define CELLS      11 /* Width of a numeric column. */
 #define LINE_BYTES 4096
 
 static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "version"};
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Commands and values ---------------------------------------------------------------------- */
 
 void sweep_command_add(struct text *text, const struct sweep_columns *columns,
                        const struct sweep_run *run)
@@ -50,12 +50,13 @@ static void sweep_value_add(struct text *text, const struct sweep_metric *metric
         value_add_screen(text, &value);
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- Rows ------------------------------------------------------------------------------------- */
 
 struct table {
     const struct sweep_results *results;
     enum language language;
-    bool differs[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX]; /* this label tells the rows apart */
+    /* True for each label whose value differs between rows. */
+    bool differs[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX];
 };
 
 static const char *label_name(const struct sweep_results *results, uint32_t label)
@@ -64,14 +65,15 @@ static const char *label_name(const struct sweep_results *results, uint32_t labe
                                   : results->columns.settings[label - SWEEP_SETTINGS];
 }
 
-/* As the language writes it: cache.save="60 1000". */
+/* Appends a setting in the syntax of a .lab file, for example cache.save="60 1000". */
 static void label_add(struct text *text, const char *name, const char *value)
 {
     const char *quote = !value[0] || strpbrk(value, " #") ? "\"" : "";
     text_printf(text, "%s=%s%s%s", name, quote, value, quote);
 }
 
-/* The labels that differ between the rows, or those that all rows share. */
+/* Appends the labels that differ between the rows or, if `differing` is false, the labels that
+ * all rows share. */
 static void labels_add(struct text *text, const struct table *table,
                        const struct sweep_group *group, bool differing)
 {

@@ -1,11 +1,11 @@
 /*
- * Which runs of a sweep have a beginning in common: those with the same seed whose settings differ
- * only from some time on.
+ * Groups the runs of a sweep that can share the start of their simulation: runs with the same seed
+ * whose settings differ only after some point in time.
  */
 #include "lab/search/sweep/sweep_plan.h"
 #include "lab/base/files/memory.h"
 
-/* 0: it acts from the start; else one more than its time. */
+/* Returns 0 if the setting applies from the start, and otherwise its time plus one. */
 static uint64_t rank_of(const struct sweep_setting *setting)
 {
     uint64_t time_ns;
@@ -14,7 +14,8 @@ static uint64_t rank_of(const struct sweep_setting *setting)
 
 void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan)
 {
-    /* Under ulimit -v a kept world would take the addresses that a run needs. */
+    /* Under ulimit -v, a world that is kept as a branch point would use up address space that a
+     * run needs. */
     bool branches = memory_addresses() == UINT64_MAX;
     uint64_t ranks[SWEEP_VARIED_MAX];
     uint32_t stride = plan->combinations;

@@ -1,4 +1,4 @@
-/* Reads the plug's commands and prints their answers.  See commands.h. */
+/* Parses the fault proxy's commands and prints their responses. See commands.h. */
 #include "lab/serve/proxy/commands.h"
 
 #include <stdlib.h>
@@ -9,9 +9,9 @@
 #define BLANKS " \t\r"
 
 struct order {
-    enum line_state state; /* LINE_STATES: `status` */
-    uint32_t first, end;   /* lines */
-    uint64_t delay_ns;     /* 0: as it is */
+    enum line_state state; /* LINE_STATES means the `status` command. */
+    uint32_t first, end;   /* Range of servers that the command applies to. */
+    uint64_t delay_ns;     /* 0 leaves the delay unchanged. */
 };
 
 void through_greet(const struct through *through, enum language language, FILE *to)
@@ -65,7 +65,7 @@ static void status_print(const struct line_look *look, enum language language, F
         fprintf(to, tr(language, "  and %u more\n", "  외 %u개\n"), look->links - look->row_count);
 }
 
-/* 0: it is no delay from 1 ms to THROUGH_DELAY_MAX. */
+/* Parses a delay. Returns 0 unless it is between 1 ms and THROUGH_DELAY_MAX. */
 static uint64_t delay_read(const char *word)
 {
     char *unit;
@@ -80,7 +80,7 @@ static uint64_t delay_read(const char *word)
     return ms >= 1 && ns <= (double)THROUGH_DELAY_MAX ? (uint64_t)ns : 0;
 }
 
-/* Reads the words after the verb.  False: one is neither a server nor a delay. */
+/* Parses the arguments after the verb. Returns false if one is neither a server nor a delay. */
 static bool order_read(const struct through *through, char **rest, struct order *order)
 {
     bool named = false;

@@ -1,4 +1,4 @@
-/* The plug by words: `cut db`, `slow 250ms`, `mend`, `status`. */
+/* The fault proxy's text commands, such as `cut db`, `slow 250ms`, `mend` and `status`. */
 #ifndef LAB_SERVE_PROXY_COMMANDS_H
 #define LAB_SERVE_PROXY_COMMANDS_H
 
@@ -6,9 +6,10 @@
 
 #include "lab/serve/proxy/fault_proxy.h"
 
-/* Says for each server where the app has to connect. */
+/* Prints, for each server, the address that the app must connect to. */
 void through_greet(const struct through *through, enum language language, FILE *to);
-/* Carries out a line, which it cuts into words, and answers.  False: it was `quit`. */
+/* Executes one command and prints the response. `line` is modified by tokenizing. Returns false
+ * for `quit`. */
 bool through_typed(struct through *through, char *line, enum language language, FILE *to);
 
 #endif

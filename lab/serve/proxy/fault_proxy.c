@@ -1,14 +1,14 @@
-/* The plug's lines: their ports, their faults, and a turn of the loop.  See fault_proxy.h. */
+/* Opens the fault proxy's ports, applies its faults and runs its event loop. See fault_proxy.h. */
 #include <errno.h>
 #include <stdlib.h>
 
 #include "lab/serve/proxy/state.h"
 
-#define PORT_ABOVE   10000u /* 15432 for 5432 */
+#define PORT_ABOVE   10000u /* For example, 15432 for 5432. */
 #define PORTS_TRIED  100u
-#define ACCEPTS_MOST 64 /* in a turn */
+#define ACCEPTS_MOST 64 /* Per event and loop iteration. */
 
-/* Leaves the port that it tried last in `tried`. */
+/* Opens the listening port of endpoint `i`, and stores the last port attempted in `tried`. */
 static bool line_open(struct through *through, uint32_t i, uint16_t *tried)
 {
     uint32_t named = through->options.port, server = through->targets.at[i].at.port;
@@ -79,9 +79,9 @@ const struct target *through_target(const struct through *through, uint32_t line
     return &through->targets.at[line];
 }
 
-/* --- a turn ----------------------------------------------------------------------------------- */
+/* --- Event loop ------------------------------------------------------------------------------- */
 
-/* False: no connection waits. */
+/* Accepts one connection. Returns false if none is pending. */
 static bool line_accept(struct through *through, uint32_t line)
 {
     uint32_t index = through->first_free ? through->first_free - 1 : through->used;
@@ -109,7 +109,8 @@ static bool line_accept(struct through *through, uint32_t line)
     return true;
 }
 
-/* A connection that streams without end has one pump a turn, so keys never wait for it. */
+/* Services the connections that are due. Each is serviced at most once per iteration, so that an
+ * endless stream cannot block keyboard input. */
 static void pump_due(struct through *through)
 {
     through->turn++;
@@ -124,7 +125,8 @@ static void pump_due(struct through *through)
     streams_wake(&through->streams, next_ns == DUE_NEVER ? 0 : next_ns ? next_ns : 1);
 }
 
-/* All events are noted before any connection closes, so none is meant for an earlier one. */
+/* All events are recorded before any connection is closed, so an event never applies to an
+ * earlier connection in the same slot. */
 void through_turn(struct through *through)
 {
     struct stream_event events[STREAM_EVENTS];
@@ -146,7 +148,7 @@ void through_turn(struct through *through)
     pump_due(through);
 }
 
-/* --- faults ----------------------------------------------------------------------------------- */
+/* --- Faults ----------------------------------------------------------------------------------- */
 
 static void line_wake(struct through *through, uint32_t line)
 {
@@ -166,7 +168,7 @@ bool through_set(struct through *through, uint32_t line, enum line_state state)
     struct plug_line *of = &through->lines[line];
     if (of->state == state)
         return true;
-    through_turn(through); /* handle the bytes that have arrived under the old state */
+    through_turn(through); /* Handle the bytes that arrived under the old state. */
     if (!stream_port_set(&through->streams, &of->port,
                          state == LINE_CUT      ? PORT_SILENT
                          : state == LINE_KILLED ? PORT_REFUSES

@@ -1,14 +1,18 @@
-/* One connection through the plug: what is read, held, dropped and passed on under each fault. */
+/*
+ * Handles one proxied connection: reads, buffers, drops or forwards its data according to the
+ * active fault.
+ */
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/serve/proxy/state.h"
 
-#define ALL_BYTES   (64u << 20) /* above this a side holds one small piece only */
+#define ALL_BYTES   (64u << 20) /* Above this total, each side buffers only one small chunk. */
 #define SMALL_BYTES 2048u
-#define GOODBYE_NS  (10 * THROUGH_MS)  /* a QUIT right before the close waits for no answer */
-#define RTO_MIN_NS  (200 * THROUGH_MS) /* TCP_RTO_MIN and TCP_RTO_MAX of Linux */
-#define RTO_MAX_NS  (120 * THROUGH_SECOND)
+/* A close this soon after a request, as with QUIT, is not counted as a timeout. */
+#define GOODBYE_NS (10 * THROUGH_MS)
+#define RTO_MIN_NS (200 * THROUGH_MS) /* Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
+#define RTO_MAX_NS (120 * THROUGH_SECOND)
 
 static void tell(const struct through *through, uint32_t line, enum line_news news)
 {
@@ -47,7 +51,7 @@ void link_close(struct through *through, struct link *link, bool reset)
     through->first_free = (uint32_t)(link - through->links) + 1;
 }
 
-/* --- how long the app waits ------------------------------------------------------------------- */
+/* --- Tracking how long the app waits ---------------------------------------------------------- */
 
 static void link_enter(const struct through *through, struct link *link, enum link_state state)
 {
@@ -96,7 +100,7 @@ static void count_received(struct through *through, struct link *link, uint64_t 
         link_enter(through, link, LINK_IDLE);
 }
 
-/* --- the server ------------------------------------------------------------------------------- */
+/* --- Connecting to the server ----------------------------------------------------------------- */
 
 static void server_found(struct through *through, uint32_t line, bool down)
 {
@@ -106,7 +110,8 @@ static void server_found(struct through *through, uint32_t line, bool down)
         tell(through, line, down ? NEWS_SERVER_DOWN : NEWS_SERVER_UP);
 }
 
-/* False: the server cannot be reached. */
+/* Starts or completes the connection to the server. Returns false if the server cannot be
+ * reached. */
 static bool server_connect(struct through *through, struct link *link)
 {
     const struct target *target = &through->targets.at[link->line];
@@ -140,9 +145,10 @@ static bool server_connect(struct through *through, struct link *link)
     return false;
 }
 
-/* --- bytes ------------------------------------------------------------------------------------ */
+/* --- Forwarding data -------------------------------------------------------------------------- */
 
-/* Bytes that may be read now.  With none the kernel's buffers fill, and the sender has to wait. */
+/* Returns how many bytes may be read now. At 0, the kernel's buffers fill up and the sender
+ * blocks. */
 static size_t room_of(const struct through *through, const struct side *side)
 {
     if (!side->readable || side->ended || side->held >= THROUGH_FLOW_BYTES)
@@ -153,7 +159,7 @@ static size_t room_of(const struct through *through, const struct side *side)
     return left < PIECE_BYTES ? left : PIECE_BYTES;
 }
 
-/* False: no memory. */
+/* Reads the available data into the side's buffer. Returns false if out of memory. */
 static bool side_read(struct through *through, struct link *link, unsigned from)
 {
     struct side *side = &link->sides[from];
@@ -182,7 +188,7 @@ static bool side_read(struct through *through, struct link *link, unsigned from)
     return true;
 }
 
-/* When the side's next piece may pass, or else its close. */
+/* Returns when the side's next chunk, or its close if no data is left, may be forwarded. */
 static uint64_t side_due(const struct through *through, const struct link *link, unsigned from)
 {
     const struct plug_line *line = &through->lines[link->line];
@@ -198,7 +204,7 @@ static uint64_t side_due(const struct through *through, const struct link *link,
     return due_ns > side->again_ns ? due_ns : side->again_ns;
 }
 
-/* False: it passes on a reset. */
+/* Forwards the data that is due. Returns false if a reset must be forwarded. */
 static bool side_pass(struct through *through, struct link *link, unsigned from)
 {
     struct side *side = &link->sides[from], *to = &link->sides[!from];
@@ -215,7 +221,7 @@ static bool side_pass(struct through *through, struct link *link, unsigned from)
             stream_write(to->stream, piece->at + piece->written, piece->bytes - piece->written);
         if (bytes == STREAM_WAITS) {
             to->writable = false;
-        } else if (bytes == STREAM_BROKEN) { /* what it sent before still passes */
+        } else if (bytes == STREAM_BROKEN) { /* Its earlier data is still forwarded. */
             to->broken = to->readable = true;
             piece_drop(through, side);
         } else {
@@ -238,7 +244,8 @@ static void answers_drop(struct through *through, struct link *link)
         piece_drop(through, server);
 }
 
-/* The sender would have tried again after 0.2 s, then after twice as long each time. */
+/* Schedules retransmissions when a partition ends. The sender would have retried after 0.2 s and
+ * doubled the interval each time. */
 void link_cut_ends(struct through *through, struct link *link)
 {
     uint64_t cut_ns = through->lines[link->line].since_ns;
@@ -256,12 +263,13 @@ void link_cut_ends(struct through *through, struct link *link)
     }
 }
 
-/* False: the connection is to be reset. */
+/* Moves data in both directions. Returns false if the connection must be reset. */
 static bool link_move(struct through *through, struct link *link)
 {
     enum line_state state = through->lines[link->line].state;
     bool stands = state == LINE_CUT || state == LINE_FROZEN;
-    /* A stream with a hole would give the driver the answer to another request. */
+    /* Resuming after a dropped response would give the driver the response to a different
+     * request. */
     if (link->lost && !stands && state != LINE_LOSES)
         return false;
     if (!link->connected && !stands && !server_connect(through, link))
@@ -285,7 +293,7 @@ void link_pump(struct through *through, struct link *link)
     }
     uint64_t up_ns = side_due(through, link, APP), down_ns = side_due(through, link, SERVER);
     if (room_of(through, app) || (link->connected && room_of(through, server)))
-        link_due(through, link, through->now_ns); /* after the others had their turn */
+        link_due(through, link, through->now_ns); /* Run again after the other connections. */
     else
         link_due(through, link, up_ns < down_ns ? up_ns : down_ns);
 }

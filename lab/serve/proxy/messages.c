@@ -1,4 +1,4 @@
-/* The faults of a line in words.  See messages.h. */
+/* Descriptions of the fault proxy's states and events. See messages.h. */
 #include "lab/serve/proxy/messages.h"
 
 #include <stdio.h>

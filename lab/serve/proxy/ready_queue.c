@@ -1,4 +1,4 @@
-/* The connections that have work to do, the earliest first. */
+/* A min-heap of the proxied connections that have work to do, ordered by due time. */
 #include "lab/serve/proxy/state.h"
 
 static void put(struct through *through, struct link *link, uint32_t place)

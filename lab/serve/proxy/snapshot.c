@@ -1,4 +1,7 @@
-/* A snapshot of one line: its counts, and the connections that have waited longest. */
+/*
+ * Takes a snapshot of one proxy endpoint, with its counters and the connections that have waited
+ * longest.
+ */
 #include "lab/serve/proxy/state.h"
 
 static bool comes_before(const struct link_look *a, const struct link_look *b)

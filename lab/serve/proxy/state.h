@@ -1,4 +1,4 @@
-/* What the files of the plug share. */
+/* State and functions shared by the files of the fault proxy. */
 #ifndef LAB_SERVE_PROXY_STATE_H
 #define LAB_SERVE_PROXY_STATE_H
 
@@ -9,7 +9,7 @@
 
 enum { APP, SERVER, SIDES };
 
-/* What one read brought. */
+/* The data returned by one read. */
 struct piece {
     struct piece *next;
     uint64_t read_ns;
@@ -19,27 +19,28 @@ struct piece {
 
 /* The app's or the server's socket, with the bytes read from it and not yet forwarded. */
 struct side {
-    int stream; /* -1: not opened yet */
+    int stream; /* -1 until the socket is opened. */
     bool readable, writable;
-    bool broken;          /* it was reset */
-    bool ended, finished; /* its last byte was read; the other side got the FIN */
+    bool broken; /* The connection was reset. */
+    /* The last byte has been read; the FIN has been sent to the other side. */
+    bool ended, finished;
     struct piece *first, *last;
-    size_t held; /* memory of the pieces */
+    size_t held; /* Memory used by the buffered chunks. */
     uint64_t ended_ns;
-    uint64_t again_ns; /* after a cut nothing passes before this time */
+    uint64_t again_ns; /* After a partition, nothing is forwarded before this time. */
 };
 
-/* A connection of the app, and the plug's own to the server. */
+/* A connection from the app, paired with the proxy's connection to the server. */
 struct link {
     struct side sides[SIDES];
     bool open, connected, lost, app_closed;
-    uint8_t tries; /* to connect */
+    uint8_t tries; /* Attempts to connect to the server. */
     enum link_state state;
     uint16_t from;
     uint32_t line;
-    uint32_t place;     /* in the heap, from 1; 0: not in it */
-    uint32_t next_free; /* index + 1 */
-    uint64_t turn;      /* of its last pump */
+    uint32_t place;     /* 1-based index in the heap, or 0 if not in the heap. */
+    uint32_t next_free; /* Index of the next free link plus 1. */
+    uint64_t turn;      /* The loop iteration in which link_pump last ran. */
     uint64_t since_ns, due_ns, sent, received;
 };
 
@@ -49,7 +50,8 @@ struct plug_line {
     bool down, full;
     uint64_t since_ns, delay_ns;
     struct line_counts counts;
-    uint64_t second, answers[2]; /* in that second of the clock, and in the one before */
+    /* A second of the clock, and the responses in it and in the second before. */
+    uint64_t second, answers[2];
 };
 
 struct through {
@@ -59,20 +61,21 @@ struct through {
     struct plug_line lines[TARGETS_MAX];
     uint64_t now_ns, turn;
     size_t held;
-    uint32_t used, first_free; /* links that were ever open; index + 1 */
+    uint32_t used, first_free; /* Number of slots ever used, and the first free index plus 1. */
     uint32_t due_count;
-    struct link *due[THROUGH_LINKS_MAX + 1]; /* a heap by due_ns, from 1 */
+    struct link *due[THROUGH_LINKS_MAX + 1]; /* A 1-based min-heap ordered by due_ns. */
     struct link links[THROUGH_LINKS_MAX];
     char buffer[PIECE_BYTES];
 };
 
-/* Tags of events: the lines' ports, then two for each link. */
+/* Returns the event tag of a socket. The listening ports come first, followed by two tags per
+ * link. */
 static inline uint32_t link_tag(uint32_t index, unsigned side)
 {
     return TARGETS_MAX + index * SIDES + side;
 }
 
-/* ready_queue.c: when link_pump runs next; DUE_NEVER: at the next event of its sockets. */
+/* Schedules the next link_pump (ready_queue.c). DUE_NEVER waits for the next socket event. */
 void link_due(struct through *through, struct link *link, uint64_t due_ns);
 
 /* link.c */

@@ -7,8 +7,8 @@
 
 #define NAME_SIGNS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 
-/* Reads a decimal number up to `most` and returns the text after it, or NULL.  It refuses a leading
- * zero, because other programs read 010 as octal. */
+/* Reads a decimal number up to `max` and returns the text after it, or NULL. A leading zero is
+ * rejected, because other programs read 010 as octal. */
 static const char *number_read(const char *at, uint32_t most, uint32_t *number)
 {
     size_t digits = strspn(at, "0123456789");

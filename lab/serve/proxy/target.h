@@ -1,5 +1,7 @@
-/* The servers that `serve --through` may stand in front of: those of this computer, and no other.
- * Reading a target looks up no name and opens no socket. */
+/*
+ * The servers that `serve --through` proxies, which must run on this computer. Parsing a target
+ * performs no name lookup and opens no socket.
+ */
 #ifndef LAB_SERVE_PROXY_TARGET_H
 #define LAB_SERVE_PROXY_TARGET_H
 
@@ -11,9 +13,9 @@
 
 struct target {
     char name[TARGET_NAME_BYTES];
-    char words[24];     /* "127.0.0.1:5432" */
-    struct loopback at; /* of `localhost`: 127.0.0.1 */
-    bool either;        /* `localhost`: ::1 is tried when 127.0.0.1 refuses */
+    char words[24];     /* For example "127.0.0.1:5432". */
+    struct loopback at; /* 127.0.0.1 for `localhost`. */
+    bool either;        /* Set for `localhost`: try ::1 if 127.0.0.1 refuses. */
 };
 
 struct targets {
@@ -34,9 +36,10 @@ enum target_error {
     TARGET_WITH_FILE
 };
 
-/* Adds NAME=HOST:PORT. */
+/* Parses NAME=HOST:PORT and adds it to the targets. */
 enum target_error targets_add(struct targets *targets, const char *words);
-/* Checks that the plug can listen at `first` and the ports after it; 0: it chooses them. */
+/* Checks that the proxy can listen on `first` and the following ports. With 0, the proxy chooses
+ * its own ports. */
 enum target_error targets_check_ports(const struct targets *targets, uint16_t first);
 bool targets_have_port(const struct targets *targets, uint32_t port);
 const char *target_error_words(enum target_error error, enum language language);

@@ -1,33 +1,36 @@
-/* What apps outside said: packed, in pieces that tapes share.  See external_input_log.h. */
+/*
+ * Stores the input of external apps in packed chunks that several logs can share. See
+ * external_input_log.h.
+ */
 #include "lab/session/history/external_input_log.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define PIECE_BYTES 65536u
-#define HEAD_BYTES  64u /* at most, of an input without its words */
+#define HEAD_BYTES  64u /* Maximum size of an input without its arguments. */
 #define MORE        0x80u
 
-/* The first byte of an input: its kind and what follows. */
+/* The first byte of an input holds its kind and these flags. */
 #define KIND_BITS     0x0fu
 #define HAS_REPEATED  0x10u
-#define HAS_SAME_TIME 0x20u /* and as many events as the one before */
+#define HAS_SAME_TIME 0x20u /* Same time and event count as the previous input. */
 
 struct input_log_piece {
-    uint32_t refs; /* stretches */
+    uint32_t refs; /* Number of stretches that refer to this chunk. */
     uint32_t used, limit;
     unsigned char bytes[];
 };
 
-/* What a tape has of a piece. */
+/* The range of a chunk that belongs to one log. */
 struct input_log_stretch {
     struct input_log_piece *piece;
     uint32_t from, to;
-    uint64_t first;           /* number of its first input */
-    uint64_t time_ns, events; /* of the input before it */
+    uint64_t first;           /* Index of its first input. */
+    uint64_t time_ns, events; /* Position of the input before the stretch. */
 };
 
-/* --- numbers ---------------------------------------------------------------------------------- */
+/* --- Varints ---------------------------------------------------------------------------------- */
 
 static unsigned char *number_put(unsigned char *to, uint64_t number)
 {
@@ -48,7 +51,7 @@ static uint64_t number_take(const unsigned char **at)
     }
 }
 
-/* --- pieces ----------------------------------------------------------------------------------- */
+/* --- Chunks ----------------------------------------------------------------------------------- */
 
 static void piece_let(struct input_log *tape, struct input_log_piece *piece)
 {
@@ -76,12 +79,13 @@ static struct input_log_stretch *stretch_new(struct input_log *tape)
     return &tape->stretches[tape->stretch_count];
 }
 
-/* Returns a stretch that has room for so many bytes at its end; NULL: memory is short. */
+/* Returns a stretch with room for `bytes` at its end, or NULL if out of memory. `always` ignores
+ * the memory limit. */
 static struct input_log_stretch *room_for(struct input_log *tape, uint32_t bytes, bool always)
 {
     struct input_log_stretch *last = last_of(tape);
     struct input_log_memory *memory = tape->memory;
-    /* Another tape that shares the piece may have gone on in it. */
+    /* Another log that shares the chunk may already have appended to it. */
     if (last != NULL && last->to == last->piece->used && bytes <= last->piece->limit - last->to)
         return last;
     uint32_t limit = bytes > PIECE_BYTES ? bytes : PIECE_BYTES;
@@ -99,7 +103,7 @@ static struct input_log_stretch *room_for(struct input_log *tape, uint32_t bytes
     return last;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 static unsigned char *head_put(unsigned char *to, const struct input_log *tape,
                                const struct input_log_input *input)
@@ -127,7 +131,7 @@ static unsigned char *head_put(unsigned char *to, const struct input_log *tape,
     return to;
 }
 
-/* There is always room for the end of a connection. */
+/* Returns true for inputs that close a connection, which are exempt from the memory limit. */
 static bool ends(uint32_t kind)
 {
     return kind == EXTERNAL_APP_CLOSES || kind == EXTERNAL_APP_LEAVES;
@@ -159,7 +163,7 @@ bool input_log_put(struct input_log *tape, const struct input_log_input *input)
     return true;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 static void stretch_enter(struct input_log_reader *reader, uint32_t i)
 {
@@ -248,7 +252,7 @@ uint64_t input_log_before(const struct input_log *tape, uint64_t time_ns)
     return before;
 }
 
-/* --- cutting, sharing ------------------------------------------------------------------------- */
+/* --- Truncating and sharing ------------------------------------------------------------------- */
 
 void input_log_cut(struct input_log *tape, uint64_t count)
 {

@@ -1,10 +1,10 @@
 /*
- * What apps outside said to a world, each at its place: the part of a history that is too much for
- * its log of actions.
+ * Records the input that external apps sent to a world, with the time and event count of each. This
+ * part of a history is too large for its log of actions.
  *
- * A tape is a row of pieces that are only ever appended to.  Tapes that went the same way share
- * their pieces, so that a copy costs a row of pointers.  An input takes its words and about ten
- * bytes: what differs from the one before it.
+ * A log (`tape`) is a sequence of append-only chunks. Logs with a common prefix share their chunks,
+ * so a copy costs only an array of pointers. Each input takes its arguments plus about ten bytes,
+ * because the rest is stored as a delta from the previous input.
  */
 #ifndef LAB_SESSION_HISTORY_EXTERNAL_INPUT_LOG_H
 #define LAB_SESSION_HISTORY_EXTERNAL_INPUT_LOG_H
@@ -13,27 +13,27 @@
 
 #define INPUT_LOG_BYTES_MOST ((uint64_t)256 << 20)
 
-/* What all tapes of a session take, and may take. */
+/* Current and maximum memory use of all logs in a session. */
 struct input_log_memory {
     uint64_t bytes, most;
 };
 
 struct input_log {
-    struct input_log_memory *memory; /* not its own */
+    struct input_log_memory *memory; /* Shared, not owned. */
     struct input_log_stretch *stretches;
     uint32_t stretch_count, stretch_limit;
-    uint64_t count;           /* of inputs */
-    uint64_t time_ns, events; /* of the last one */
+    uint64_t count;           /* Number of inputs. */
+    uint64_t time_ns, events; /* Position of the last input. */
 };
 
 struct input_log_input {
-    uint64_t time_ns, events;        /* heard after so many events */
-    bool repeated;                   /* it came from a record, not from an app */
-    struct external_app_input input; /* its words stand in the tape */
+    uint64_t time_ns, events; /* The input arrived at this time, after this many events. */
+    bool repeated;            /* The input was replayed from a recording, not sent by a live app. */
+    struct external_app_input input; /* Its arguments point into the log. */
 };
 
-/* A place in a tape: in front of input `number`.  It holds while the tape grows, not when it is
- * cut. */
+/* A position in a log, just before input `number`. It stays valid when the log grows, but not
+ * when it is truncated. */
 struct input_log_reader {
     const struct input_log *tape;
     uint64_t number;
@@ -41,24 +41,25 @@ struct input_log_reader {
     uint64_t time_ns, events;
 };
 
-/* An empty tape is {.memory = ...}. */
+/* Empties the log. A new, empty log is initialized as {.memory = ...}. */
 void input_log_clear(struct input_log *tape);
-/* False: there is no room, and the tape is as it was.  An app can always hang up. */
+/* Appends an input. Returns false and leaves the log unchanged if there is no room. Closing a
+ * connection is exempt from the memory limit. */
 bool input_log_put(struct input_log *tape, const struct input_log_input *input);
-/* Is there room for an input in so many tapes? */
+/* Returns true if there is room to append the input to `tapes` logs. */
 bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
                     uint32_t tapes);
 void input_log_cut(struct input_log *tape,
-                   uint64_t count); /* forgets all behind the first so many */
-/* An empty tape becomes the first `count` inputs of another one.  False: no memory. */
+                   uint64_t count); /* Keeps only the first `count` inputs. */
+/* Makes an empty log share the first `count` inputs of another. Returns false if out of memory. */
 bool input_log_share(struct input_log *tape, const struct input_log *from, uint64_t count);
-/* Goes on with another one, whose first input came after the last of this one. */
+/* Appends the log `after`, whose first input must come after the last input of `tape`. */
 bool input_log_join(struct input_log *tape, const struct input_log *after);
 uint64_t input_log_before(const struct input_log *tape,
-                          uint64_t time_ns); /* how many inputs were earlier */
+                          uint64_t time_ns); /* Returns the number of inputs before `time_ns`. */
 
 struct input_log_reader input_log_at(const struct input_log *tape, uint64_t number);
 bool input_log_next(struct input_log_reader *reader,
-                    struct input_log_input *input); /* false at the end */
+                    struct input_log_input *input); /* Returns false at the end. */
 
 #endif

@@ -1,4 +1,4 @@
-/* Passwords that an app sends: AUTH, HELLO ... AUTH, MIGRATE, CONFIG SET, ACL SETUSER. */
+/* Masks the passwords in AUTH, HELLO ... AUTH, MIGRATE, CONFIG SET and ACL SETUSER. */
 #include "lab/session/history/secrets.h"
 
 #include <stdlib.h>
@@ -6,7 +6,7 @@
 
 #include "sim/net/redis_string.h"
 
-/* The words are in memory that can be written to. */
+/* Overwrites an argument with asterisks. It must point into writable memory. */
 static void star(struct string word)
 {
     char *to;
@@ -21,7 +21,7 @@ static bool ends_in(struct string word, const char *end)
            string_is((struct string){word.at + word.bytes - bytes, bytes}, end);
 }
 
-/* requirepass, masterauth, tls-key-file-pass */
+/* Matches settings such as requirepass, masterauth and tls-key-file-pass. */
 static bool names_password(struct string parameter)
 {
     return ends_in(parameter, "pass") || ends_in(parameter, "auth");
@@ -36,7 +36,8 @@ static void hide_auth(const char *at, const char *end)
             star(word);
 }
 
-/* Behind a word in an option of HELLO and MIGRATE: AUTH USER PASSWORD | AUTH PASSWORD */
+/* Masks the password in an option of HELLO (AUTH USER PASSWORD) or MIGRATE (AUTH PASSWORD or
+ * AUTH2 USER PASSWORD). `password_offset` is the password's position after AUTH. */
 static void hide_option(const char *at, const char *end, uint32_t behind_auth)
 {
     struct string word;
@@ -82,7 +83,7 @@ static void hide(struct string command, const char *at, const char *end)
         hide_option(at, end, string_is(command, "HELLO") ? 2 : 1);
 }
 
-/* Each request is asked, and its first letter decides for most. */
+/* This runs for every request, so most commands are ruled out by their first letter. */
 static bool may_have_password(struct string command)
 {
     switch (command.at[0] & ~0x20) {
@@ -110,7 +111,7 @@ char *secrets_hide(struct external_app_input *input)
         return NULL;
     char *copy = malloc(input->bytes);
     if (copy == NULL)
-        abort(); /* else it would be kept */
+        abort(); /* Otherwise the password would be recorded. */
     memcpy(copy, input->words, input->bytes);
     hide(command, copy + (at - input->words), copy + input->bytes);
     input->words = copy;

@@ -1,11 +1,12 @@
-/* Passwords that an app sends: nothing that is kept may have them. */
+/* Masks the passwords that an app sends, so that they are never recorded. */
 #ifndef LAB_SESSION_HISTORY_SECRETS_H
 #define LAB_SESSION_HISTORY_SECRETS_H
 
 #include "sim/client/external_app.h"
 
-/* Stars of the same length stand for them in what the app says.  Returns memory that holds the new
- * words, for free(); NULL: there was no password. */
+/* Replaces each password in the input with asterisks of the same length. Returns the buffer that
+ * holds the new arguments, which the caller frees, or NULL if the command cannot contain a
+ * password. */
 char *secrets_hide(struct external_app_input *input);
 
 #endif

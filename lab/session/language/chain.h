@@ -7,7 +7,7 @@
 /* Start with `struct command_chain chain = {.line = command}`. */
 struct command_chain {
     const struct command *line;
-    unsigned first, end;    /* The own words of the last command. */
+    unsigned first, end;    /* The range of the last command's own words. */
     unsigned next;          /* The first word of the next command. */
     unsigned variant, time; /* The index + 1 of the `NAME:` and the `at` in effect, or 0. */
 };

@@ -1,4 +1,4 @@
-/* A row of the lab's commands by its name or its line. */
+/* Looks up the lab's commands by name or by command line. */
 #include "lab/session/language/commands.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /*
- * The lab's own commands.  lab/commands.c holds them, one row a command: the session carries them
- * out, help lists them, the prompt completes them.
+ * Declares the table of the lab's own commands, which lab/commands.c defines with one row per
+ * command. The session uses it for execution, `help` for its listing and the prompt for completion.
  */
 #ifndef LAB_SESSION_LANGUAGE_COMMANDS_H
 #define LAB_SESSION_LANGUAGE_COMMANDS_H
@@ -11,24 +11,25 @@ struct session;
 struct call;
 
 enum {
-    COMMAND_TIMED = 1, /* moves the clock or forks: cannot be scheduled or be for one variant */
-    /* Changes what happens or what is measured: enters the log of a shared run. */
+    /* Moves the clock or forks, so it cannot be scheduled or limited to one variant. */
+    COMMAND_TIMED = 1,
+    /* Changes what happens or what is measured, so a shared run records it. */
     COMMAND_CHANGES = 2,
-    COMMAND_LESSON = 4,      /* stands in lessons only */
-    COMMAND_HOLDS_TIMED = 8, /* the command after `holds` words may be a timed one */
-    COMMAND_FILES = 16,      /* a file of this computer */
-    COMMAND_FOLDER = 32,     /* a whole folder, which a page cannot hand out */
-    COMMAND_EXPERIMENT = 64  /* Only Explore reads such a line, and a session passes over it. */
+    COMMAND_LESSON = 4,      /* Allowed only in lessons. */
+    COMMAND_HOLDS_TIMED = 8, /* The nested command after `holds` words may be COMMAND_TIMED. */
+    COMMAND_FILES = 16,      /* Writes a file on this computer. */
+    COMMAND_FOLDER = 32,     /* Writes a whole folder, which the browser build cannot offer. */
+    COMMAND_EXPERIMENT = 64  /* Only Explore reads such a line, and a session skips it. */
 };
 
-/* What the words behind a command name: the prompt completes them. */
+/* What a command's arguments name, for completion at the prompt. */
 enum command_names {
     NAMES_PARTS,
     NAMES_METRICS,
     NAMES_UNTIL, /* `until`, then a metric */
     NAMES_MARKS,
     NAMES_VARIANTS,
-    NAMES_WORDS, /* a word of command_words */
+    NAMES_WORDS, /* A word from command_words. */
     NAMES_TOPICS
 };
 
@@ -37,29 +38,33 @@ struct lab_command {
     const char *en, *ko;
     bool (*act)(struct session *session, struct call *call);
     uint32_t flags;
-    unsigned holds; /* words before the command that it holds: at TIME COMMAND has 2; 0: none */
+    /* Number of words before a nested command (2 for `at TIME COMMAND`), or 0 if there is none. */
+    unsigned holds;
     enum command_names names;
 };
-extern const struct lab_command lab_commands[]; /* ends with a NULL name */
+extern const struct lab_command lab_commands[]; /* Terminated by a NULL name. */
 
-/* Commands whose first word is one of a list; each word has its help. */
+/* For commands whose first argument comes from a fixed list, in which each word has its own
+ * help. */
 typedef void command_word_visitor(void *user, const char *word, const char *help);
 struct command_words {
     const char *command;
     void (*visit)(enum language language, command_word_visitor *visitor, void *user);
 };
-extern const struct command_words command_words[]; /* of lab/catalog.c; ends with a NULL command */
+/* Defined in lab/catalog.c and terminated by a NULL command. */
+extern const struct command_words command_words[];
 
-const struct lab_command *lab_command_find(const char *name); /* NULL: there is none */
-/* Does this command write a file?  --plain and `serve --plain` then print the command and its time,
- * too, not only its answer. */
+const struct lab_command *lab_command_find(const char *name); /* Returns NULL if not found. */
+/* Returns true if the command writes a file. --plain and `serve --plain` then print the command
+ * and its time as well as its output. */
 bool lab_command_writes(const char *line);
 /* Only the first word is read, because such a line may have more words than a command can. */
 bool line_is_of_experiment(const char *line);
-bool lab_command_works(const struct lab_command *row); /* where the program runs */
-/* The same command, however it is spaced and quoted. */
+/* Returns true if this platform supports the command. */
+bool lab_command_works(const struct lab_command *row);
+/* Returns true if the lines are the same command, ignoring spacing and quoting. */
 bool lab_same_line(const char *a, const char *b);
-/* What people type to get out of a program. */
+/* Returns true for the words that users type to quit a program. */
 bool lab_word_leaves(const char *line);
 
 #endif

@@ -1,4 +1,4 @@
-/* A condition taken apart before there is a world, as a lesson or a search holds it. */
+/* Parses a condition without a world, for use by lessons and searches. */
 #ifndef LAB_SESSION_LANGUAGE_GOAL_H
 #define LAB_SESSION_LANGUAGE_GOAL_H
 

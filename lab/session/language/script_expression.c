@@ -1,4 +1,4 @@
-/* Evaluates arithmetic on fields, and spells the result with its unit. See script_fields.h. */
+/* Evaluates arithmetic on fields and formats the result with its unit. See script_fields.h. */
 #include <string.h>
 
 #include "lab/session/language/script_fields.h"
@@ -141,7 +141,7 @@ bool script_expression_evaluate(const struct script_fields *fields, const char *
     return true;
 }
 
-/* --- Spelling --------------------------------------------------------------------------------- */
+/* --- Formatting ------------------------------------------------------------------------------- */
 
 struct spelling {
     int64_t thousandths;

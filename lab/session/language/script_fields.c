@@ -51,7 +51,7 @@ static bool read_field_value(const struct script_field *field, const char *at, i
         at = skip_any_word(at, counters);
     if (field->is_per_second)
         at = skip_any_word(at, per_second);
-    /* Half a core or half a user would be rounded in silence. */
+    /* Half a core or half a user would be rounded silently. */
     if (*at || thousandths / 1000 > MAX_VALUE || (!field->unit && thousandths % 1000))
         return false;
     *value = (int64_t)(thousandths / 1000);
@@ -129,7 +129,7 @@ static bool read_field_label(char label[SCRIPT_FIELD_LABEL_BYTES], const struct 
     return true;
 }
 
-/* The default's spelling decides the field's unit. */
+/* The way the default is written decides the field's unit. */
 static bool read_field_numbers(struct script_field *field, const char *first, const char *range)
 {
     char unit[VALUE_BYTES] = "", min[VALUE_BYTES] = "";

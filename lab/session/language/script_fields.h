@@ -64,7 +64,7 @@ void script_field_append_value(struct text *to, const struct script_field *field
 /* Returns false unless the text is an expression with a value. `*uses_field` may be NULL. */
 bool script_expression_evaluate(const struct script_fields *fields, const char *text, size_t bytes,
                                 struct quantity *result, bool *uses_field);
-/* The first spelling is for commands, and the second is for readers. Both round a count down. */
+/* The first function formats for commands, and the second for readers. Both round a count down. */
 void quantity_append_exact(struct text *to, struct quantity quantity);
 void quantity_append_readable(struct text *to, struct quantity quantity, enum language language);
 

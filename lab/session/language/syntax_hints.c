@@ -1,4 +1,6 @@
-/* Habits from other languages in commands.  sim/route/syntax_hints.c has those in a route's steps.
+/*
+ * Explains errors caused by using another language's syntax in a command. sim/route/syntax_hints.c
+ * does the same for a route's steps.
  */
 #include "lab/session/language/syntax_hints.h"
 

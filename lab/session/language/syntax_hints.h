@@ -4,7 +4,7 @@
 
 #include "sim/sim.h"
 
-/* Replaces the error of a verb that has failed, if a habit explains it. */
+/* Replaces the error of a failed command if syntax from another language explains it. */
 void habit_explain(const struct command *command, struct error *error);
 /* Refuses a line of a file that opens a route with a brace. */
 bool habit_check_braces(const struct command *command, struct error *error);

@@ -1,6 +1,4 @@
-/*
- * Reading text files: their size, their encoding.
- */
+/* Reads text files, enforces their size limit and converts them to UTF-8. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,7 +13,8 @@
 
 enum order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
 
-/* By the byte-order mark, or by the NUL beside each of the first two letters. */
+/* Detects UTF-16 and its byte order from the byte-order mark, or from the NUL bytes in the first
+ * two characters. */
 static enum order order_of(const unsigned char *at, size_t bytes)
 {
     if (bytes < 2 || bytes % 2 != 0)
@@ -31,7 +30,7 @@ static enum order order_of(const unsigned char *at, size_t bytes)
     return !at[0] && at[1] && !at[2] && at[3] ? ORDER_BIG : ORDER_NONE;
 }
 
-/* The same text in UTF-8; NULL: it is no UTF-16. */
+/* Converts UTF-16 to UTF-8. Returns NULL if the conversion fails. */
 static char *utf8_of(const unsigned char *at, size_t *bytes, enum order order)
 {
     size_t units = *bytes / 2, room = 0;
@@ -53,9 +52,9 @@ static char *utf8_of(const unsigned char *at, size_t *bytes, enum order order)
     return text;
 }
 
-/* -------------------------------------------------------------------------------------------- */
+/* --- Reading a file --------------------------------------------------------------------------- */
 
-/* Lines that end by CR alone, as some spreadsheets and old editors write them. */
+/* Converts CR-only line endings, which some spreadsheets and old editors write, to LF. */
 static void lines_end(char *text, size_t bytes)
 {
     if (memchr(text, '\n', bytes))
@@ -64,7 +63,8 @@ static void lines_end(char *text, size_t bytes)
         *at = '\n';
 }
 
-/* A shared run holds all that an app wrote. */
+/* Returns the size limit for a file. A shared run may be larger because it contains everything
+ * that an app sent. */
 static size_t most_of(const char *beginning)
 {
     static const char shared[] = "made-with ";

@@ -1,15 +1,16 @@
 /*
- * Text files as people save them: UTF-8 with or without a byte-order mark, and UTF-16, as Windows
- * writes it.
+ * Reads text files in the encodings that editors save: UTF-8 with or without a byte-order mark, and
+ * UTF-16 as Windows writes it.
  */
 #ifndef LAB_SESSION_LANGUAGE_TEXT_FILE_H
 #define LAB_SESSION_LANGUAGE_TEXT_FILE_H
 
 #include "sim/sim.h"
 
-/* All of a file as UTF-8, `-` is standard input; a NUL that is not counted ends it, and the caller
- * frees it.  What is neither UTF-8 nor UTF-16 stays as it is.  NULL with the error when it cannot
- * be read or has more than 32 MiB; a shared run, which the lab wrote itself, may have 512. */
+/* Reads a whole file as UTF-8, where `-` means standard input. The result is NUL-terminated,
+ * *bytes excludes the NUL, and the caller frees it. Content that is neither UTF-8 nor UTF-16 is
+ * not converted. Returns NULL and sets the error if the file cannot be read or exceeds 32 MiB,
+ * or 512 MiB for a shared run written by the lab. */
 char *text_file_read(const char *path, size_t *bytes, struct error *error);
 
 #endif

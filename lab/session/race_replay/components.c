@@ -1,4 +1,4 @@
-/* Names the rows of a collision, so that a lesson can point at them. */
+/* Names the rows of a race replay, so that a lesson can refer to them. */
 #include "lab/session/race_replay/race_replay.h"
 
 #include <string.h>

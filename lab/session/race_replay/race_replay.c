@@ -1,4 +1,7 @@
-/* Finds the pairs that collided, replays one, and lays out its rows.  See race_replay.h. */
+/*
+ * Finds the pairs of requests that raced, replays one pair and lays out its rows. See
+ * race_replay.h.
+ */
 #include "lab/session/race_replay/trace.h"
 
 #include <stdlib.h>
@@ -11,7 +14,7 @@
 
 /* This bounds the time for which the screen is blocked. */
 #define LONG_REPLAY_NS (30 * SECOND_NS)
-/* A younger row or event is probably still waiting for the other. */
+/* A newer row or event is probably still waiting for its counterpart. */
 #define IN_FLIGHT_NS    SECOND_NS
 #define LATE_FAULTS_MAX 2u
 
@@ -20,7 +23,7 @@ _Static_assert(ROUTE_LINES_MAX == ANOMALY_LINES_MAX, "Anomalies are counted for 
 uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind kind,
                           struct anomaly pairs[ANOMALY_PAIRS_MAX])
 {
-    /* A missing row or event can still arrive, so the tables are examined when somebody asks. */
+    /* A missing row or event can still arrive, so the tables are examined on demand. */
     if (kind >= ANOMALY_ROW_WITHOUT_EVENT)
         return table_event_anomalies(world, kind, route, IN_FLIGHT_NS, pairs, ANOMALY_PAIRS_MAX);
     const struct anomaly *pair;
@@ -71,8 +74,8 @@ enum anomaly_kind race_replay_kind_of_metric(const char *name)
     return ANOMALY_KINDS;
 }
 
-/* A delayed call arrives while a later attempt waits too, and is first taken for that attempt's.
- * The response shows whose it was. */
+/* A delayed call that arrives while a later attempt is also waiting is first attributed to that
+ * attempt. The response reveals the real caller. */
 void race_replay_callee_claim(struct race_replay_trace *trace, struct traced_run *run)
 {
     for (struct traced_run *callee = trace->runs + trace->run_count; --callee > run;) {
@@ -146,7 +149,8 @@ static void bars_fill(struct race_replay_trace *trace, struct traced_row *row)
         row->run->bar = row->after;
 }
 
-/* A trace that is too long keeps the rows around its last wrong one, and says what is left out. */
+/* A trace that is too long keeps the rows around the last one marked `wrong`, and notes how many
+ * are omitted. */
 static void rows_copy(struct race_replay_trace *trace, struct race_replay *collision)
 {
     uint32_t count = 0, focus = 0;
@@ -200,7 +204,7 @@ static void on_record(void *user, struct world *world, const struct record *reco
     text_printf(&TEXT(row->row.note), "%s: %s", row->row.fault.process, row->row.fault.words);
 }
 
-/* Returns false if memory is short. */
+/* Returns false if out of memory. */
 static bool replay(const struct variant *variant, struct race_replay_trace *trace,
                    uint64_t until_ns)
 {

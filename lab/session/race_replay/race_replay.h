@@ -1,9 +1,9 @@
 /*
- * Two requests that collided, side by side in time, with the shared state between them.
+ * Shows two requests that raced side by side on a timeline, with the shared state between them.
  *
- * The simulator keeps only the ids of the pair (sim/ledger/anomalies.h), so race_replay_read
- * replays the run with a watch on both.  The result is plain text and flags, which a screen can
- * draw without the world.  A replay can take as long as the run did, so callers keep the result.
+ * The simulator keeps only the IDs of the pair (sim/ledger/anomalies.h), so race_replay_read
+ * replays the run while tracing both. The result is plain text and flags, which a screen can draw
+ * without the world. A replay can take as long as the run did, so callers keep the result.
  */
 #ifndef LAB_SESSION_RACE_REPLAY_RACE_REPLAY_H
 #define LAB_SESSION_RACE_REPLAY_RACE_REPLAY_H
@@ -25,26 +25,27 @@ enum race_replay_arrow { ARROW_ABSENT, ARROW_READ, ARROW_WRITE };
 /* The step that a row shows.  A row without `code` has STEP_ABSENT. */
 struct race_replay_step {
     enum step_type type;
-    uint8_t variable_at, variable_bytes; /* The place of "n = " in `code`; 0 bytes without it. */
-    uint8_t option_count;                /* The last words of `code` are this many options. */
+    /* The position of "n = " in `code`; 0 bytes if there is none. */
+    uint8_t variable_at, variable_bytes;
+    uint8_t option_count; /* The last words of `code` are this many options. */
 };
 
-/* One thing that one request did.  A row between them is a fault, a client's timeout or a gap. */
+/* One action of one request. A row between the requests is a fault, a client's timeout or a gap. */
 struct race_replay_row {
-    uint64_t time_ns; /* Since the first row. */
+    uint64_t time_ns; /* Time since the first row. */
     enum race_replay_side side;
     enum race_replay_bar bars[2];
-    enum race_replay_tone tone; /* Of the note. */
+    enum race_replay_tone tone; /* The tone of the note. */
     enum race_replay_arrow arrow;
     bool wrong;      /* The row is part of the anomaly, and is drawn in red. */
     char code[128];  /* The step with its operands, such as "update coupons 1 = 99", or "". */
     char note[160];  /* "100", "waits for A", "✓ committed" or "". */
     char shared[96]; /* The shared state at the arrow. */
-    bool arrow_replaces_note; /* The arrow says all that matters about the value that was read. */
+    bool arrow_replaces_note; /* The arrow already shows the value that was read. */
     struct race_replay_step step;
     struct route_command command; /* The step of `code`, as the program sends it. */
     struct {
-        char process[NAME_BYTES]; /* The component that it struck, or "" if the row is no fault. */
+        char process[NAME_BYTES]; /* The affected component, or "" if the row is not a fault. */
         char words[128];          /* The note without that name. */
     } fault;
 };
@@ -55,7 +56,7 @@ struct race_replay {
     bool is_retry; /* B is a second attempt of A's request. */
     struct {
         char title[48];           /* "A: request 1", or "" if only one request is involved. */
-        char process[NAME_BYTES]; /* Where it ran. */
+        char process[NAME_BYTES]; /* The process that ran the request. */
     } sides[2];
     char shared_title[128];
     char headline[320];
@@ -76,8 +77,9 @@ uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind
 enum anomaly_kind race_replay_first_kind(struct world *world, uint32_t route);
 /* Returns the kind that a metric such as "lost_updates" counts, or else ANOMALY_KINDS. */
 enum anomaly_kind race_replay_kind_of_metric(const char *name);
-/* Replays a pair, in the session's language.  It has no rows if the history does not reach back to
- * the requests.  `label` names the shared row, or is NULL.  Returns false if memory is short. */
+/* Replays a pair, with text in the session's language. The result has no rows if the history
+ * does not reach back to the requests. `label` names the shared row, or is NULL. Returns false
+ * if out of memory. */
 bool race_replay_read(struct session *session, uint32_t variant, const struct anomaly *pair,
                       const char *label, struct race_replay *collision);
 

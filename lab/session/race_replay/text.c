@@ -1,4 +1,7 @@
-/* Explains a collision: one template for each counter, and five rules that match a route's code. */
+/*
+ * Explains a race, using one template for each kind of anomaly and five rules that match a route's
+ * code.
+ */
 #include "lab/session/race_replay/trace.h"
 
 #include <string.h>

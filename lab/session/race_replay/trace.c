@@ -50,8 +50,8 @@ static struct traced_run *run_find(struct race_replay_trace *trace, struct origi
     return NULL;
 }
 
-/* A worker inherits the id of a message's publisher, but its runs matter only if they can use the
- * shared state.  Otherwise a relay's batch would bury the collision. */
+/* A worker inherits the ID of a message's publisher, but its runs matter only if they can use
+ * the shared state. Otherwise a relay's batch would hide the race among unrelated rows. */
 static bool is_bystander(struct race_replay_trace *trace, const struct world *world,
                          const struct request_event *event)
 {
@@ -445,7 +445,7 @@ static void step_event(struct race_replay_trace *trace, const struct world *worl
         write_unconfirmed(trace, world, run);
 }
 
-/* The runs for the other messages of a batch would bury the collision and use up the slots. */
+/* Drops a run for another message of the batch, which would hide the race and use up the slots. */
 static void run_drop(struct race_replay_trace *trace, struct traced_run *run)
 {
     for (struct traced_row *row = trace->rows; row != trace->rows + trace->row_count; row++)

@@ -1,4 +1,4 @@
-/* The raw trace of a collision, which only the files collision*.c use. */
+/* The raw trace of a race replay, which is private to the files in this folder. */
 #ifndef LAB_SESSION_RACE_REPLAY_TRACE_H
 #define LAB_SESSION_RACE_REPLAY_TRACE_H
 
@@ -29,31 +29,32 @@ struct traced_run {
     unsigned locks, transactions;
     bool live, calls, waits;
     bool serializable, syncs, wrote; /* These describe its transaction. */
-    bool applied;             /* A database or store has taken the write of the current step. */
+    bool applied;             /* A database or Redis has applied the write of the current step. */
     bool affected;            /* The run has changed the shared state. */
-    bool has_write;           /* It has a change of the shared state that is not committed yet, */
-    char write[96];           /* which looks like this. */
-    enum race_replay_bar bar; /* While the rows are laid out. */
+    bool has_write;           /* The run has an uncommitted change to the shared state. */
+    char write[96];           /* The description of that change. */
+    enum race_replay_bar bar; /* The current bar while the rows are laid out. */
     int side;                 /* enum race_replay_side, or -1 if the run is not shown. */
 };
 
 struct traced_row {
     struct race_replay_row row;
-    struct traced_run *run;     /* NULL for a row between the requests. */
-    enum race_replay_bar after; /* row.bars[0] has the run's bar in the row itself. */
+    struct traced_run *run; /* NULL for a row between the requests. */
+    /* The run's bar after this row. row.bars[0] is its bar in the row itself. */
+    enum race_replay_bar after;
     bool hidden;
 };
 
 struct race_replay_trace {
     struct anomaly pair;
     enum language language;
-    const char *label; /* Of the shared row, or NULL. */
+    const char *label; /* The label of the shared row, or NULL. */
     char table[NAME_BYTES];
     struct traced_row *stall; /* The latest fault, if it is a `break`. */
     unsigned writes, late_faults;
     uint32_t run_count, row_count;
     struct traced_run runs[TRACED_RUNS_MAX];
-    struct traced_row rows[TRACED_ROWS_MAX + 1]; /* The last one takes what does not fit. */
+    struct traced_row rows[TRACED_ROWS_MAX + 1]; /* The last entry absorbs any overflow. */
 };
 
 /* This is the listener of the replay, whose `user` is the trace. */
@@ -74,7 +75,8 @@ static inline bool anomaly_is_duplicate(uint32_t kind)
     return kind >= ANOMALY_DUPLICATED && kind <= ANOMALY_DUPLICATE_EVENT;
 }
 
-/* Shorthand has no loops, and uses a write's `iteration` to tell its servers apart. */
+/* The steps that `calls=`, `cache=` and `publish=` generate have no loops, and use a write's
+ * `iteration` to tell the servers apart. */
 static inline bool anomaly_is_at(const struct anomaly *pair, struct origin origin)
 {
     return origin.route == pair->at.route && origin_site(origin) == origin_site(pair->at) &&

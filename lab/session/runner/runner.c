@@ -1,4 +1,4 @@
-/* See runner.h. */
+/* Executes independent simulation runs in threads or in slices. See runner.h. */
 #include "lab/session/runner/runner.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@ struct worker {
     struct runner *runner;
     void *state;
     pthread_t thread;
-    uint64_t index;        /* of its current run */
+    uint64_t index;        /* Index of the current run. */
     uint64_t slice_events; /* Not 0 while its thread runs one step of a parallel slice. */
     bool busy;
 };
@@ -79,7 +79,7 @@ static void step_run(struct runner *runner, struct worker *worker, uint64_t max_
     pthread_cond_signal(&runner->wake_caller);
 }
 
-/* Gives the next of the first `width` workers that has work its turn. */
+/* Steps the next worker that has work, in round-robin order among the first `width` workers. */
 static bool step_next_worker(struct runner *runner, unsigned width, uint64_t max_events)
 {
     for (unsigned i = 0; i < width; i++) {

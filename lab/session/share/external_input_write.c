@@ -1,7 +1,7 @@
 /*
- * What apps said, written as the lines of a shared run (external_input_read.c).  A line holds text
- * of a length that the language takes; letters that would steer a terminal are written by their
- * bytes.
+ * Writes the input of external apps as the lines of a shared run, which external_input_read.c
+ * parses. Long requests are split across lines, and characters that could control a terminal are
+ * percent-encoded.
  */
 #include "lab/session/share/external_input_write.h"
 
@@ -10,10 +10,10 @@
 
 #include "sim/net/redis_string.h"
 
-#define LINE_BYTES 1000u /* of its words: a line that a person can still read */
+#define LINE_BYTES 1000u /* Bytes of words per line, so that lines stay readable. */
 #define LINE_WORDS 40u
 
-/* --- who heard what --------------------------------------------------------------------------- */
+/* --- The input of each world ------------------------------------------------------------------ */
 
 static void speech_add(struct speeches *speeches, const struct world *world,
                        const struct history *history, const char *name)
@@ -50,7 +50,7 @@ void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_
     }
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Writing lines ---------------------------------------------------------------------------- */
 
 static void line_end(struct speeches *speeches, struct command *command)
 {
@@ -86,7 +86,8 @@ static void number_put(struct command *command, uint64_t number, enum unit unit)
     word_put(command, words);
 }
 
-/* Letters that a terminal obeys, or that turn the text around (bidi), are no text here. */
+/* Returns true if the character needs no encoding. Control characters, bidi controls and `%`
+ * must be encoded. */
 static bool is_plain(const char *at, size_t bytes)
 {
     unsigned char first = (unsigned char)at[0], second = (unsigned char)(bytes > 1 ? at[1] : 0);
@@ -102,7 +103,7 @@ static bool is_plain(const char *at, size_t bytes)
     return !(first == 0xEF && second == 0xBB && third == 0xBF);
 }
 
-/* One letter, or one byte by its number; how many bytes it was. */
+/* Appends one character, or one percent-encoded byte, and returns the number of bytes consumed. */
 static size_t letter_put(struct command *command, const char *at, size_t left)
 {
     static const char digits[] = "0123456789ABCDEF";

@@ -1,4 +1,4 @@
-/* `share`: the run as a file, as a link, or both. */
+/* Implements `share`, which saves the run as a file, a link or both. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,14 +26,15 @@ bool link_is_page_local(void)
     return link_page() && link_page()[0] == '#';
 }
 
-/* --- the link --------------------------------------------------------------------------------- */
+/* --- Building the link ------------------------------------------------------------------------ */
 
 struct lines {
     struct text all;
     struct link *link;
 };
 
-/* Bytes of a line without its comment.  A `#` may also stand within quotes. */
+/* Returns the length of a line without its comment. A `#` inside quotes does not start a
+ * comment. */
 static size_t without_comment(const char *line)
 {
     char cut[COMMAND_BYTES];
@@ -64,7 +65,8 @@ static void line_take(void *user, const char *line)
     text_add(&lines->all, bytes ? "\n" : "");
 }
 
-/* The one comment that is shown. */
+/* Appends the title comment, which is the only comment that is displayed and therefore the only
+ * one kept. */
 static void title_add(struct text *to, const struct session *session)
 {
     char ko[400] = "", en[400] = "";
@@ -143,7 +145,7 @@ bool session_link(struct session *session, bool no_values, struct link *link, st
     return shared;
 }
 
-/* --- the command ------------------------------------------------------------------------------ */
+/* --- The `share` command ---------------------------------------------------------------------- */
 
 static void name_free(char *name, size_t bytes)
 {
@@ -167,7 +169,8 @@ static void link_add(struct text *to, const struct session *session, const struc
     text_printf(to, "%s%s", page ? "" : "\n", page ? "" : link->url);
 }
 
-/* `path` NULL: only a link, or a file of a new name when there is none. */
+/* Shares the run as a link and, if `path` is set, as a file. If there is no path and no link can
+ * be created, writes a file with an unused name. */
 static bool share_linked(struct session *session, const char *path, bool no_values,
                          struct error *error)
 {

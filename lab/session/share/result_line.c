@@ -1,4 +1,4 @@
-/* Writes and reads the line for a chat.  See result_line.h. */
+/* Writes and parses the result lines that users exchange in a chat. See result_line.h. */
 #include "lab/session/share/result_line.h"
 
 #include <stdio.h>
@@ -15,7 +15,8 @@
 static const char *const marks[2][2] = {[LINE_GUESS] = {"outage guess |", "outage 예측 |"},
                                         [LINE_NIGHT] = {"outage night |", "outage 온콜 |"}};
 
-/* Bytes of the blank or control character here, 0: it is none.  Chats copy blanks as U+00A0. */
+/* Returns the length of the whitespace, control character or invalid byte at this position, or
+ * 0. Chats copy spaces as U+00A0. */
 static size_t blank_bytes(const char *at)
 {
     unsigned char first = (unsigned char)at[0];
@@ -26,7 +27,7 @@ static size_t blank_bytes(const char *at)
     return first >= 0x80 && !language_character_bytes(at);
 }
 
-/* Whole characters with single blanks between the words, as many as fit. */
+/* Appends as many whole characters as fit, with single spaces between the words. */
 static void words_add(struct text *to, const char *at, const char *end)
 {
     bool gap = false, begun = false;
@@ -83,7 +84,7 @@ void result_line_add(struct text *to, const struct result_line *line, enum langu
     check_add(to, to->at + from, to->at + to->used);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
 static bool is_mark(const char *at, enum line_kind *kind)
 {
@@ -101,7 +102,8 @@ static void cell_read(struct text to, const char *const *bars, unsigned cell)
     words_add(&to, bars[cell - 1] + 1, bars[cell]);
 }
 
-/* Behind the check that stands at this bar; NULL: none does, or it is of other words. */
+/* Verifies the checksum that follows this `|` and returns the position after it, or NULL if it
+ * is missing or does not match. */
 static const char *check_end(const char *begin, const char *bar)
 {
     char sum[16];

@@ -1,11 +1,12 @@
 /*
- * The way back of a link: one line that a lab prints for a chat, and another lab reads there.
+ * A one-line result that a user posts to a chat in reply to a link, and that another user pastes
+ * into their own lab. For example:
  *
- *     outage guess | Minsu | 01-plug | lost | round 1 | 40000 | v0.5.0 | seed 7 | check 3fa2
+ * outage guess | Minsu | 01-plug | lost | round 1 | 40000 | v0.5.0 | seed 7 | check 3fa2
  *
- * It is found wherever it stands in pasted text, so the chat's own form does not matter.  The check
- * notices a line that was cut or edited; it is no signature.  It leaves out blanks, which wrapping
- * changes, and the signs that chats take for Markdown.
+ * The line is found anywhere in pasted text, so the chat's own format does not matter. The checksum
+ * detects a truncated or edited line, but it is not a signature. It ignores whitespace, which
+ * wrapping changes, and the characters that chats treat as Markdown.
  */
 #ifndef LAB_SESSION_SHARE_RESULT_LINE_H
 #define LAB_SESSION_SHARE_RESULT_LINE_H
@@ -21,24 +22,27 @@ enum line_kind { LINE_GUESS, LINE_NIGHT };
 
 struct result_line {
     enum line_kind kind;
-    bool whole; /* false: cut or damaged; only `kind`, and perhaps `name`, are known */
+    /* False if truncated or corrupt, in which case only `kind` and possibly `name` are valid. */
+    bool whole;
     char name[LINE_NAME_BYTES];
-    char subject[LINE_NAME_BYTES];           /* the lesson or incident */
-    char cells[LINE_CELLS][LINE_CELL_BYTES]; /* the kind's own; "" ends them */
+    char subject[LINE_NAME_BYTES];           /* The lesson or incident. */
+    char cells[LINE_CELLS][LINE_CELL_BYTES]; /* Fields specific to the kind, terminated by "". */
     char version[24];
     uint64_t seed;
 };
 
-/* With this lab's version.  A bar or a control character in a cell becomes a blank. */
+/* Appends the line with this lab's version. A `|` or a control character in a cell becomes a
+ * space. */
 void result_line_add(struct text *to, const struct result_line *line, enum language language);
-/* The next line from *at on, which moves behind it.  Returns where it begins; NULL: none is left.
- */
+/* Parses the next result line from *at and advances *at past it. Returns its start, or NULL if
+ * there are no more. */
 const char *result_line_next(const char **at, struct result_line *line);
-/* A copy of pasted bytes in which such lines are not wrapped, as the mouse selects them.  The
- * caller frees.  NULL: they hold no such line. */
+/* Returns a copy of pasted text in which result lines that were wrapped, as in a mouse
+ * selection, are joined again. The caller frees it. Returns NULL if the text contains no result
+ * line. */
 char *link_lines_joined(const char *bytes, size_t count);
-/* Is it a whole line of this version, kind, subject and seed?  Else adds the sentence that says
- * what is otherwise. */
+/* Returns true if the line is intact and matches this version, kind, subject and seed. Otherwise
+ * appends a sentence about the mismatch to `why`. */
 bool result_line_fits(const struct result_line *line, enum line_kind kind, const char *subject,
                       uint64_t seed, enum language language, struct text *why);
 

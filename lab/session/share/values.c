@@ -1,4 +1,4 @@
-/* The data in what an app said.  See values.h. */
+/* Counts or masks the data values in an app's requests. See values.h. */
 #include "lab/session/share/values.h"
 
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include "sim/redis/commands/query.h"
 #include "sim/engine/hash.h"
 
-/* --- which words ------------------------------------------------------------------------------ */
+/* --- Finding the data arguments --------------------------------------------------------------- */
 
 static const struct {
     const char *command, *words;
@@ -19,10 +19,10 @@ static const struct {
 #undef VALUES
 };
 
-/* Goes through the data of a request. */
+/* An iterator over the data arguments of a request. */
 struct walk {
     const char *at, *end;
-    const char *words, *next; /* of its row */
+    const char *words, *next; /* The command's pattern from values.def, and the position in it. */
 };
 
 static const char *words_of(struct string command)
@@ -55,7 +55,7 @@ static bool is_option(struct string word)
     return false;
 }
 
-/* The letter of the row that the next word is. */
+/* Returns the pattern letter that applies to the next argument. */
 static char letter_of(struct walk *walk, struct string word)
 {
     if (*walk->next == 'o' && is_option(word))
@@ -94,19 +94,20 @@ uint32_t values_count(const struct external_app_input *input)
     return count;
 }
 
-/* --- letters ---------------------------------------------------------------------------------- */
+/* --- Placeholders ----------------------------------------------------------------------------- */
 
 #define LENGTHS 32u
 
-/* What was seen, by two sums of its bytes: nobody can read it back from the letters. */
+/* A value that has been seen, identified by two hashes. Its placeholder comes from a counter, so
+ * the value cannot be recovered from it. */
 struct seen {
     uint64_t sums[2];
-    uint64_t number; /* from 1, among those of its length; 0: a free place */
+    uint64_t number; /* Sequence number among values of this length, from 1. 0 marks a free slot. */
 };
 
 struct values {
     struct seen *seen;
-    uint64_t count, places; /* a power of two */
+    uint64_t count, places; /* The capacity is a power of two. */
     uint64_t numbers[LENGTHS];
 };
 
@@ -166,7 +167,7 @@ static uint64_t number_of(struct values *values, struct string data)
     return seen->number;
 }
 
-/* -12.50 and the like: its digits may change. */
+/* Returns true for a decimal number such as -12.50, whose digits are replaced by other digits. */
 static bool is_number(struct string data)
 {
     uint32_t digits = 0, points = 0;
@@ -180,11 +181,12 @@ static bool is_number(struct string data)
     return digits > 0 && points < 2;
 }
 
-/* The number in the letters a-z, or in digits, at the end of the word. */
+/* Overwrites the value with its sequence number, right-aligned and written in the letters a-z
+ * or, for a number, in digits. */
 static void hide(struct values *values, struct string data)
 {
     uint64_t rest = number_of(values, data) - 1;
-    char *to; /* data.at: the copy may be written to */
+    char *to; /* data.at points into a writable copy. */
     memcpy(&to, &data.at, sizeof to);
     bool number = is_number(data);
     bool longer = data.bytes > 1;
@@ -207,7 +209,7 @@ char *values_hide(struct values *values, struct external_app_input *input)
     char *copy = malloc(input->bytes);
     struct string data;
     if (!copy)
-        abort(); /* else it would be shared */
+        abort(); /* Otherwise the data would be shared. */
     memcpy(copy, input->words, input->bytes);
     input->words = copy;
     for (struct walk walk = walk_begin(input); walk_next(&walk, &data);)

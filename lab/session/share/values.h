@@ -1,8 +1,9 @@
 /*
- * The data in what an app said: counted, or hidden behind letters of the same length.
+ * Counts the data values in an app's requests, or masks them with placeholders of the same length.
  *
- * Equal data get equal letters and others get others as long as there are enough of them, so that a
- * field is found again.  A number becomes another number, so that INCR still counts.
+ * Equal values get equal placeholders, and different values get different ones as long as the
+ * length allows, so that a lookup still finds its field. A number becomes another number, so that
+ * INCR still works.
  */
 #ifndef LAB_SESSION_SHARE_VALUES_H
 #define LAB_SESSION_SHARE_VALUES_H
@@ -10,11 +11,12 @@
 #include "sim/client/external_app.h"
 
 struct values;
-struct values *values_open(void); /* NULL: no memory */
+struct values *values_open(void); /* Returns NULL if out of memory. */
 void values_close(struct values *values);
 
 uint32_t values_count(const struct external_app_input *input);
-/* Memory with the hidden words, which `input` has now; for free().  NULL: there were none. */
+/* Masks the data in `input`, which then points to the returned buffer. The caller frees the
+ * buffer. Returns NULL if the input has no data. */
 char *values_hide(struct values *values, struct external_app_input *input);
 
 #endif

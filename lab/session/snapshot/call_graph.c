@@ -1,4 +1,7 @@
-/* Finds the calls between parts: by their settings, and by where the next request would go. */
+/*
+ * Builds the snapshot's call graph from each component's settings and from where its next request
+ * would go.
+ */
 #include <string.h>
 
 #include "lab/session/snapshot/look.h"
@@ -6,7 +9,7 @@
 #include "sim/net/connector.h"
 #include "sim/net/way.h"
 
-/* The family of `part` becomes that of the one whose data or place it may take. */
+/* Merges the family of `part` into the family of `of`, which it replicates or can replace. */
 static void join(struct look *look, uint32_t part, uint32_t of)
 {
     const struct part *a = part ? look_part_id(look, part) : NULL;
@@ -35,7 +38,8 @@ static void add(struct look *look, const struct world *world, uint32_t from, str
     look->calls[look->call_count++] = call;
 }
 
-/* The way of the work: it goes from a queue to its worker, though the worker connects. */
+/* Adds an edge in the direction in which work flows, so it leads from a queue to its worker even
+ * though the worker connects. */
 static void add_way(struct look *look, const struct world *world, uint32_t id,
                     struct look_call call)
 {
@@ -48,7 +52,8 @@ static void add_way(struct look *look, const struct world *world, uint32_t id,
     add(look, world, from, call);
 }
 
-/* Of those that could answer for each other only the first is called. */
+/* Returns true if an earlier dependency of the same family serves the same need. Only the first
+ * of them is called. */
 static bool is_spare(const struct look *look, const struct dependencies *on, uint32_t at)
 {
     const struct part *part = look_part_id(look, on->at[at].part);
@@ -60,7 +65,7 @@ static bool is_spare(const struct look *look, const struct dependencies *on, uin
     return false;
 }
 
-/* For which of its needs a part calls another one. */
+/* Returns a call to `to`, with the need that it serves for the caller. */
 static struct look_call call_to(const struct dependencies *on, uint32_t to)
 {
     for (uint32_t i = 0; i < on->count; i++)
@@ -70,7 +75,8 @@ static struct look_call call_to(const struct dependencies *on, uint32_t to)
     return (struct look_call){.to = to};
 }
 
-/* A stand-in that took over the part's address gets the calls to it. */
+/* Returns the component that receives calls to `id`, which is its standby if that has taken over
+ * the address. */
 static uint32_t who_answers(const struct look *look, const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
@@ -116,7 +122,7 @@ void look_take_calls(struct look *look, struct world *world)
                 add_way(look, world, id, call_to(&on, on.at[k].part));
         for (uint32_t k = 0, to; kind->leads_to && (to = kind->leads_to(world, id, k)) != 0; k++) {
             if (component_at(world, to)->kind == KIND_NONE)
-                continue; /* it was removed, and the caller does not know yet */
+                continue; /* It was removed, and the caller does not know yet. */
             struct look_call call = call_to(&on, who_answers(look, world, to));
             /* A DNS endpoint only answers lookups, so its callers connect to the database. */
             const struct part *callee = look_part_id(look, to);

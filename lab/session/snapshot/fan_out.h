@@ -1,4 +1,7 @@
-/* What a post and a feed read cost in Redis, for `view: fan-out`. A part of the snapshot. */
+/*
+ * The number of Redis commands that a post and a feed read cost, for `view: fan-out`. This is part
+ * of the snapshot.
+ */
 #ifndef LAB_SESSION_SNAPSHOT_FAN_OUT_H
 #define LAB_SESSION_SNAPSHOT_FAN_OUT_H
 

@@ -32,7 +32,7 @@ struct look_ids {
     struct id_sample samples[IDS_INTERVALS][2];
     struct id_sample latest[IDS_LATEST]; /* The newest ID is the last one. */
     char table[NAME_BYTES];              /* The table of the first source. */
-    uint32_t counter;                    /* The store of the route's last `incr`, or 0. */
+    uint32_t counter;                    /* The Redis server of the route's last `incr`, or 0. */
     bool counts_rarely; /* That `incr` has a condition, as when it reserves a block. */
     bool is_snowflake;  /* The route multiplies by SNOWFLAKE_TIME_UNIT. */
 };

@@ -9,7 +9,8 @@
 #define RING_MAX_CHANGES 4
 #define RING_MAX_USERS   5000 /* Each user costs a lookup in every snapshot. */
 
-/* Whom a balancer picks at one moment.  A server is a component, or 0 if none is usable. */
+/* The servers that a balancer picks at one moment. A server is a component ID, or 0 if none is
+ * usable. */
 struct hash_owners {
     uint32_t policy; /* enum balancer_policy */
     /* A whole ring has more points than a screen has columns, so its samples cover a third of it,

@@ -1,4 +1,4 @@
-/* The figures of the parts over simulated time. */
+/* Samples and reads the time series of component metrics. See metric_history.h. */
 #include "lab/session/snapshot/metric_history.h"
 
 #include <stdio.h>
@@ -6,9 +6,10 @@
 #include <string.h>
 
 #define METRIC_HISTORY_MOST 768u
-#define NOT_KNOWN           (-1) /* a latency without a request: no metric that is shown here is negative */
+/* For example, a latency without requests. No metric shown here is negative. */
+#define NOT_KNOWN (-1)
 
-/* --- taking them ------------------------------------------------------------------------------ */
+/* --- Sampling --------------------------------------------------------------------------------- */
 
 static bool is_named(const struct chart *chart, const char *part, const char *metric)
 {
@@ -17,7 +18,8 @@ static bool is_named(const struct chart *chart, const char *part, const char *me
            strcmp(chart->name + bytes + 1, metric) == 0;
 }
 
-/* They are taken in the same order each time: it stands most likely at `from`. */
+/* Finds a chart, starting at `from`. Metrics are sampled in the same order each time, so that is
+ * the most likely position. */
 static struct chart *find(const struct tracks *tracks, uint32_t from, const char *part,
                           const char *metric)
 {
@@ -56,7 +58,8 @@ static struct chart *add(struct tracks *tracks, const char *part, const char *me
     return chart;
 }
 
-/* The row of the first metric of a+b; `rest` is what stands behind it, NULL nothing. */
+/* Returns the row of the first metric in a sum such as "a+b". Sets *rest to the remaining
+ * metrics, or to NULL. */
 static int next_metric(const struct kind *kind, const char *words, const char **rest)
 {
     char name[NAME_BYTES];
@@ -149,9 +152,9 @@ void metric_history_release(struct tracks *tracks)
     memset(tracks, 0, sizeof *tracks);
 }
 
-/* --- reading them ----------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
-/* The figures as they are now; false: a prediction hides one of them. */
+/* Sums the current values of the metrics. Returns false if a prediction hides one of them. */
 static bool read_now(const struct look *look, const struct part *part, const char *metrics,
                      struct track *track)
 {
@@ -251,7 +254,7 @@ bool track_at(const struct track *track, uint32_t sample, int64_t *value)
     *value = chart->samples[sample];
     if (!track->grows || *value < 0)
         return *value >= 0;
-    int64_t grown = *value - chart->samples[sample - 1]; /* less: its process began anew */
+    int64_t grown = *value - chart->samples[sample - 1]; /* Negative if its process restarted. */
     *value = grown > 0 ? grown * (int64_t)SECOND_NS / (int64_t)chart->step_ns : 0;
     return true;
 }

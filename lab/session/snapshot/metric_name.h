@@ -1,4 +1,4 @@
-/* A metric's name taken apart, so that no caller has to search its text. */
+/* Parses a metric's name into its parts, so that no caller has to search its text. */
 #ifndef LAB_SESSION_SNAPSHOT_METRIC_NAME_H
 #define LAB_SESSION_SNAPSHOT_METRIC_NAME_H
 

@@ -14,7 +14,7 @@ struct look_processes {
         uint32_t id;
         struct process_view view;
     } list[LOOK_MAX_PROCESSES];
-    /* The first server's open connections, each of which keeps its place. */
+    /* The first server's open connections, each of which keeps its index. */
     struct pool_line_sight connections[LOOK_MAX_CONNECTIONS];
 };
 

@@ -16,7 +16,7 @@
 
 _Static_assert(CODE_LINES == ROUTE_LINES_MAX, "a listing holds a whole route");
 
-/* --- Who runs a route ------------------------------------------------------------------------- */
+/* --- The processes that run a route ----------------------------------------------------------- */
 
 static uint32_t served_by(const struct world *world, uint32_t id, uint32_t routes[ROUTES_MAX])
 {

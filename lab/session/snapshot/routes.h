@@ -44,7 +44,7 @@ struct code_listing {
 struct code_fact {
     enum { FACT_VALUE, FACT_ROWS, FACT_KEY, FACT_KEYS, FACT_QUEUE } kind;
     char name[NAME_BYTES];
-    uint32_t keeper; /* The database, store or broker. */
+    uint32_t keeper; /* The database, Redis server or broker that holds it. */
     int64_t value;
     int64_t initial; /* The value that a FACT_VALUE started with. */
     bool known, hidden;

@@ -270,7 +270,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
 
 #define FIELD(name) (1u << STATUS_##name)
 
-/* The metrics of clients and stores that say the same as a field. */
+/* The metrics that reveal the same information as a field. */
 static const struct {
     const char *metric;
     unsigned fields;

@@ -1,9 +1,10 @@
 /*
  * The status of a system: LOST, FAILED, LATENCY p99, THROUGHPUT and CAPACITY, with their history.
  *
- * A `struct look` carries both: look_take fills `look->status`, and metric_history_sample,
- * metric_history_back and metric_history_copy maintain `look->tracks.status`.  Without a look, call
- * status_history_sample from the session's `sample` callback, at least once per simulated second.
+ * A snapshot (`struct look`) carries both: look_take fills `look->status`, and
+ * metric_history_sample, metric_history_rewind and metric_history_copy maintain
+ * `look->tracks.status`. Without a snapshot, call status_history_sample from the session's `sample`
+ * callback, at least once per simulated second.
  */
 #ifndef LAB_SESSION_SNAPSHOT_STATUS_H
 #define LAB_SESSION_SNAPSHOT_STATUS_H
@@ -46,7 +47,7 @@ enum status_unit {
 #define STATUS_BUSY_TIMES 64
 #define STATUS_RESOURCES  8
 
-/* What people call the owner of a resource: "shop", "Redis", "server a". */
+/* The display name of a resource's owner: "shop", "Redis", "server a". */
 struct status_owner {
     char in[LANGUAGES][NAME_BYTES / 2];
 };
@@ -64,11 +65,12 @@ struct system_status {
     int64_t values[STATUS_FIELDS];
     bool hidden[STATUS_FIELDS]; /* The field could give away the answer to an open guess. */
     int64_t offered;            /* new requests in the last second, without retries */
-    /* Between two samples, the clients' successful requests reached their total of one second ago
-     * at this time on a straight line.  Counters that follow those requests did so, too. */
+    /* The start of the last second's window, adjusted to the interpolated time at which the
+     * clients' successful requests reached their total of one second ago. Counters that follow
+     * those requests use the same time. */
     uint64_t window_start_ns;
     bool retrying, failing; /* Clients retried, or requests failed, in the last second. */
-    int64_t down_ns;        /* world.dark without its lag, for a counter that runs */
+    int64_t down_ns;        /* Downtime (world.dark) without its lag, for a live counter. */
     enum status_response response;
     enum status_unit lost_unit;
     uint32_t busiest; /* the component of CAPACITY; 0 if nothing runs */
@@ -77,7 +79,7 @@ struct system_status {
     struct status_owner owner;
     /* The busiest resource if pools and threads count as they are now, as in a paused picture. */
     struct status_peak instant;
-    bool instant_has_queue; /* It is full, and requests are waiting for it. */
+    bool instant_has_queue; /* That resource is saturated, and requests are waiting for it. */
     /* The busiest resources, starting with that of CAPACITY.  A component of 0 ends the list. */
     struct status_resource {
         uint32_t component;
@@ -124,7 +126,7 @@ const char *resource_name(enum resource_type type, enum language language);
 /* The same, but a pool says what it connects to, because a server may have several: "Redis pool".
  */
 const char *resource_label(enum resource_type type, unsigned peer_kind, enum language language);
-/* Sets `hidden` for the fields that rest on a metric, such as "cache.keys", that is hidden. */
+/* Sets `hidden` for the fields that depend on a hidden metric, such as "cache.keys". */
 void status_hide(struct system_status *status, struct world *world,
                  bool (*is_hidden)(void *user, const char *metric), void *user);
 

@@ -1,4 +1,7 @@
-/* CAPACITY: the busiest of the resources that the components report. */
+/*
+ * Computes the CAPACITY field, which is the utilization of the busiest resource that any component
+ * reports.
+ */
 #include "lab/session/snapshot/status.h"
 
 #include <stdlib.h>
@@ -35,7 +38,7 @@ static uint32_t *upstream_table(const struct world *world)
     return upstream;
 }
 
-/* The hops from a client.  A machine is as deep as its first process. */
+/* Returns the number of hops from a client. A machine has the depth of its first process. */
 static unsigned depth_of(const struct world *world, const uint32_t *upstream, uint32_t id)
 {
     unsigned depth = 0;
@@ -139,7 +142,7 @@ static bool is_only_one_of_its_kind(const struct world *world, uint32_t id)
     return count <= 1;
 }
 
-/* A machine with a single process is called by that process.  A Sentinel is too light to count. */
+/* A machine with a single process is named after that process. A Sentinel is too light to count. */
 static void name_owner(struct status_owner *to, const struct world *world, uint32_t id)
 {
     uint32_t hosted = 0, processes = 0;

@@ -21,7 +21,8 @@ static bool reserve(struct status_history *history, uint32_t count)
     return true;
 }
 
-/* Halves the older half, so that a long run needs bounded memory and its end stays exact. */
+/* Drops every other sample in the older half, so that a long run needs bounded memory and its
+ * end stays exact. */
 static void thin_out(struct status_history *history)
 {
     uint32_t kept = 0;

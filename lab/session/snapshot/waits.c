@@ -1,4 +1,7 @@
-/* Copies from a world who waits for what. */
+/*
+ * Copies health checks, partition assignments, alerts and queues from a world into the snapshot.
+ * See waits.h.
+ */
 #include "lab/session/snapshot/waits.h"
 
 #include <stdio.h>
@@ -6,7 +9,8 @@
 
 #include "sim/kafka/partition_view.h"
 
-/* Also one that is dead, or has no partitions now, belongs to the group that it names. */
+/* Collects a worker's partitions. The worker belongs to its configured group even if it is dead
+ * or has no partitions. */
 static void share_take(struct look_share *share, const struct world *world, uint32_t log,
                        uint32_t worker)
 {

@@ -1,7 +1,7 @@
 /*
- * Who waits for what, where no metric says it: a balancer's checks of each server, each worker's
- * share of a log, an alert on its way to the phone, and the line in front of a table.  A part of
- * the snapshot (look.h).
+ * The part of the snapshot (look.h) that describes waiting which no metric covers: a balancer's
+ * health checks, each worker's Kafka partitions and lag, the progress of an alert, and the queue
+ * for a table's locks.
  */
 #ifndef LAB_SESSION_SNAPSHOT_WAITS_H
 #define LAB_SESSION_SNAPSHOT_WAITS_H
@@ -11,29 +11,30 @@
 #include "sim/server/http/queue_view.h"
 #include "sim/sql/lock_view.h"
 
-#define WAITS_ROWS    16 /* further ones are left out */
+#define WAITS_ROWS    16 /* Further rows are omitted. */
 #define WAITS_RULES   5
 #define WAITS_SCRAPES 64
 
-/* The partitions that a group of readers has given to one worker. */
+/* The partitions that a consumer group has assigned to one worker. */
 struct look_share {
     uint32_t worker;
-    uint32_t group; /* 0: it has not read yet */
+    uint32_t group; /* 0 if the group has not consumed yet. */
     uint32_t partitions;
     uint64_t lag;
-    uint32_t unread; /* partitions of its group that no worker has now */
+    uint32_t unread; /* Partitions of its group that are currently unassigned. */
     uint64_t unread_lag;
-    uint64_t since_ns; /* of the oldest record that waits; TIME_NEVER: none does */
+    uint64_t since_ns; /* Time of the oldest waiting record, or TIME_NEVER if there is none. */
 };
 
-/* The alert that is nearest to calling somebody. */
+/* The alert that is closest to paging someone. */
 struct look_alert {
-    char name[NAME_BYTES]; /* "": there is none */
+    char name[NAME_BYTES]; /* Empty if there is no alert. */
     char expression[120];
     struct alert_view view;
     uint64_t for_ns;
-    uint64_t down_ns; /* when the first scrape failed of a part that is down; TIME_NEVER: none */
-    bool hidden;      /* a guess about its state is open */
+    /* Time of the first failed scrape of a component that is down, or TIME_NEVER. */
+    uint64_t down_ns;
+    bool hidden; /* A guess about its state is still open. */
 };
 
 struct look_rule {
@@ -49,11 +50,11 @@ struct look_waits {
     struct scraped scrapes[WAITS_SCRAPES]; /* The first server's latest `up`, oldest first. */
     struct look_rule rules[WAITS_RULES];   /* The first alerts that were defined. */
     uint32_t scrape_count, rule_count;
-    struct lock_line table;  /* of the first database in which somebody has a lock */
-    struct queue_view queue; /* of the first server */
+    struct lock_line table;  /* The lock queue of the first database in which a lock is held. */
+    struct queue_view queue; /* The first server's queue. */
 };
 
-/* `hidden` says whether a metric is; it may be NULL. */
+/* Fills in `waits`. `hidden` reports whether a metric is hidden, and may be NULL. */
 void look_waits_take(struct look_waits *waits, struct world *world,
                      bool (*hidden)(void *user, const char *metric), void *user);
 

@@ -1,9 +1,10 @@
-/* What a click means, cell by cell. */
+/* Records the click target of each canvas cell and looks it up. */
 #include "lab/tui/canvas/canvas.h"
 
 #include <string.h>
 
-/* FNV-1a: a cell has no room for a name.  Who reads the spot tries the names that there are. */
+/* Hashes a name with FNV-1a, because a cell has no room for the name. Code that handles a click
+ * compares the hashes of the known names. */
 static int32_t digest_of(const char *name)
 {
     uint32_t digest = 2166136261u;

@@ -1,4 +1,7 @@
-/* A terminal has no address, and its user reaches the files.  See host.h. */
+/*
+ * The terminal implementation of host.h. Most functions do nothing, because a terminal has no URL
+ * and its user can access files directly.
+ */
 #include "lab/tui/term/host.h"
 
 #include <stdlib.h>

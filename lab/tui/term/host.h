@@ -1,4 +1,7 @@
-/* Where the program runs: in a terminal, or in a page of a browser, which has its own host.c. */
+/*
+ * Abstracts the environment in which the program runs: a terminal, or a browser page, which has its
+ * own host.c.
+ */
 #ifndef LAB_TUI_TERM_HOST_H
 #define LAB_TUI_TERM_HOST_H
 
@@ -7,15 +10,15 @@
 #include "sim/engine/language.h"
 
 bool host_is_page(void);
-void host_link(const char *url);          /* the page's address changes to it */
-void host_copy(const char *text);         /* into the clipboard, where the host allows it */
-void host_mouse(bool selects);            /* a terminal keeps the mouse, to select text */
-void host_file_written(const char *path); /* the page offers the closed file as a download */
-void host_unsaved(bool unsaved);          /* the page asks before its tab is closed */
-/* The page picks a font that leaves the screen its columns, and speaks the same language. */
+void host_link(const char *url);  /* Sets the page's URL. */
+void host_copy(const char *text); /* Copies to the clipboard, if the host allows it. */
+void host_mouse(bool selects);    /* Leaves the mouse to the terminal, for selecting text. */
+void host_file_written(const char *path); /* The page offers the closed file as a download. */
+void host_unsaved(bool unsaved);          /* Makes the page ask before its tab is closed. */
+/* Lets the page choose a font that fits `min_columns` and switch to the same language. */
 void host_screen(int min_columns, enum language language);
-/* The page gets a frame's description. What is printed between the two calls is the frame's text.
- */
+/* Sends a frame's description to the page. Output printed between the two calls is the frame's
+ * text. */
 void host_state_begin(void);
 void host_state(const char *json);
 

@@ -1,10 +1,10 @@
-/* The palette. See palette.h. */
+/* Maps styles to terminal colors and detects the terminal's theme. See palette.h. */
 #include "lab/tui/term/palette.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { GREY = 8, WHITE = 7, BRIGHT = 8 }; /* of the 16 colors */
+enum { GREY = 8, WHITE = 7, BRIGHT = 8 }; /* Values in the 16-color palette. */
 
 static const struct color {
     short dark, light, of_16;

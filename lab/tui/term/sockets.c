@@ -1,5 +1,4 @@
-/* Connections of other programs on this computer.  See sockets.h; their ports are in
- * sockets_ports.c. */
+/* Manages the connections of sockets.h with epoll. The listening ports are in sockets_ports.c. */
 #include "lab/tui/term/sockets.h"
 
 #include <errno.h>
@@ -15,8 +14,8 @@
 
 #include "lab/tui/term/sockets_state.h"
 
-#define PIECE_BYTES (64u << 10) /* that are read of one connection in a turn */
-#define KEPT_BYTES  (64u << 10) /* memory that a connection without unread answers may keep */
+#define PIECE_BYTES (64u << 10) /* Maximum read per connection and iteration. */
+#define KEPT_BYTES  (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
 #define EVENTS      256
 
 static struct connection *connection_of(struct sockets *sockets, uint32_t number)
@@ -26,7 +25,7 @@ static struct connection *connection_of(struct sockets *sockets, uint32_t number
     return connection && connection->descriptor >= 0 ? connection : NULL;
 }
 
-/* --- watching --------------------------------------------------------------------------------- */
+/* --- Event registration ----------------------------------------------------------------------- */
 
 static void watch(struct sockets *sockets, uint32_t number)
 {
@@ -55,7 +54,7 @@ int sockets_descriptor(const struct sockets *sockets)
     return sockets->epoll;
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 static void forget(struct connection *connection)
 {
@@ -106,7 +105,7 @@ static void read_piece(struct sockets *sockets, uint32_t number)
     }
 }
 
-/* Hands over to the kernel what it takes. */
+/* Sends as much buffered data as the kernel accepts. */
 static void send_unsent(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
@@ -212,14 +211,14 @@ void sockets_reset(struct sockets *sockets, uint32_t number)
     struct connection *connection = connection_of(sockets, number);
     if (!connection)
         return;
-    if (connection->bytes > connection->sent) /* it was heard before */
+    if (connection->bytes > connection->sent) /* This data precedes the reset. */
         (void)!send(connection->descriptor, connection->unsent + connection->sent,
                     connection->bytes - connection->sent, MSG_NOSIGNAL);
     setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &now, sizeof now);
     forget(connection);
 }
 
-/* --- all of them ------------------------------------------------------------------------------ */
+/* --- Event loop and lifecycle ----------------------------------------------------------------- */
 
 void sockets_turn(struct sockets *sockets)
 {
@@ -228,19 +227,19 @@ void sockets_turn(struct sockets *sockets)
     for (int i = 0; i < count; i++) {
         uint32_t who = events[i].data.u32;
         if (who == TIMER)
-            sockets->wakes_ns = 0; /* not read: setting it again empties it, too */
+            sockets->wakes_ns = 0; /* No read is needed, because rearming clears the timer. */
         else if (who >= FIRST_PORT)
             sockets_accept(sockets, who - FIRST_PORT);
         else if (connection_of(sockets, who) && (events[i].events & EPOLLOUT))
             send_unsent(sockets, who);
         else if (connection_of(sockets, who) && connection_of(sockets, who)->ended)
-            gone(sockets, who); /* nobody reads there any more */
+            gone(sockets, who); /* The client no longer reads either. */
         else if (connection_of(sockets, who))
             read_piece(sockets, who);
     }
 }
 
-/* Many systems let a program open 1,024 descriptors, and more when it asks. */
+/* Raises the descriptor limit, because many systems default to 1,024 but allow more on request. */
 static void descriptors_ask(void)
 {
     struct rlimit limit;

@@ -1,9 +1,10 @@
 /*
- * Ports of this computer, at which other programs on it connect, say bytes and hear some.
+ * A non-blocking TCP server for other programs on this computer. It always listens on 127.0.0.1,
+ * which cannot be changed.
  *
- * They listen at 127.0.0.1, and there is no way to have it otherwise.  Nothing here waits: who
- * waits watches sockets_descriptor, then lets sockets_turn read, and after that sockets_flush write
- * the answers of the whole turn.  Connections have numbers from 1, the lowest that is free.
+ * No call blocks. The caller watches sockets_descriptor, calls sockets_turn to read, and then calls
+ * sockets_flush to write the responses of the whole iteration. Each connection gets the lowest free
+ * number, starting at 1.
  */
 #ifndef LAB_TUI_TERM_SOCKETS_H
 #define LAB_TUI_TERM_SOCKETS_H
@@ -12,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define SOCKETS_MAX 1000u /* connections */
+#define SOCKETS_MAX 1000u /* Maximum number of connections. */
 #define PORTS_MAX   64u
 
 struct sockets;
@@ -20,65 +21,73 @@ struct sockets;
 /* Called by sockets_turn and sockets_flush. */
 struct sockets_callbacks {
     void *user;
-    void (*opened)(void *user, uint32_t number, uint32_t port); /* the place of its port */
+    void (*opened)(void *user, uint32_t number, uint32_t port); /* `port` is the port's index. */
     void (*said)(void *user, uint32_t number, const char *at, size_t bytes);
-    /* It says no more.  `gone`: it hears nothing either, and its number is free again; else it does
-     * until sockets_finish or sockets_reset. */
+    /* The client has stopped sending. With `gone`, it no longer receives either and its number
+     * is free again. Otherwise it can receive until sockets_finish or sockets_reset. */
     void (*ended)(void *user, uint32_t number, bool gone);
-    /* It does not read, and the kernel takes no more for it; later: it does again. */
+    /* Called with true when the client has stopped reading and the kernel's buffer is full, and
+     * with false when it reads again. */
     void (*rests)(void *user, uint32_t number, bool rests);
 };
 
-/* False on a Mac and in a page: help and screens then offer no `serve`. */
+/* Returns false on macOS and in the browser, where the help and the screens do not offer
+ * `serve`. */
 bool sockets_exist(void);
 
-struct sockets *sockets_open(const struct sockets_callbacks *callbacks); /* NULL: errno */
-void sockets_close(struct sockets *sockets); /* open connections are reset */
+/* Returns NULL and sets errno on failure. */
+struct sockets *sockets_open(const struct sockets_callbacks *callbacks);
+void sockets_close(struct sockets *sockets); /* Resets the open connections. */
 
-/* Readable when sockets_turn has something to do, or the time of sockets_wake has come. */
+/* Returns a descriptor that is readable when sockets_turn has work or the time set by
+ * sockets_wake has come. */
 int sockets_descriptor(const struct sockets *sockets);
-/* By the monotonic clock.  Call it after each turn: a time that has come keeps the descriptor
- * readable. */
+/* Sets the next wakeup on the monotonic clock. Call it after each sockets_turn, because an
+ * expired time keeps the descriptor readable. */
 void sockets_wake(struct sockets *sockets, uint64_t wall_ns);
 void sockets_turn(struct sockets *sockets);
 void sockets_flush(struct sockets *sockets);
 
-/* --- ports ------------------------------------------------------------------------------------ */
+/* --- Ports ------------------------------------------------------------------------------------ */
 
-/* What somebody finds who connects now. */
+/* How a port responds to a new connection. */
 enum port_state {
     PORT_REFUSES,
     PORT_OPEN,
-    PORT_SILENT /* no answer at all, as of a machine without power */
+    PORT_SILENT /* No response, like a machine without power. */
 };
-/* Takes a port, which refuses at first.  False: it is taken already (errno). */
+/* Binds a port, which refuses connections at first. Returns false and sets errno on failure, for
+ * example if the port is in use. */
 bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port);
-/* False: another program took the port while it refused; it still does. */
+/* Changes a port's state. Returns false if another program took the port while it was refusing,
+ * in which case the state does not change. */
 bool sockets_set_port(struct sockets *sockets, uint32_t place, enum port_state state);
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 void sockets_say(struct sockets *sockets, uint32_t number, const char *at, size_t bytes);
-void sockets_hear(struct sockets *sockets, uint32_t number, bool hears); /* false: it has to wait */
-void sockets_finish(struct sockets *sockets, uint32_t number); /* closed behind what was said */
+void sockets_hear(struct sockets *sockets, uint32_t number, bool hears); /* False pauses reading. */
+/* Closes after the queued data has been sent. */
+void sockets_finish(struct sockets *sockets, uint32_t number);
 void sockets_reset(struct sockets *sockets, uint32_t number);
 
-/* --- the app's end of a connection: sockets_peers_linux.c --------------------------------------
- */
+/* --- The app's end of a connection (sockets_peers_linux.c) ------------------------------------ */
 
 enum peer_keepalive {
-    PEER_UNSEEN, /* its socket is not in this computer's table: a container, for example */
+    /* The socket is not in this computer's table, for example because it is in a container. */
+    PEER_UNSEEN,
     PEER_NO_KEEPALIVE,
     PEER_KEEPALIVE
 };
 struct peer {
-    uint32_t number; /* the caller sets it */
+    uint32_t number; /* Set by the caller. */
     enum peer_keepalive keepalive;
-    uint64_t timer_ns; /* until its keepalive timer ends */
+    uint64_t timer_ns; /* Time until its keepalive timer expires. */
 };
-/* Reads the kernel's tables once for all of them. */
+/* Fills in all peers with a single pass over the kernel's tables. */
 void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count);
-/* Segments that came from the app.  On a silent connection each new one is a keepalive probe. */
+/* Returns the number of TCP segments received from the app. On an idle connection, each new one
+ * is a keepalive probe. */
 uint32_t sockets_segments(struct sockets *sockets, uint32_t number);
 
 #endif

@@ -1,5 +1,8 @@
-/* In place of sockets.c and sockets_ports.c where there is no epoll: on a Mac and in a page.  No
- * sockets open, so nothing calls the functions that take them. */
+/*
+ * Stubs that replace sockets.c and sockets_ports.c on platforms without epoll (macOS and the
+ * browser). sockets_open always fails, so the functions that need an open instance are never
+ * called.
+ */
 #include "lab/tui/term/sockets.h"
 
 #include <errno.h>

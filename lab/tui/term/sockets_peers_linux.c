@@ -1,4 +1,4 @@
-/* The app's end of a connection, as /proc/net/tcp and tcp6 show it.  See sockets.h. */
+/* Reads the keepalive state of the app's sockets from /proc/net/tcp and tcp6. See sockets.h. */
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 #define ESTABLISHED     1u
 #define TIMER_KEEPALIVE 2u
 
-/* A socket as the table names it: the app's own end comes first. */
+/* Identifies a socket as the table does, with the app's own end first. */
 struct ends {
     uint32_t address;
     uint16_t port, other_port;
@@ -45,8 +45,9 @@ static bool ends_of(int descriptor, struct ends *ends)
     return true;
 }
 
-/* "7: 0100007F:D2F0 0100007F:3FFB 01 00000000:00000000 02:00000B54 ...", all hexadecimal.  Of an
- * IPv6 address, which is a mapped one with Java, the last eight digits count. */
+/* The fields of a row such as "7: 0100007F:D2F0 0100007F:3FFB 01 00000000:00000000 02:00000B54
+ * ...", all in hexadecimal. Only the last eight digits of an IPv6 address are used, because Java
+ * uses IPv4-mapped addresses. */
 enum { ROW, ADDRESS, PORT, OTHER, OTHER_PORT, STATE, UNSENT, UNREAD, TIMER_KIND, TICKS, FIELDS };
 
 static bool row_read(const char *row, uint32_t fields[FIELDS])

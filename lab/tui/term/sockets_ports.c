@@ -1,4 +1,7 @@
-/* The ports of sockets.h: open, refusing, or as silent as a machine without power. */
+/*
+ * Implements the listening ports of sockets.h, which can be open, refusing, or silent like a
+ * machine without power.
+ */
 #include <errno.h>
 #include <netinet/in.h>
 #include <sys/epoll.h>
@@ -7,7 +10,7 @@
 
 #include "lab/tui/term/sockets_state.h"
 
-#define QUEUE       511 /* tcp-backlog of Redis */
+#define QUEUE       511 /* Redis's tcp-backlog. */
 #define A_TURN_MOST 64
 
 static struct sockaddr_in address_of(uint16_t port)
@@ -23,8 +26,8 @@ bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
     int descriptor = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (descriptor < 0)
         return false;
-    /* Connections of an earlier run may still wait for their end.  Who listens there is found only
-     * by listening. */
+    /* Connections from an earlier run may still be closing. With SO_REUSEADDR, a conflict may
+     * show only in listen(). */
     setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (bind(descriptor, (struct sockaddr *)&address, sizeof address) != 0 ||
         listen(descriptor, QUEUE) != 0) {
@@ -38,8 +41,9 @@ bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
     return true;
 }
 
-/* Linux sends no answer to a SYN when the queue is full: it is made as short as can be, and a
- * connection of our own fills it.  Who connected before is let in. */
+/* Makes a port silent. Linux does not answer a SYN when the accept queue is full, so this
+ * minimizes the backlog and fills it with a connection of our own. Pending connections are
+ * accepted first. */
 static void fall_silent(struct sockets *sockets, uint32_t place)
 {
     struct port *port = &sockets->ports[place];
@@ -54,7 +58,7 @@ static void fall_silent(struct sockets *sockets, uint32_t place)
         (void)!connect(port->filler, (struct sockaddr *)&address, sizeof address);
 }
 
-/* Takes our own connection out of the queue again. */
+/* Removes our own connection from the accept queue. */
 static void empty_queue(struct port *port)
 {
     int descriptor;
@@ -66,7 +70,7 @@ static void empty_queue(struct port *port)
     port->filler = -1;
 }
 
-/* A port that listens no more stays taken, and refuses. */
+/* Stops listening. The port stays bound and refuses connections. */
 static void refuse(struct sockets *sockets, struct port *port)
 {
     epoll_ctl(sockets->epoll, EPOLL_CTL_DEL, port->descriptor, NULL);

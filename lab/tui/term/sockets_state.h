@@ -1,28 +1,28 @@
-/* Inside of the sockets: what connections and ports share. */
+/* State shared by the connection and port code behind sockets.h. */
 #ifndef LAB_TUI_TERM_SOCKETS_STATE_H
 #define LAB_TUI_TERM_SOCKETS_STATE_H
 
 #include "lab/tui/term/sockets.h"
 
-/* What epoll says happened: a connection's number, or */
+/* An epoll tag is a connection's number, TIMER, or FIRST_PORT plus a port's index. */
 #define TIMER      (SOCKETS_MAX + 1)
 #define FIRST_PORT (SOCKETS_MAX + 2)
 
 struct connection {
-    int descriptor; /* -1: none */
+    int descriptor; /* -1 if the slot is unused. */
     uint32_t watched;
-    char *unsent; /* from `sent` on, up to `bytes` */
+    char *unsent; /* The unsent data is the range from `sent` to `bytes`. */
     size_t sent, bytes, room;
-    bool listed;    /* it has answers of this turn */
-    bool rests;     /* the kernel took only a part */
-    bool held;      /* nothing is read of it */
-    bool ended;     /* it said its last word */
-    bool finishing; /* closed when all was sent */
+    bool listed;    /* Has data queued in this iteration. */
+    bool rests;     /* The kernel accepted only part of the data. */
+    bool held;      /* Reading is paused. */
+    bool ended;     /* No more input will be read. */
+    bool finishing; /* Close once all data has been sent. */
 };
 
 struct port {
-    int descriptor; /* -1: none */
-    int filler;     /* our own connection in its queue, -1 none */
+    int descriptor; /* -1 if the slot is unused. */
+    int filler;     /* Our own connection in the accept queue, or -1. */
     enum port_state state;
 };
 

@@ -1,4 +1,4 @@
-/* The streams of sockets_streams.h, on epoll. */
+/* Implements sockets_streams.h with epoll. */
 #include "lab/tui/term/sockets_streams.h"
 
 #include <errno.h>
@@ -35,7 +35,7 @@ bool streams_open(struct streams *streams)
 {
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit) ==
-        0) { /* 1,024 are the rule, and a relay needs two each */
+        0) { /* The default is usually 1,024, and each proxied connection needs two. */
         limit.rlim_cur = limit.rlim_max;
         setrlimit(RLIMIT_NOFILE, &limit);
     }
@@ -79,7 +79,7 @@ int streams_events(struct streams *streams, struct stream_event events[STREAM_EV
     return count;
 }
 
-/* --- ports ------------------------------------------------------------------------------------ */
+/* --- Ports ------------------------------------------------------------------------------------ */
 
 static struct sockaddr_in address_of(uint32_t host, uint16_t port)
 {
@@ -105,7 +105,8 @@ bool stream_port_open(struct streams *streams, struct stream_port *port, uint16_
     return false;
 }
 
-/* Linux answers no SYN while the queue is full: a connection of our own fills the shortest one. */
+/* Linux does not answer a SYN while the accept queue is full, so this fills the minimal queue
+ * with a connection of our own. */
 static void fill_queue(struct stream_port *port)
 {
     struct sockaddr_in address = address_of(1, port->number);
@@ -125,7 +126,7 @@ bool stream_port_set(struct streams *streams, struct stream_port *port, enum por
     if (port->state == PORT_OPEN)
         epoll_ctl(streams->descriptor, EPOLL_CTL_DEL, port->descriptor, NULL);
     if (state == PORT_REFUSES || (port->filler >= 0 && !stream_is_connected(port->filler)))
-        release(&port->filler); /* else stream_accept finds it in the queue */
+        release(&port->filler); /* Otherwise stream_accept finds it in the queue. */
     if (state == PORT_REFUSES)
         shutdown(port->descriptor, SHUT_RD);
     else if (state == PORT_SILENT)
@@ -142,7 +143,7 @@ void stream_port_close(struct stream_port *port)
     release(&port->descriptor);
 }
 
-/* --- streams ---------------------------------------------------------------------------------- */
+/* --- Streams ---------------------------------------------------------------------------------- */
 
 static int adopt(struct streams *streams, int stream, uint32_t tag)
 {
@@ -154,7 +155,8 @@ static int adopt(struct streams *streams, int stream, uint32_t tag)
     return STREAM_NO_ROOM;
 }
 
-/* A connection that stayed in the queue would wake the loop for ever. */
+/* Uses the spare descriptor to accept and reset a connection, which would otherwise stay in the
+ * queue and wake the loop forever. */
 static int turn_away(struct streams *streams, const struct stream_port *port)
 {
     release(&streams->spare);
@@ -198,13 +200,14 @@ int stream_connect(struct streams *streams, const struct loopback *to, uint32_t 
     return STREAM_BROKEN;
 }
 
-/* TCP connects a socket to itself when it draws the port of a server that is down. */
+/* A socket can connect to itself if its ephemeral port equals the port of a server that is down,
+ * so that case is excluded. */
 bool stream_is_connected(int stream)
 {
     struct sockaddr_storage own = {0}, peer = {0};
     socklen_t own_bytes = sizeof own, bytes = sizeof peer;
     if (getpeername(stream, (struct sockaddr *)&peer, &bytes) != 0) {
-        char byte; /* the server may have accepted, answered and closed by now */
+        char byte; /* The server may already have accepted, responded and closed. */
         return recv(stream, &byte, 1, MSG_PEEK) > 0;
     }
     return getsockname(stream, (struct sockaddr *)&own, &own_bytes) == 0 &&

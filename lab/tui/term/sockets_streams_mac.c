@@ -1,4 +1,7 @@
-/* In place of sockets_streams_linux.c: no streams open, so nothing calls the other functions. */
+/*
+ * Stubs that replace sockets_streams_linux.c. streams_open always fails, so the other functions are
+ * never called.
+ */
 #include "lab/tui/term/sockets_streams.h"
 
 #include <errno.h>

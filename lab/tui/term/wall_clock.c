@@ -1,4 +1,4 @@
-/* The clocks of this computer.  See wall_clock.h. */
+/* Reads the real (not simulated) clocks. See wall_clock.h. */
 #include "lab/tui/term/wall_clock.h"
 
 #include <time.h>

@@ -1,10 +1,10 @@
-/* The clocks of this computer. */
+/* Reads the real (not simulated) clocks. */
 #ifndef LAB_TUI_TERM_WALL_CLOCK_H
 #define LAB_TUI_TERM_WALL_CLOCK_H
 
 #include <stdint.h>
 
-uint64_t wall_ns(void); /* only goes on: for how long things take */
-uint64_t wall_ms(void); /* since 1970: the date */
+uint64_t wall_ns(void); /* Monotonic time, for measuring durations. */
+uint64_t wall_ms(void); /* Calendar time in milliseconds since 1970. */
 
 #endif

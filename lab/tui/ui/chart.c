@@ -54,7 +54,7 @@ void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language lang
                    language);
 }
 
-/* --- ticks and markers ------------------------------------------------------------------------ */
+/* --- Ticks and markers ------------------------------------------------------------------------ */
 
 /* Centers a label on its tick unless it would touch the one before or pass `end`, and returns the
  * first column that the next label may use. */
@@ -95,7 +95,8 @@ enum { LONG_RIGHT, LONG_LEFT, SHORT_RIGHT, SHORT_LEFT, UNLABELLED, PLACEMENTS };
 struct placed_marker {
     const struct ui_marker *marker;
     int column, placement;
-    int score[PLACEMENTS], previous[PLACEMENTS]; /* Of the best layout up to here; -1: none. */
+    /* The score and predecessor of the best layout so far, or a score of -1 if there is none. */
+    int score[PLACEMENTS], previous[PLACEMENTS];
 };
 
 static const char *placement_label(const struct placed_marker *placed, int placement)
@@ -218,7 +219,7 @@ static bool draw_markers(struct canvas *canvas, int row, const struct axis *axis
     return complete;
 }
 
-/* --- series ----------------------------------------------------------------------------------- */
+/* --- Series ----------------------------------------------------------------------------------- */
 
 int ui_column_sample(const struct ui_series *series, int column, int columns)
 {
@@ -444,7 +445,7 @@ void ui_chart_time_labels(struct canvas *canvas, struct rect bars, const struct 
     time_ticks(canvas, bars.row + bars.rows + 1, &axis, 4, chart->language);
 }
 
-/* --- the timeline and the guess bar ----------------------------------------------------------- */
+/* --- The timeline and the guess bar ----------------------------------------------------------- */
 
 static int count_required_labels(const struct ui_timeline *timeline, const struct axis *axis,
                                  struct rect area, int count)

@@ -23,7 +23,7 @@ struct ui_series {
     const uint8_t *styles; /* Optional: a style for each sample. */
     bool low_is_worse;     /* As for throughput. */
 };
-/* Returns the index of the worst sample in one of so many columns, or -1. */
+/* Returns the index of the worst sample in `column` of `columns`, or -1. */
 int ui_column_sample(const struct ui_series *series, int column, int columns);
 void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
                   const struct ui_series *series);
@@ -36,7 +36,7 @@ void ui_area_chart(struct canvas *canvas, struct rect area, const struct ui_seri
 struct ui_marker {
     int64_t at; /* A time in ns, or a value on the guess bar. */
     const char *label, *short_label;
-    enum style style; /* Of the triangle, and the default of its label. */
+    enum style style; /* The style of the triangle, and the default for its label. */
 };
 
 /* A period of time.  However short it is, it gets a column. */
@@ -46,12 +46,13 @@ struct ui_span {
 };
 
 struct ui_chart {
-    struct ui_series series; /* Its max is rounded up for the gridlines, or else found. */
+    /* Its max is rounded up for the gridlines, or computed if it is not set. */
+    struct ui_series series;
     uint64_t start_ns, end_ns;
     const struct ui_marker *markers;
     int marker_count;
     struct ui_span bracket;    /* It goes above the tallest bar, if a row is free there. */
-    const char *bracket_label; /* NULL: there is no bracket. */
+    const char *bracket_label; /* NULL if there is no bracket. */
     /* Optional: the column at this time shows this value instead of its worst sample. */
     struct {
         uint64_t time_ns;

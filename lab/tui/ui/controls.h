@@ -54,11 +54,12 @@ void ui_scrollbar(struct canvas *canvas, int row, int column, int rows, int firs
 int ui_digits(struct canvas *canvas, int row, int column, enum style style, const char *number);
 int ui_digits_width(const char *number);
 
-/* A grey well.  With three rows it echoes a number in large digits, if they fit. */
+/* A text field with a grey background. With three rows, it shows a number in large digits if
+ * they fit. */
 struct ui_field {
     const char *text, *placeholder, *unit;
-    const char *name; /* Whose field it is, in a group. */
-    bool focused;     /* It has the cursor, after its text. */
+    const char *name; /* The name of the field's owner, in a group. */
+    bool focused;     /* The field has the cursor, after its text. */
     bool padded;
 };
 void ui_field(struct canvas *canvas, struct rect area, const struct ui_field *field);

@@ -269,7 +269,7 @@ static int drop_nodes(struct ui_node *nodes, int count, int columns)
     }
 }
 
-/* Hands out columns one at a time, so that all entries approach their wishes evenly. */
+/* Distributes columns one at a time, so that all entries approach their preferred widths evenly. */
 static int grow(int *widths, const int *wishes, int count, int spare)
 {
     for (int before = -1; spare > 0 && spare != before;) {
@@ -321,7 +321,7 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
             ui_max(node->columns, content + 2 * canvas->large);
     }
     spare -= widths_fix(nodes, count, spare, widths, wishes);
-    for (; spare < 0; spare++) { /* The widest box gives way, and loses its longest lines. */
+    for (; spare < 0; spare++) { /* The widest box shrinks and loses its longest lines. */
         int widest = 1;
         for (int i = 1; i < 2 * count; i += 2)
             widest = widths[i] > widths[widest] ? i : widest;

@@ -1,4 +1,4 @@
-/* The parts of a system's picture: boxes, dots, wires and meters, and a row of connected boxes. */
+/* Widgets for drawing a system: boxes, dots, wires and meters, and a row of connected boxes. */
 #ifndef LAB_TUI_UI_DIAGRAM_H
 #define LAB_TUI_UI_DIAGRAM_H
 
@@ -39,7 +39,7 @@ enum ui_wire_state { WIRE_STILL, WIRE_FLOWING, WIRE_WAITING, WIRE_FAILING, WIRE_
 struct ui_wire {
     enum ui_wire_state state;
     bool leftward;
-    unsigned beat;             /* The dots move with it. */
+    unsigned beat;             /* The animation step, which moves the dots. */
     const char *above, *below; /* A label that does not fit is left out. */
 };
 void ui_wire(struct canvas *canvas, int row, int column, int columns, const struct ui_wire *wire);
@@ -59,10 +59,10 @@ struct ui_box {
     enum ui_topic topics[UI_BOX_LINES];
     struct ui_meter meter; /* Drawn if it has a total. */
     struct ui_dots dots;   /* Drawn if it has a capacity. */
-    const char *name,
-        *component; /* What a callout may call it (picture_regions.h); either may be NULL. */
-    /* The widths that its short and its full lines need.  ui_chain measures them unless they are
-     * set, so a copy of another box's gives this one the same place. */
+    /* The names by which a callout can refer to it (picture_regions.h). Either may be NULL. */
+    const char *name, *component;
+    /* The widths that its short and its full lines need. ui_chain measures them unless they are
+     * set, so copying them from another box gives this one the same position. */
     int min_columns, full_columns;
 };
 /* Returns the free rows below its content.  A line that does not fit is left out, never cut. */

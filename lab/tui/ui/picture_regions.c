@@ -1,4 +1,4 @@
-/* Records where the named parts of a picture were drawn. */
+/* Records where the named regions of a picture were drawn. */
 #include "lab/tui/ui/picture_regions.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
- * A record of where the named parts of a picture were drawn.  While a canvas has one, the widgets
- * of diagram.h add to it, so that a screen can point at a part without knowing the picture's
- * layout.
- * Boxes then have no legend for their dots, unless `keeps_legends` is set.
+ * Records where the named regions (`ui_part`) of a picture were drawn. While a canvas has such a
+ * record, the widgets of diagram.h add to it, so that a screen can point at a region without
+ * knowing the picture's layout. Boxes then have no legend for their dots, unless `keeps_legends` is
+ * set.
  */
 #ifndef LAB_TUI_UI_PICTURE_REGIONS_H
 #define LAB_TUI_UI_PICTURE_REGIONS_H
@@ -13,14 +13,14 @@
 
 struct ui_part {
     struct rect area; /* On the outermost canvas. */
-    /* Its strings belong to the picture.  A part that is not a box has only its two names. */
+    /* Its strings belong to the picture. A region that is not a box has only its two names. */
     struct ui_box box;
     bool is_box;
-    unsigned group; /* The record's `group` when the part was drawn. */
+    unsigned group; /* The record's `group` when the region was drawn. */
 };
 
 struct ui_parts {
-    struct ui_part list[UI_MAX_PARTS]; /* Further parts are not recorded. */
+    struct ui_part list[UI_MAX_PARTS]; /* Further regions are not recorded. */
     int count;
     unsigned group;
     bool keeps_legends;

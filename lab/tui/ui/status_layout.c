@@ -1,7 +1,7 @@
-/* See status_layout.h. */
+/* Lays out and draws status bars. See status_layout.h. */
 #include "lab/tui/ui/status_layout.h"
 
-/* A field that is left out takes nothing, and any other takes its gap as well. */
+/* Returns a field's width including its gap, or 0 if the field is omitted. */
 static int width_with_gap(const struct ui_band_column *field, bool one_row)
 {
     int label = ui_width(field->label);
@@ -20,7 +20,7 @@ struct ui_band_layout ui_band_lay_out(const struct ui_band_form *forms, int coun
         wider.label = form->label && (field->label || form->room) ? form->label : field->label;
         wider.room = ui_max(field->room, form->room);
         int added = width_with_gap(&wider, one_row) - width_with_gap(field, one_row);
-        /* A value has lengths in between, so it can use whatever is left. */
+        /* A value can have any width, so it can use whatever space is left. */
         if (!form->label && added > spare) {
             wider.room -= added - spare;
             added = spare;

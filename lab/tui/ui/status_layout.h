@@ -1,4 +1,7 @@
-/* The layout rule of every status bar, and a bar for figures that are not those of a world. */
+/*
+ * The layout algorithm of every status bar, and a generic bar for values that do not come from a
+ * world.
+ */
 #ifndef LAB_TUI_UI_STATUS_LAYOUT_H
 #define LAB_TUI_UI_STATUS_LAYOUT_H
 
@@ -16,27 +19,29 @@ struct ui_band_form {
 };
 
 struct ui_band_layout {
-    bool one_row; /* A value follows its label, instead of standing below it. */
+    bool one_row; /* A value follows its label instead of appearing below it. */
     struct ui_band_column {
-        const char *label; /* NULL if the field is left out. */
-        int column;        /* From the start of the bar. */
-        int columns;       /* Of the label and the value, without the gap. */
+        const char *label; /* NULL if the field is omitted. */
+        int column;        /* Offset from the start of the bar. */
+        int columns;       /* Width of the label and the value, without the gap. */
         int room;
     } fields[UI_BAND_FIELDS];
 };
 
-/* Applies the forms that fit into `columns`, in the order of their priority. The fields stand in
- * the order of their numbers. No value is measured, so no column moves while a number runs. */
+/* Applies the forms that fit into `columns`, in order of priority. The fields appear in the
+ * order of their numbers. Values are not measured, so columns do not move while a number
+ * changes. */
 struct ui_band_layout ui_band_lay_out(const struct ui_band_form *forms, int count, int columns,
                                       bool one_row);
 
 struct ui_band_field {
     const char *label, *value;
-    const char *detail; /* It follows the value if it fits, and brings its own space. */
-    enum style style;   /* Of the value; plain by default. */
+    const char *detail; /* Follows the value if it fits, and must include its own leading space. */
+    enum style style;   /* The value's style, which is plain by default. */
     int columns;        /* The room for its value and the gap. */
 };
-/* Takes its rows from the bottom of `body`: 4 from 120x40, else 2. */
+/* Draws the bar in the bottom rows of `body` and shrinks `body`. It takes 4 rows on screens of
+ * at least 120x40, and otherwise 2. */
 void ui_band(struct canvas *canvas, struct rect *body, const struct ui_band_field *fields,
              int count);
 

@@ -9,7 +9,7 @@
 #define UI_TABLE_ROWS    64
 
 struct ui_table {
-    const char *headings[UI_TABLE_COLUMNS]; /* The first NULL ends them. */
+    const char *headings[UI_TABLE_COLUMNS]; /* Terminated by the first NULL. */
     unsigned right;                         /* A bit for each right-aligned column. */
     unsigned optional; /* A bit for each column that a narrow table drops, the last one first. */
     bool selects;      /* The row `selected` is marked, and a click selects another. */
@@ -18,15 +18,16 @@ struct ui_table {
 
     struct rect area; /* These are set by ui_table_window. */
     int total, first, count;
-    const char *cells[UI_TABLE_ROWS][UI_TABLE_COLUMNS]; /* of the rows from `first` on */
+    /* The cells of the rows from `first` onward. */
+    const char *cells[UI_TABLE_ROWS][UI_TABLE_COLUMNS];
 };
 
 /* Decides which of `total` rows are visible: those from `first` on, or around the selection. */
 void ui_table_window(struct ui_table *table, const struct canvas *canvas, struct rect area,
                      int total, int first);
-/* Returns the row after it. */
+/* Draws the table and returns the row after it. */
 int ui_table(struct canvas *canvas, const struct ui_table *table);
-/* Counts the hidden rows of any list: "↑ 3 more   ↓ 40 more". */
+/* Draws the number of hidden rows of any list, as in "↑ 3 more ↓ 40 more". */
 void ui_hidden_rows(struct canvas *canvas, int row, int column, int above, int below,
                     enum language language);
 

@@ -51,8 +51,8 @@ static inline int ui_max(int a, int b)
 
 int ui_width(const char *text);
 
-/* Writes one line up to the column `limit` (0: the canvas's edge), and returns the column after it.
- * Text that does not fit leaves a flaw in the cell, which tests find. */
+/* Writes one line up to the column `limit` (or the canvas's edge if it is 0), and returns the
+ * column after it. If the text does not fit, the cell is marked as flawed, which tests detect. */
 int ui_text(struct canvas *canvas, int row, int column, int limit, enum style style,
             const char *text);
 int ui_printf(struct canvas *canvas, int row, int column, int limit, enum style style,

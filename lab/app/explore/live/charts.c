@@ -1,4 +1,4 @@
-/* See charts.h. */
+/* Computes the charts, figures and strips of a live row from its samples. See charts.h. */
 #include "lab/app/explore/live/charts.h"
 
 #include <assert.h>
@@ -281,8 +281,8 @@ void live_chart_append_figure(struct text *to, const struct live_chart *chart,
 
 /* --- Series ----------------------------------------------------------------------------------- */
 
-/* What was missing for a while but has come back was never lost, so a total counts only up to the
- * lowest of the later ones. */
+/* Data that was missing for a while but came back was never lost, so each total is capped at the
+ * lowest later total. */
 static void take_spike_series(struct status_series *to, const struct live_chart *chart,
                               const struct live_row *row, const struct live_axis *axis)
 {

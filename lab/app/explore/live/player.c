@@ -338,7 +338,7 @@ static struct live_row *find_lagging_row(const struct player *player, bool only_
     return NULL;
 }
 
-/* Returns true if the row rests on a tick. */
+/* Returns true if the row has stopped exactly on a tick. */
 static bool advance_player_row(struct player *player, struct live_row *row)
 {
     if (live_row_get_time_ns(row) > player->clock_ns)

@@ -146,7 +146,7 @@ static void update_unsettled_outcome(struct live_row *row)
     outcome->phase_number += begins_phase || outcome->is_concluded != was_concluded;
 }
 
-/* A condition that has lapsed stays so, because the caption would otherwise flicker with it. */
+/* A condition that has lapsed stays lapsed, because the caption would otherwise flicker with it. */
 static void record_lapsed_conditions(struct live_row *row)
 {
     struct live_outcome *outcome = &row->outcome;

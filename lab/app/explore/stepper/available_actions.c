@@ -65,7 +65,7 @@ bool stepper_has_challenge(const struct explore *explore)
     return stop && stop->is_challenge && !explore->position.has_won;
 }
 
-/* The table would tell how many orders win, so it waits for the tour's first challenge. */
+/* The table would reveal how many orders win, so it waits for the tour's first challenge. */
 bool stepper_shows_table(const struct explore *explore)
 {
     const struct explore_position *position = &explore->position;

@@ -64,8 +64,8 @@ static void build_execution_orders_table(struct orders_table *table, const struc
                           : table->share_start - 2;
 }
 
-/* A row that fits has a dot for each order. Where a dot stands for several orders, a kind that has
- * any order still gets a dot, so that a rare failure shows. */
+/* A row that fits has a dot for each order. When one dot represents several orders, every
+ * outcome that occurs still gets a dot, so that a rare failure is visible. */
 static void draw_execution_order_outcome_dots(const struct orders_table *table,
                                               struct canvas *canvas, int row,
                                               const struct order_counts *counts)

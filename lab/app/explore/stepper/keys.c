@@ -1,4 +1,4 @@
-/* The stepper's keys, buttons and clicks. */
+/* Handles the stepper's keys, buttons and clicks. */
 #include <string.h>
 
 #include "lab/app/code/editor.h"

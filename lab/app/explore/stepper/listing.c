@@ -1,4 +1,4 @@
-/* Marks each line of a request with what has become of it. See listing.h. */
+/* Marks each line of a request with its status and result. See listing.h. */
 #include "lab/app/explore/stepper/listing.h"
 
 #include <string.h>
@@ -19,7 +19,7 @@ static void append_step_return_value(struct text *to, const struct race_run *run
         return;
     }
     if (source->type == STEP_SET && !line->variable && !step->result) {
-        text_add(to, "null"); /* Redis replies so when NX finds the key. */
+        text_add(to, "null"); /* Redis returns null when NX finds the key. */
         return;
     }
     if (source->type == STEP_RETURN && !step->in_handler &&

@@ -29,7 +29,7 @@ enum line_mark { MARK_NONE, MARK_NEXT, MARK_WAITS, MARK_DONE, MARK_SKIPPED, MARK
 struct listed_line {
     char text[LISTING_TEXT_BYTES];
     enum line_mark mark;
-    unsigned step_number; /* Its place in a finished order, from 1, and otherwise 0. */
+    unsigned step_number; /* Its position in a finished order, from 1, and otherwise 0. */
     bool can_have_result;
     char result[LISTING_RESULT_BYTES], short_result[LISTING_RESULT_BYTES]; /* "n = 100" and "100" */
 };

@@ -98,7 +98,7 @@ static void add_sql_table_item(struct item_list *list, const struct route_step *
     }
 }
 
-/* A lock of the process has no state that can be read, so the finished steps tell its holders. */
+/* An in-process lock has no readable state, so its holders are derived from the finished steps. */
 static void append_local_lock_holders(struct text *to, const struct race_run *run, name_id lock)
 {
     for (int side = 0; side < RACE_SIDES; side++) {

@@ -1,4 +1,4 @@
-/* The stepper's sentences and labels. */
+/* Formats the stepper's sentences and labels. */
 #include <string.h>
 
 #include "lab/app/explore/stepper/stepper.h"

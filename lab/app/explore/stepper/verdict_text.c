@@ -1,4 +1,4 @@
-/* Says what a search has shown, what it tested and what it left out. */
+/* Describes a search's verdict, what it tested and what it left out. */
 #include <inttypes.h>
 #include <string.h>
 

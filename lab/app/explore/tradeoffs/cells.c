@@ -5,7 +5,7 @@
 
 #include "lab/session/snapshot/metric_name.h"
 
-/* A smaller difference is chance, and would name a winner that another seed does not. */
+/* A smaller difference is noise, and another seed could name a different winner. */
 #define TIE_PERCENT 2
 
 static int count_computed_options(const struct explore *explore)

@@ -13,7 +13,7 @@ struct tradeoffs_figure {
     char text[TRADEOFFS_FIGURE_BYTES];
     const char *note; /* May be NULL. */
     enum tradeoffs_rank rank;
-    bool is_best; /* Of its column, which does not make it good. */
+    bool is_best; /* It is the best in its column, which does not mean that it is good. */
 };
 
 /* It points into Explore's rows, so it is valid until other rows are requested. */

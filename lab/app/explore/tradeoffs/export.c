@@ -111,7 +111,7 @@ void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *re
     }
 }
 
-/* Without `settings` lines, the option's values may still have their real spellings. */
+/* Without `settings` lines, the option's values may still have their real configuration syntax. */
 static void append_own_settings(struct text *to, const struct experiment *experiment,
                                 const struct tradeoffs_option *option)
 {

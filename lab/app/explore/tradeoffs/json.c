@@ -1,4 +1,4 @@
-/* See json.h. */
+/* Writes a trade-off table as JSON and checks its claims. See json.h. */
 #include "lab/app/explore/tradeoffs/json.h"
 
 #include <stdlib.h>

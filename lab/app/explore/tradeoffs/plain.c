@@ -1,4 +1,4 @@
-/* What can be typed under a trade-off table in --plain. */
+/* Handles the commands that can be typed under a trade-off table in --plain. */
 #include <stdio.h>
 #include <string.h>
 

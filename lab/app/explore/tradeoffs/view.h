@@ -76,7 +76,8 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
 
-#define TRADEOFFS_BRACKET_COLUMNS 2 /* The cursor takes so many at each side of a figure. */
+/* The cursor takes this many columns on each side of a figure. */
+#define TRADEOFFS_BRACKET_COLUMNS 2
 int tradeoffs_measure_figure(const struct tradeoffs_figure *figure);
 /* Draws a figure that ends before the column `end`. */
 void tradeoffs_draw_figure(const struct tradeoffs_drawing *drawing, struct tradeoffs_cell cell,

@@ -142,7 +142,8 @@ static void add_quic_datagram(const struct stage *stage, struct captured_request
     bool is_data = datagram->type == DATAGRAM_DATA;
     if (is_data && !is_application_message_type(type))
         return;
-    /* Until the response has been sent, the client can only be repeating itself. */
+    /* Until the response has been sent, further packets from the client can only be
+     * retransmissions. */
     if (datagram->opener && (is_data || datagram->type == DATAGRAM_INITIAL) &&
         (!request || request->end_ns))
         request = begin_captured_request(requests, datagram->connection, datagram->time_ns);

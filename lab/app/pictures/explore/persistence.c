@@ -63,7 +63,7 @@ static int64_t read_metric_before_fault(const struct stage *stage, const struct 
     return before ? look_number(before, look_part(before, part->name), metric) : 0;
 }
 
-/* Adds the count and the dots of the writes that a volatile place has lost or still holds. */
+/* Adds the count and the dots of the writes that volatile storage has lost or still holds. */
 static void add_unsaved_writes_to_box(struct stage *stage, struct ui_box *box, int64_t lost,
                                       int64_t held)
 {
@@ -276,7 +276,7 @@ bool persistence_draw_memory(struct stage *stage, struct canvas *canvas)
     return true;
 }
 
-/* --- The way of a write through the AOF ------------------------------------------------------- */
+/* --- The path of a write through the AOF ------------------------------------------------------ */
 
 struct aof_layers {
     struct ui_box buffer, page_cache;

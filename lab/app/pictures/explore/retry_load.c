@@ -18,7 +18,7 @@ struct retry_load {
     const struct look *look;
     const struct part *client, *server;
     int64_t orders, retries, capacity; /* Per second. */
-    int64_t blocked;                   /* Those of the orders and retries that the breaker stops. */
+    int64_t blocked;                   /* The orders and retries that the breaker stops. */
     struct shape_pile queue, threads;
 };
 

@@ -21,7 +21,7 @@ struct request_queries {
     int count;
     int64_t trips;
     uint64_t time_ns;
-    int64_t pool_waits;               /* Of all routes. */
+    int64_t pool_waits;               /* Summed over all routes. */
     const struct code_listing *rival; /* The other route that holds the most connections. */
     int64_t rival_connections;
 };
@@ -100,7 +100,7 @@ static void draw_query_row(struct stage *stage, struct canvas *canvas, struct re
                              format_round_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
 }
 
-/* Fills the area in reading order, and returns how many round trips a dot stands for. */
+/* Fills the area in reading order, and returns how many round trips a dot represents. */
 static int64_t draw_round_trip_dots(struct canvas *canvas, struct rect area,
                                     const struct request_queries *queries)
 {
@@ -168,7 +168,7 @@ static void draw_database_box_and_wires(struct stage *stage, struct canvas *canv
     ui_wire(canvas, middle - 1, column, length, &wire);
     wire.leftward = true;
     ui_wire(canvas, middle + 1, column, length, &wire);
-    /* After a fault or beside another route, the mean includes waits that are no round trips. */
+    /* After a fault or beside another route, the mean includes waits that are not round trips. */
     if (trip_ns && !queries->pool_waits && !stage->before[0] && look->code.listing_count == 1)
         ui_center(canvas, middle, column, length, STYLE_TEXT,
                   format_round_trip_time(stage, trip_ns));

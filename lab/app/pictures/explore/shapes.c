@@ -1,4 +1,4 @@
-/* What the pictures of Explore share.  See shapes.h. */
+/* Helpers shared by the pictures of Explore. See shapes.h. */
 #include "lab/app/pictures/explore/shapes.h"
 
 #include "lab/tui/ui/chart.h"

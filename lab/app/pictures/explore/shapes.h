@@ -1,4 +1,6 @@
-/* What the pictures of Explore share: the state of a box, the client's box, and filled bars. */
+/*
+ * Helpers shared by the pictures of Explore: the state of a box, the client's box, and filled bars.
+ */
 #ifndef LAB_APP_PICTURES_EXPLORE_SHAPES_H
 #define LAB_APP_PICTURES_EXPLORE_SHAPES_H
 
@@ -21,8 +23,8 @@ const char *shape_format_failures(struct stage *stage, const struct part *client
 struct ui_wire shape_make_request_wire(struct stage *stage, const struct part *client,
                                        const struct part *server);
 
-/* Returns what a grid of dots stands for: the writes of the whole run, but of `max_ns` at most, so
- * that every value of a setting has the same scale.  It is doubled until it holds `amount`. */
+/* Returns the capacity of a grid of dots: the writes of the whole run, or of at most `max_ns`,
+ * so that every value of a setting has the same scale. It is doubled until it holds `amount`. */
 int64_t shape_compute_writes_in_full_dot_grid(const struct stage *stage, uint64_t max_ns,
                                               int64_t amount);
 
@@ -54,9 +56,9 @@ int shape_scale_amount(int64_t amount, int64_t total, int cells);
 struct shape_pile {
     int64_t count, abandoned;
     enum style style;
-    int64_t scale; /* The area has room for at least so many, so that piles can be compared. */
+    int64_t scale; /* The area has room for at least this many, so that piles can be compared. */
 };
-/* Stacks dots against the area's right edge, and returns how many requests a dot stands for. */
+/* Stacks dots against the area's right edge, and returns how many requests a dot represents. */
 int64_t shape_draw_pile(struct canvas *canvas, struct rect area, const struct shape_pile *pile);
 const char *shape_format_waiting(struct stage *stage, int64_t count); /* "17 waiting" */
 

@@ -92,7 +92,7 @@ static void draw_slot_range_node(struct stage *stage, struct canvas *canvas, str
         box.tag = SAY(UI_GOOD_BOLD("promoted"), UI_GOOD_BOLD("승격됨"));
     else if (is_master)
         box.tag = SAY(UI_TEXT("master"), UI_TEXT("마스터"));
-    else if (redis_has_role(look, node, "master")) /* It has not heard of the failover yet. */
+    else if (redis_has_role(look, node, "master")) /* It has not learned of the failover yet. */
         box.tag = SAY(UI_WARN("replaced"), UI_WARN("대체됨"));
     const char *keys = box.state ? ""
                                  : PRINT("%s keys", "키 %s개",

@@ -17,7 +17,7 @@ struct waterfall {
     struct endpoints ends;
     struct captured_requests requests;
     int expected;         /* This many requests will be drawn in the end. */
-    uint64_t axis_ns;     /* The time that the whole track stands for. */
+    uint64_t axis_ns;     /* The time that the whole track represents. */
     uint64_t total_ns;    /* It is 0 until the last response has arrived. */
     uint64_t previous_ns; /* The total before a setting was changed, or 0. */
     bool has_pauses;      /* Then each request's bars start at the left edge. */

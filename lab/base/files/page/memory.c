@@ -1,6 +1,7 @@
 /*
- * The memory of the web page. Its regions are paged (sim/engine/region_pages.h), and their pages
- * come from malloc. No browser says how much memory it allows, so only an allocation can tell.
+ * Implements memory.h for the web page. Its regions are paged (sim/engine/region_pages.h), and the
+ * pages come from malloc. Browsers do not report their memory limit, so the only test is to attempt
+ * an allocation.
  */
 #include "lab/base/files/memory.h"
 
@@ -9,7 +10,8 @@
 #include "lab/base/files/alloc.h"
 #include "sim/engine/world.h"
 
-/* A world stops growing while this much is left, so that the lab can still draw and save. */
+/* A simulation stops growing when only this much is left, so that the lab can still draw and
+ * save. */
 #define HEADROOM_BYTES ((size_t)8 << 20)
 #define SHORTAGE_BYTES ((size_t)1 << 20)
 
@@ -65,12 +67,12 @@ static bool map_table_pages(struct page_table *table, struct page_request reques
     if (last && request.first + request.count <= last->first + last->count)
         return true;
     free_extents_from(table, request.first);
-    /* The new extent takes the place of the previous one's unused end. */
+    /* The new extent replaces the unused end of the previous one. */
     if (table->last_extent)
         table->last_extent->count = request.first - table->last_extent->first;
     bool is_mapped = append_extent(table, request);
     if (!is_mapped && request.is_required)
-        abort(); /* page/worker.js knows that memory was refused, and says so. */
+        abort(); /* page/worker.js detects the failed allocation and reports it. */
     return is_mapped;
 }
 

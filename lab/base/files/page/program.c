@@ -1,4 +1,4 @@
-/* This program in a page.  See program.h. */
+/* Implements program.h for the web page. */
 #include "lab/base/files/program.h"
 
 void program_path(char *path, size_t bytes)

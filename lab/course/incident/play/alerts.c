@@ -1,11 +1,12 @@
-/* Alerts: who rings the phone, and when it is over. */
+/* Tracks the state of the alerts during an incident, pages the player, and detects recovery. */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 
-#define LATE_NS (300 * SECOND_NS) /* behind the file's end: it rings even if no alert does */
+/* If no alert has paged this long after the script ends, the player is paged anyway. */
+#define LATE_NS (300 * SECOND_NS)
 
-/* --- what is shown ---------------------------------------------------------------------------- */
+/* --- Listing alerts --------------------------------------------------------------------------- */
 
 static struct oncall_alert shown(struct oncall *oncall, const struct alert_view *view)
 {
@@ -68,7 +69,7 @@ bool oncall_is_quiet(struct oncall *oncall)
     return true;
 }
 
-/* --- ringing ---------------------------------------------------------------------------------- */
+/* --- Paging ----------------------------------------------------------------------------------- */
 
 static void ring(struct oncall *oncall, const char *name)
 {
@@ -127,7 +128,8 @@ static void script_look(struct oncall *oncall)
         oncall->script_end_ns = oncall_now(oncall);
 }
 
-/* The file's last run ends with the page: of a world without a monitor that is all there is. */
+/* Returns whether to page without an alert. The script's last `run` ends with the page, which is
+ * the only trigger in a world without alerts. */
 static bool rings_without(const struct oncall *oncall, uint32_t alerts)
 {
     return oncall->paged_ns == TIME_NEVER && oncall->script_end_ns != TIME_NEVER &&

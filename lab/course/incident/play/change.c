@@ -1,5 +1,6 @@
 /*
- * Changes: most act at once; a new machine, a release and a call to the building take their time.
+ * Validates and applies the player's changes. Most take effect immediately, but a new host, an app
+ * release or a power-on is delayed.
  */
 #include "lab/course/incident/play/on_call_state.h"
 
@@ -8,10 +9,10 @@
 
 #include "sim/engine/need.h"
 
-/* --- is it right? ----------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
-/* In a copy of the world, where all that was ordered is there already: who types a wrong name
- * learns it now, and not in three minutes. */
+/* Tries the command in a copy of the session, with all pending changes applied. A mistyped name
+ * is then reported now, rather than after the delay. */
 static bool would_work(struct oncall *oncall, const struct command *command, struct error *error)
 {
     const struct session_options options = {.language = oncall->options.language};
@@ -26,7 +27,7 @@ static bool would_work(struct oncall *oncall, const struct command *command, str
     return works;
 }
 
-/* `after D COMMAND`: the command, and D. */
+/* Splits `after D COMMAND` into the command and the delay. Any other command has a delay of 0. */
 static bool later_take(struct oncall *oncall, const struct command *command, struct command *inner,
                        uint64_t *later_ns)
 {
@@ -54,7 +55,8 @@ static bool later_take(struct oncall *oncall, const struct command *command, str
     return false;
 }
 
-/* To find the right dump is the engineer's work: the lab does not search all machines for it. */
+/* Returns whether a restore from a dump omits the host. Finding the right dump is the player's
+ * job, so the lab does not search all hosts for it. */
 static bool restores_unseen(const struct command *command)
 {
     bool dump = false, where = false;
@@ -65,7 +67,7 @@ static bool restores_unseen(const struct command *command)
     return strcmp(command_word(command, 0), "restore") == 0 && dump && !where;
 }
 
-/* What no engineer can do from here. */
+/* Rejects changes that an on-call engineer could not make. */
 static bool is_allowed(struct oncall *oncall, const struct command *command)
 {
     const char *verb = command_word(command, 0);
@@ -97,9 +99,10 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
     return true;
 }
 
-/* --- acting ----------------------------------------------------------------------------------- */
+/* --- Applying changes ------------------------------------------------------------------------- */
 
-/* `set api-1 calls=redis-2` changes nothing while `via=` names others who are asked. */
+/* Warns that `set api-1 calls=redis-2` has no effect while the component gets its address from
+ * the Sentinels in `via=`. */
 static void via_tell(struct oncall *oncall, const struct command *command)
 {
     const struct world *world = call_world(oncall);
@@ -210,12 +213,12 @@ void change_type(struct oncall *oncall, const struct command *command)
         call_say_error(oncall, ONCALL_REFUSED, &error);
         return;
     }
-    oncall->said[oncall->said_count - 1].changes = true; /* the line itself */
+    oncall->said[oncall->said_count - 1].changes = true; /* Marks the typed line. */
     if (!bet_asks(oncall, command))
         change_begin(oncall, command);
 }
 
-/* --- what was ordered ------------------------------------------------------------------------- */
+/* --- Pending changes -------------------------------------------------------------------------- */
 
 uint64_t change_next(const struct oncall *oncall)
 {

@@ -1,4 +1,7 @@
-/* Lines of the call's chat: what each one is, and how they run one after the other. */
+/*
+ * Classifies the lines pasted from the group's chat as commands, predictions, notes or small talk,
+ * and runs them in order.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -10,7 +13,7 @@
 
 #define HEARD_MOST 256
 
-/* --- what a line is --------------------------------------------------------------------------- */
+/* --- Classifying a line ----------------------------------------------------------------------- */
 
 static bool begins_among(const char *text, const char *list)
 {
@@ -22,7 +25,7 @@ static bool begins_among(const char *text, const char *list)
     return false;
 }
 
-/* "1", "2번", "3!"; -1: it is none. */
+/* Returns the graph number in a prediction such as "1" or "3!", or -1 if the text is not one. */
 static int graph_named(const char *text)
 {
     int choice = chat_choice(text, ONCALL_GRAPHS);
@@ -45,7 +48,8 @@ static bool names_a_part(const struct oncall *oncall, const char *text)
     return false;
 }
 
-/* "restart api-1?" asks the others, and so does a command with Korean behind it. */
+/* Returns whether the text is conversation. "restart api-1?" is a question to the group, and so
+ * is a command followed by Korean. */
 static bool is_spoken(const char *text)
 {
     bool quoted = false;
@@ -57,7 +61,7 @@ static bool is_spoken(const char *text)
     return false;
 }
 
-/* "wait" and "wait 2m" are words of the call; "wait what" and "over here" are not. */
+/* "wait" and "wait 2m" are on-call commands, but "wait what" and "over here" are not. */
 static bool is_call_word(const char *text)
 {
     const char *last = strrchr(text, ' ');
@@ -68,7 +72,8 @@ static bool is_call_word(const char *text)
             ((last[1] >= '0' && last[1] <= '9') || begins_among(text, "help")));
 }
 
-/* Some programs are English words, too: "free memory is fine" has no option, path or part. */
+/* Some program names are also English words, so those need an option, a path or a similar
+ * argument. "free memory is fine" is not a command. */
 static bool is_for_shell(const struct oncall *oncall, const char *text)
 {
     char name[NAME_BYTES];
@@ -92,7 +97,8 @@ static bool is_for_shell(const struct oncall *oncall, const char *text)
            (name[0] == 'i' && begins_among(text + bytes + 1, "a addr link"));
 }
 
-/* Many commands are English words, too: "start with the balancer" names nothing behind its verb. */
+/* Many commands are also English words, so the argument must look like a target. "start with the
+ * balancer" is not a command. */
 static bool is_command(const struct oncall *oncall, const char *text)
 {
     char words[LINE_MAX_BYTES];
@@ -126,7 +132,7 @@ enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, co
     return chat_is_small_talk(text) ? ONCALL_LINE_TALK : ONCALL_LINE_NOTE;
 }
 
-/* --- one after the other ---------------------------------------------------------------------- */
+/* --- Running the queued lines ----------------------------------------------------------------- */
 
 bool oncall_hear(struct oncall *oncall, const char *who, const char *text)
 {
@@ -149,8 +155,8 @@ static struct heard_line line_take(struct oncall *oncall, uint32_t i)
     return line;
 }
 
-/* The next run of numbers belongs to the change that waits, also behind lines that wait for it.
- * Numbers behind a further command are kept for a later change. */
+/* Assigns the next run of predictions to the pending change, even if other queued lines come
+ * first. Predictions that follow a further command are kept for a later change. */
 static void bets_gather(struct oncall *oncall)
 {
     bool found = false, later = false;
@@ -177,7 +183,8 @@ static void command_run(struct oncall *oncall, const char *text)
         return;
     }
     session_shell(oncall->session)->rest[0] = 0;
-    snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text); /* it moves time on */
+    /* The command advances time, so it needs confirmation. */
+    snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text);
     call_say(oncall, ONCALL_TYPED, text);
     bet_hold(oncall, 0);
 }
@@ -208,8 +215,8 @@ void oncall_heard_go_on(struct oncall *oncall)
     while (oncall->stage == ONCALL_WORKING || oncall->stage == ONCALL_PAUSED) {
         if (oncall->asks == ONCALL_ASKS_BET)
             bets_gather(oncall);
-        bool waits =
-            oncall->stage == ONCALL_PAUSED || oncall->asks == ONCALL_ASKS_BET; /* notes do not */
+        /* Notes never wait. */
+        bool waits = oncall->stage == ONCALL_PAUSED || oncall->asks == ONCALL_ASKS_BET;
         if (!oncall->heard_count || oncall->hand.busy ||
             (waits && oncall->heard[0].kind != ONCALL_LINE_NOTE))
             return;

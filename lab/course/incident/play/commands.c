@@ -1,4 +1,4 @@
-/* The commands of an on-call engineer, as `help` and the console explain them. */
+/* The table of on-call commands that `help` and the console list. */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Words that may come next at the prompt of a call. */
+/* Tab completion for the on-call prompt. */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>
@@ -26,7 +26,7 @@ static const char *no_mark(void *user, uint32_t i)
     return NULL;
 }
 
-/* Takes only commands that are open, when a command is what comes next. */
+/* Filters the completions of a command name to those that are allowed on call. */
 struct filter {
     const struct oncall *oncall;
     language_candidate *candidate;

@@ -1,4 +1,7 @@
-/* Looks: each costs time, and what does not answer costs its time-out. */
+/*
+ * Runs the diagnostic commands `print`, `show` and `tell`. Each takes simulated time, and an
+ * unreachable target takes as long as its timeout.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -15,16 +18,17 @@
 #include "sim/route/process_routes.h"
 #include "sim/engine/ascii.h"
 
-#define TELL_NS     (3 * SECOND_NS)
-#define PRINT_NS    (2 * SECOND_NS)
-#define SHOW_NS     (5 * SECOND_NS)
-#define GIVES_UP_NS (30 * SECOND_NS) /* who asks a process that never answers */
+#define TELL_NS  (3 * SECOND_NS)
+#define PRINT_NS (2 * SECOND_NS)
+#define SHOW_NS  (5 * SECOND_NS)
+/* The time after which the player gives up on a process that never responds. */
+#define GIVES_UP_NS (30 * SECOND_NS)
 #define LOG_LINES   30
 #define ANSWER_ROOM 262144
 
 /* --- print: the last scrape ------------------------------------------------------------------- */
 
-/* Nobody scrapes an alert: the monitor has its figures itself. */
+/* Reads an alert's metric directly, because the monitor computes it rather than scraping it. */
 static bool alert_read(struct world *world, const char *name, struct value *value)
 {
     struct metric_ref metric;
@@ -52,7 +56,8 @@ static void append_metric(struct oncall *oncall, struct text_table *table, const
     text_table_end_row(table);
 }
 
-/* Is it a metric, and one that a monitor can know? */
+/* Returns whether the name is a component, or a metric that a real monitor could know. Otherwise
+ * it reports the error. */
 static bool may_print(struct oncall *oncall, const char *name)
 {
     struct metric_ref metric;
@@ -73,7 +78,8 @@ static bool may_print(struct oncall *oncall, const char *name)
     return false;
 }
 
-/* However an expression spells them: NAME.METRIC, *.METRIC, METRIC{name="NAME"}. */
+/* Rejects a query that uses a secret metric in any form: NAME.METRIC, *.METRIC or
+ * METRIC{name="NAME"}. */
 static bool may_query(struct oncall *oncall, const struct query_words *query)
 {
     static const char letters[] =
@@ -174,7 +180,7 @@ static void file_add(struct text_table *table, const struct world *world, uint32
         char words[COMMAND_BYTES];
         parameter_add(&TEXT_CLEARED(words), world, &kind->parameters[i], values[i]);
         if (is_default(&kind->parameters[i], values[i], words))
-            continue; /* nobody writes those down */
+            continue; /* A real configuration file would omit defaults. */
         text_add(text_table_cell(table), kind->parameters[i].name);
         text_add(text_table_cell(table), words);
         text_table_end_row(table);
@@ -249,9 +255,10 @@ static void tell_answer(struct oncall *oncall, const struct command *command, st
     oncall->capture = NULL;
 }
 
-/* --- their time ------------------------------------------------------------------------------- */
+/* --- Timing and reachability ------------------------------------------------------------------ */
 
-/* Whom this command has to reach: the part itself, or who logs in on its machine. */
+/* Returns the component that the command must reach, or 0 if there is none. This is the target
+ * itself for `tell`, the monitor for a query, and otherwise the target's host, to log in to. */
 static uint32_t reaches(const struct oncall *oncall, const struct command *command, enum act act)
 {
     static const char *const outside[] = {"isolate", "heal", "power-on",
@@ -265,7 +272,7 @@ static uint32_t reaches(const struct oncall *oncall, const struct command *comma
         return 0;
     for (size_t i = 0; i < sizeof outside / sizeof *outside; i++)
         if (strcmp(command_word(command, 0), outside[i]) == 0)
-            return 0; /* nobody has to log in there */
+            return 0; /* These commands need no login to the host. */
     return act == ACT_TELL ? id : component_at(world, id)->machine;
 }
 
@@ -298,7 +305,8 @@ void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
         .busy = true, .act = ACT_CLOSED, .until_ns = oncall_now(oncall) + waits_ns + SECOND_NS};
 }
 
-/* The client program says why nobody answers, or says nothing. */
+/* If the target is unreachable, appends the error that the client program would print, or a note
+ * that there was no response, and returns true. */
 static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct text *text)
 {
     struct reachability reach;
@@ -323,7 +331,7 @@ void inquiry_end(struct oncall *oncall)
     if (hand.act == ACT_CLOSED)
         text_add(&text, shell->said);
     else if (unanswered)
-        bet_void(oncall); /* what nobody got changed nothing */
+        bet_void(oncall); /* A command that was never delivered changed nothing. */
     else if (hand.act == ACT_TELL)
         tell_answer(oncall, &hand.command, &text);
     else if (hand.act == ACT_PRINT)

@@ -1,4 +1,7 @@
-/* The four graphs: what the monitor scraped of the metrics that the world watches. */
+/*
+ * Provides the four on-call graphs, which show the monitor's scrapes of the metrics that the world
+ * watches.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>
@@ -6,10 +9,10 @@
 #include "sim/engine/buckets.h"
 #include "sim/engine/minmax.h"
 
-#define LAST_NS     (30 * SECOND_NS) /* two of the usual scrapes */
+#define LAST_NS     (30 * SECOND_NS) /* Two scrapes at the usual interval. */
 #define LAST_POINTS 512
 
-/* Headings as an engineer says them; another metric has its own name. */
+/* Conventional titles for common metrics. Any other metric is titled with its name. */
 static const struct heading {
     const char *metric;
     enum oncall_measure measure;
@@ -77,7 +80,8 @@ static uint32_t graph_read(struct world *world, const char *metric, uint64_t fro
     return count;
 }
 
-/* The last scrape of a metric; false: there was none lately, or it had no answer. */
+/* Gets the last scraped value of a metric. Returns false if there was no recent scrape, or if it
+ * had no value. */
 static bool scraped_last(struct world *world, const char *metric, int64_t *number)
 {
     struct scraped points[LAST_POINTS];
@@ -95,7 +99,8 @@ static bool is_of_machine(const struct oncall_graph *graph)
     return dot && strcmp(dot, ".cpu") == 0;
 }
 
-/* Two graphs of errors are told apart by their parts; a CPU is a machine's. */
+/* Prefixes a title with its component's name if two graphs have the same title, or if the graph
+ * shows a host's CPU. */
 static void headings_part(struct oncall *oncall, struct oncall_graph *graphs, uint32_t count)
 {
     bool twice[ONCALL_GRAPHS] = {false};
@@ -193,7 +198,7 @@ uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, 
 void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_t number)
 {
     const struct value value = {.unit = (uint32_t)graph->unit, .number = number};
-    if (graph->unit == UNIT_PERCENT) { /* in thousandths of a percent */
+    if (graph->unit == UNIT_PERCENT) { /* The value is in thousandths of a percent. */
         text_add_decimal(to, (number + 50) / 100, 1);
         text_add_char(to, '%');
         return;
@@ -203,17 +208,18 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
         text_add(to, "/s");
 }
 
-/* --- what is normal --------------------------------------------------------------------------- */
+/* --- Detecting abnormal graphs ---------------------------------------------------------------- */
 
 #define USUAL_NS (90 * SECOND_NS)
-#define IDLE_CPU 10000 /* 10%, in thousandths of a percent */
+#define IDLE_CPU 10000 /* 10%, in thousandths of a percent. */
 
 uint64_t graphs_fault_ns(const struct oncall *oncall)
 {
     return oncall->happened_count ? oncall->happened[0].at_ns : 0;
 }
 
-/* Normal is what the scrapes before the fault had, and a margin around it for chance. */
+/* Returns whether the value is within the range of the scrapes before the fault, with a margin
+ * for random variation. */
 static bool is_usual(struct oncall *oncall, const struct oncall_graph *graph)
 {
     struct scraped points[LAST_POINTS];

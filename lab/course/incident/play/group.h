@@ -1,5 +1,6 @@
 /*
- * On call as a group: who is there, the lines of their chat, their bets, and who did what.
+ * Playing an incident as a group: the participants, their chat lines, their predictions, and who
+ * did what.
  */
 #ifndef LAB_COURSE_INCIDENT_PLAY_GROUP_H
 #define LAB_COURSE_INCIDENT_PLAY_GROUP_H
@@ -12,64 +13,67 @@
 struct oncall_group {
     char names[ONCALL_GROUP_MOST][ONCALL_NAME_BYTES];
     uint32_t count;
-    uint32_t turn; /* so often the roles have moved on */
-    bool there;    /* else they are only known, and somebody plays alone */
+    uint32_t turn; /* The number of times that the roles have rotated. */
+    bool there;    /* If false, the names are only remembered, and one person is playing alone. */
 };
-struct oncall_group *oncall_group(struct oncall *oncall); /* it outlasts oncall_again */
+struct oncall_group *oncall_group(struct oncall *oncall); /* Survives oncall_again. */
 void oncall_group_join(struct oncall_group *group, const char *name);
-/* Who has this role now; "": there is no group.  Of two people one has two roles. */
+/* Returns the person who currently has this role, or "" if there is no group. In a group of two,
+ * one person has two roles. */
 const char *oncall_role_person(const struct oncall *oncall, enum oncall_role role);
 
-/* --- lines of the chat (chat_commands.c)
- * -------------------------------------------------------------- */
+/* --- Chat lines (chat_commands.c) ------------------------------------------------------------- */
 
 enum oncall_line { ONCALL_LINE_TALK, ONCALL_LINE_NOTE, ONCALL_LINE_BET, ONCALL_LINE_COMMAND };
-/* What a line of somebody's is.  A line without a writer is a command, as if it were typed. */
+/* Classifies a chat line. A line without an author is a command, as if it were typed. */
 enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, const char *text);
-/* The line waits for its turn.  False: too many wait already. */
+/* Queues a chat line. Returns false if the queue is full. */
 bool oncall_hear(struct oncall *oncall, const char *who, const char *text);
-/* Runs the lines whose turn it is.  A look runs; a change is held until an empty line is typed. */
+/* Runs the queued lines that are ready. A diagnostic command runs at once, but a change waits
+ * until an empty line is typed. */
 void oncall_heard_go_on(struct oncall *oncall);
 uint32_t oncall_heard_waiting(const struct oncall *oncall);
 void oncall_heard_drop(struct oncall *oncall);
-/* Esc: the change that is asked about is left out, or the questions of `#` end.  False: nothing is
- * asked. */
+/* Handles Esc by canceling the pending change or ending the questions of `#`. Returns false if
+ * no question is open. */
 bool oncall_leave_out(struct oncall *oncall);
 
-/* --- bets (repair_predictions.c)
- * ---------------------------------------------------------------------------- */
+/* --- Predictions (repair_predictions.c) ------------------------------------------------------- */
 
 enum oncall_outcome { ONCALL_OPEN, ONCALL_RIGHT, ONCALL_WRONG };
 struct oncall_bet {
-    char who[ONCALL_NAME_BYTES]; /* "": at the keyboard */
-    uint32_t graph;              /* 1 to 4; 0: no idea */
-    uint32_t said;               /* its command */
-    enum oncall_outcome outcome; /* right: the graph was normal a minute after the change acted */
+    char who[ONCALL_NAME_BYTES]; /* "" for the person at the keyboard. */
+    uint32_t graph;              /* 1 to 4, or 0 for "not sure". */
+    uint32_t said;               /* The transcript index of the command. */
+    /* The prediction is right if the graph was normal one minute after the change took effect. */
+    enum oncall_outcome outcome;
 };
-/* Those on the change that is asked about. */
+/* Gets the predictions on the pending change, and returns their number. */
 uint32_t oncall_bets_open(const struct oncall *oncall, const struct oncall_bet **bets);
-/* A bit for each graph that can be bet on now, the lowest for graph 1. */
+/* Returns a bit for each graph that can be chosen in a prediction now. The lowest bit is graph
+ * 1. */
 unsigned oncall_bet_graphs(const struct oncall *oncall);
 
-/* --- the retrospective (outcome_summary.c)
- * ------------------------------------------------------------- */
+/* --- The retrospective (outcome_summary.c) ---------------------------------------------------- */
 
-/* Who is to write this one of the three lines, or who did; "": nobody is named. */
+/* Returns the person who should answer this question, or who did, or "" if nobody is named. */
 const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question);
-/* The question that a line answers: that of its number ("2. the log"), of its writer, or the next
- * open one.  ONCALL_QUESTIONS: none is left. */
+/* Returns the question that a line answers: the one with its number ("2. the log"), the one
+ * assigned to its author, or the next unanswered one. Returns ONCALL_QUESTIONS if none is left. */
 uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const char **words);
 void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *who,
                            const char *words);
-/* How the night ended, in one sentence; once the ways are counted. */
+/* Appends one sentence on how the incident ended. The alternatives must have been simulated
+ * first. */
 void oncall_verdict_add(struct oncall *oncall, struct text *to);
 /* Reads that sentence in a stored retrospective. Returns the minutes until it was resolved,
  * ONCALL_ESCALATED, or 0 if an earlier version stored it. */
 #define ONCALL_ESCALATED (-1)
 int oncall_outcome_read(const char *page);
-/* Who saw the cause first, who typed how much, whose bets were right: a line each. */
+/* Appends lines on who first saw the cause, how many commands each person typed, and whose
+ * predictions were right. */
 void oncall_credits_add(struct oncall *oncall, struct text *to);
-/* What the table and the alerts leave open: a line each. */
+/* Appends remarks that clarify the table and the alerts, one per line. */
 void oncall_remarks_add(struct oncall *oncall, struct text *to);
 
 #endif

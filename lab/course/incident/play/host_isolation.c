@@ -1,5 +1,6 @@
 /*
- * A machine that the player isolated may be let back, and only that: what the fault cut stays cut.
+ * Tracks the hosts that the player has isolated. `heal` undoes only that isolation, so links that
+ * the fault cut stay cut.
  */
 #include "lab/course/incident/play/on_call_state.h"
 

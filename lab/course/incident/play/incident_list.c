@@ -1,4 +1,4 @@
-/* Finding incidents by number, name or path. */
+/* Lists incidents, and finds them by number, name or path. */
 #include "lab/course/incident/play/incident_list.h"
 
 #include <stdio.h>

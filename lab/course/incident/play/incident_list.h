@@ -1,4 +1,7 @@
-/* Which incidents there are: a name, and the one sentence of the page.  Nothing else tells. */
+/*
+ * Lists the available incidents. Each has only a name and the one-sentence page, so the list
+ * reveals nothing about the cause.
+ */
 #ifndef LAB_COURSE_INCIDENT_PLAY_INCIDENT_LIST_H
 #define LAB_COURSE_INCIDENT_PLAY_INCIDENT_LIST_H
 
@@ -6,15 +9,16 @@
 
 struct oncall_offer {
     uint32_t number;
-    bool own; /* the user's */
+    bool own; /* The incident is the user's own. */
     uint64_t seed;
-    char id[48];                   /* place_id: opens it, too */
-    char sentence[LANGUAGES][160]; /* "Nobody can log in." */
+    char id[48]; /* The result of content_id, which can also be used to open it. */
+    char sentence[LANGUAGES][160]; /* For example, "Nobody can log in." */
 };
-/* By number; those that cannot be read are left out. */
+/* Lists the incidents by number, and omits those that cannot be read. */
 uint32_t oncall_offers(struct oncall_offer *offers, uint32_t most);
 
-/* A number, a folder's name, or a path.  NULL with the sentence in `why`. */
+/* Opens an incident by number, folder name or path. On failure, returns NULL and writes the
+ * reason to `why`. */
 struct incident *oncall_find(const char *name, enum language language, struct text *why);
 
 #endif

@@ -1,4 +1,4 @@
-/* The retrospective as a page of Markdown, for the team. */
+/* Formats the retrospective as a Markdown page for the team, and saves it. */
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/markdown.h"
 #include "lab/course/incident/play/on_call_state.h"
@@ -14,7 +14,7 @@
 #define WAYS_MOST    32
 #define PAGE_BYTES   262144
 
-/* +1:07; a fault may stand before the page. */
+/* The offset may be negative, because a fault precedes the page. */
 void oncall_since_add(struct text *to, int64_t from_page_ns)
 {
     bool before = from_page_ns < 0;
@@ -82,7 +82,7 @@ void oncall_cell_add(struct text *to, const char *words)
     text_add(to, " |");
 }
 
-/* The word has the headings, with bars between them. */
+/* `words` has the column headings, separated by bars. */
 static void table_begin(struct text *to, const char *words)
 {
     text_printf(to, "\n| %s |\n|", words);
@@ -141,7 +141,7 @@ static void ways_add(struct oncall *oncall, struct text *to)
     }
 }
 
-/* Each line that `add` gives is an item. */
+/* Appends each line that `add` produces as a list item. */
 static void list_add(struct oncall *oncall, struct text *to,
                      void (*add)(struct oncall *oncall, struct text *to))
 {
@@ -208,7 +208,7 @@ bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t star
     return kept;
 }
 
-/* --- as a file -------------------------------------------------------------------------------- */
+/* --- Saving to a file ------------------------------------------------------------------------- */
 
 #define NAMES_TRIED 100
 
@@ -217,7 +217,7 @@ const struct oncall_opened oncall_opened[ONCALL_OPENED] = {
     {INCIDENT_CHANGED, {{"What the team changed afterward", "실제 후속 조치"}}},
     {INCIDENT_SOURCES, {{"Sources", "출처"}}}};
 
-/* The first name that is free: a night may be played again. */
+/* Creates a file with the first unused name, because an incident may be played more than once. */
 static FILE *new_file(const char *id, const char *end, char name[ONCALL_FILE_BYTES])
 {
     FILE *file = NULL;
@@ -251,7 +251,7 @@ static bool save_markdown(struct oncall *oncall, char name[ONCALL_FILE_BYTES])
 
 bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error)
 {
-    FILE *file = new_file(oncall->incident->id, "lab", name); /* only to hold the name */
+    FILE *file = new_file(oncall->incident->id, "lab", name); /* Only reserves the name. */
     if (file)
         fclose(file);
     else if (errno == EEXIST)

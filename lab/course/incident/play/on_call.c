@@ -1,4 +1,4 @@
-/* A call is opened and closed, and its clock moves. */
+/* Opens and closes an on-call session, and advances its clock. */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 #include "sim/engine/minmax.h"
@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_NS       SECOND_NS        /* the alerts are looked at so often */
-#define QUIET_STEP_NS (60 * SECOND_NS) /* of a pass while nobody watches */
-#define WAITING_SPEED 60               /* times x1, for the eyes: graphs still move */
+#define STEP_NS       SECOND_NS        /* The interval between alert checks. */
+#define QUIET_STEP_NS (60 * SECOND_NS) /* The time that each call advances before the page. */
+#define WAITING_SPEED 60 /* A speed factor that is slow enough to see the graphs move. */
 #define ASLEEP_SPEED  240
 
 struct world *call_world(const struct oncall *oncall)
@@ -16,7 +16,7 @@ struct world *call_world(const struct oncall *oncall)
     return session_variant(oncall->session, 0)->world;
 }
 
-/* --- what the session tells ------------------------------------------------------------------- */
+/* --- Session callbacks ------------------------------------------------------------------------ */
 
 static void take_text(void *user, int variant, const char *words)
 {
@@ -26,7 +26,8 @@ static void take_text(void *user, int variant, const char *words)
         text_add(oncall->capture, words);
 }
 
-/* The file's own lines from its fault on; what is typed has no line. */
+/* Records the script's commands from the fault onward. Typed commands have line number 0, and
+ * are skipped. */
 static void take_act(void *user, uint64_t time_ns, const struct command *command)
 {
     static const char *const plans[] = {"run", "at", "after", "every", "watch", NULL};
@@ -36,7 +37,7 @@ static void take_act(void *user, uint64_t time_ns, const struct command *command
         oncall->incident->fault_line == 0 || oncall->happened_count == room)
         return;
     if (strcmp(command_word(command, 0), "set") == 0 && command->count == 2)
-        return; /* a step of a ramp, whose line stands there already */
+        return; /* This is a step of a ramp, whose own line is already recorded. */
     for (const char *const *plan = plans; *plan; plan++)
         if (strcmp(command_word(command, 0), *plan) == 0)
             return;
@@ -49,7 +50,7 @@ static void take_act(void *user, uint64_t time_ns, const struct command *command
     language_join(&line, command);
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Opening ---------------------------------------------------------------------------------- */
 
 static bool call_begin(struct oncall *oncall, struct error *error)
 {
@@ -83,7 +84,8 @@ void call_clear(struct oncall *oncall)
     free(oncall->heard);
 }
 
-/* All that a run begins with; the incident, the options and the run before stay. */
+/* Resets all state for a new run, except the incident, the options, the group and the previous
+ * run's data. */
 bool call_fresh(struct oncall *oncall, struct error *error)
 {
     struct incident *incident = oncall->incident;
@@ -160,7 +162,7 @@ uint64_t oncall_paged(const struct oncall *oncall)
     return oncall->paged_ns;
 }
 
-/* --- the clock -------------------------------------------------------------------------------- */
+/* --- The clock -------------------------------------------------------------------------------- */
 
 static bool moves(const struct oncall *oncall)
 {
@@ -213,7 +215,8 @@ static void stop_look(struct oncall *oncall)
     wait_look(oncall);
 }
 
-/* Up to this time, or until the stage changes; false: the budget is used up. */
+/* Advances to this time, or until the stage changes. Returns false if the event budget runs out
+ * or the script fails. */
 static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budget)
 {
     enum oncall_stage stage = oncall->stage;
@@ -252,7 +255,7 @@ void oncall_settle(struct oncall *oncall)
         call_advance(oncall, oncall_now(oncall) + STEP_NS, 0);
 }
 
-/* --- pauses ----------------------------------------------------------------------------------- */
+/* --- Pauses ----------------------------------------------------------------------------------- */
 
 bool oncall_pause(struct oncall *oncall, uint64_t wall_ms)
 {

@@ -1,4 +1,4 @@
-/* What the retrospective says of the night and its people: how it ended, and who did what. */
+/* Writes the retrospective's summary of how the incident ended and who did what. */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -6,9 +6,9 @@
 #include <string.h>
 
 #define WAYS_MOST  32
-#define SIGN_LEAST 4 /* bytes: a shorter word stands in many answers by chance */
+#define SIGN_LEAST 4 /* A shorter word would appear in many outputs by chance. */
 
-/* --- the three lines -------------------------------------------------------------------------- */
+/* --- The three questions ---------------------------------------------------------------------- */
 
 static bool is_open(const struct oncall *oncall, uint32_t question)
 {
@@ -42,7 +42,7 @@ uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const 
     return number;
 }
 
-/* --- how it ended ----------------------------------------------------------------------------- */
+/* --- The outcome ------------------------------------------------------------------------------ */
 
 /* Stored retrospectives begin with these words, and oncall_outcome_read looks for them there. */
 #define RESOLVED_EN  "Resolved within "
@@ -124,9 +124,10 @@ void oncall_remarks_add(struct oncall *oncall, struct text *to)
                     oncall->tickets[i]);
 }
 
-/* --- who did what ----------------------------------------------------------------------------- */
+/* --- Who did what ----------------------------------------------------------------------------- */
 
-/* The second word of a command, up to a dot: whom it asks. */
+/* Returns whether the typed line mentions the command's target, which is its second word up to a
+ * dot. */
 static bool asks_the_same(const char *typed, const char *command)
 {
     char part[NAME_BYTES];
@@ -136,7 +137,7 @@ static bool asks_the_same(const char *typed, const char *command)
     return strstr(typed, part) != NULL;
 }
 
-/* The first look whose answer had this sign of the author's; NULL: none had. */
+/* Returns the first diagnostic command whose output contained this sign, or NULL. */
 static const struct said *sign_seen(const struct oncall *oncall, const struct incident_sign *sign)
 {
     const struct said *typed = NULL;
@@ -152,7 +153,7 @@ static const struct said *sign_seen(const struct oncall *oncall, const struct in
     return NULL;
 }
 
-/* The first note with a word that the author keeps for the cause. */
+/* Returns the first note that contains one of the author's secret words for the cause, or NULL. */
 static const struct said *cause_named(const struct oncall *oncall)
 {
     for (const struct said *said = oncall->said; said < oncall->said + oncall->said_count; said++)

@@ -1,4 +1,7 @@
-/* The phone: answering it, what can be done from here, and who does what of three people. */
+/*
+ * Acknowledges and formats the page, lists the available commands with their delays, and describes
+ * the group roles.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -22,13 +25,14 @@ void oncall_answer(struct oncall *oncall)
             "완성됩니다."));
 }
 
-/* --- prices ----------------------------------------------------------------------------------- */
+/* --- Command delays --------------------------------------------------------------------------- */
 
 static const char *const usual[] = {"tell",    "start", "stop",    "restart",
                                     "isolate", "add",   "power-on"};
 static const char *const of_databases[] = {"promote", "dump", "restore"};
 
-/* What the line takes when it is typed: into the row of this time, or a new one. */
+/* Computes the delay of `line`, and adds `words` to the row with that delay or to a new row.
+ * Returns the new number of rows. */
 static uint32_t price_put(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
                           uint32_t most, const char *line, const char *words)
 {
@@ -62,7 +66,8 @@ static void prices_sort(struct oncall_price *prices, uint32_t count)
         }
 }
 
-/* All machines are alike here: which one lacks something is to be found. */
+/* Adds the delay for resizing a host. It names no host, because the player has to find out which
+ * one is undersized. */
 static uint32_t price_of_size(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
                               uint32_t most)
 {
@@ -142,7 +147,7 @@ void page_help_say(struct oncall *oncall, struct text *help, const char *topic)
     call_say(oncall, ONCALL_ANSWER, help->at);
 }
 
-/* --- three people ----------------------------------------------------------------------------- */
+/* --- Group roles ------------------------------------------------------------------------------ */
 
 struct oncall_group *oncall_group(struct oncall *oncall)
 {
@@ -211,7 +216,7 @@ const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role
     return tasks[role][phase].in[oncall->options.language];
 }
 
-/* --- as text ---------------------------------------------------------------------------------- */
+/* --- Formatting ------------------------------------------------------------------------------- */
 
 void oncall_part_add(const struct oncall *oncall, struct text *to, enum incident_part part)
 {

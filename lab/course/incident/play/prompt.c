@@ -1,4 +1,7 @@
-/* The prompt: commands, the words of the call, and notes. */
+/*
+ * Handles the lines typed at the on-call prompt: lab and shell commands, on-call commands such as
+ * `wait` and `hint`, and notes.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -13,9 +16,10 @@
 
 #define HELP_BYTES 65536
 
-/* --- hints ------------------------------------------------------------------------------------ */
+/* --- Hints ------------------------------------------------------------------------------------ */
 
-/* In the call's language; a text may have fewer than the other. */
+/* Returns the next hint in the session's language, or in the other language if this text has
+ * fewer hints. */
 static const char *next_hint(const struct oncall *oncall)
 {
     const enum language language = oncall->options.language;
@@ -72,7 +76,7 @@ void typing_due(struct oncall *oncall)
     uint64_t now_ns = oncall_now(oncall);
     if (now_ns >= oncall->hint_ns) {
         oncall->hint_ns = TIME_NEVER;
-        if (!oncall_is_quiet(oncall)) /* else it was found without it */
+        if (!oncall_is_quiet(oncall)) /* Otherwise, the problem was solved without the hint. */
             hint_come(oncall);
     }
     if (is_stuck(oncall) && now_ns >= oncall->answered_ns + STUCK_NS) {
@@ -87,13 +91,13 @@ void typing_due(struct oncall *oncall)
     }
 }
 
-/* --- the words of the call -------------------------------------------------------------------- */
+/* --- On-call commands ------------------------------------------------------------------------- */
 
 static void wait_begin(struct oncall *oncall, const char *rest)
 {
     uint64_t for_ns = WAIT_MOST_NS;
     struct error error;
-    char minutes[32]; /* "2m" is what Prometheus and Go write */
+    char minutes[32]; /* Accept "2m", which is how Prometheus and Go write minutes. */
     size_t bytes = strlen(rest);
     if (bytes > 1 && bytes < sizeof minutes - 3 && rest[bytes - 1] == 'm') {
         snprintf(minutes, sizeof minutes, "%sin", rest);
@@ -191,7 +195,7 @@ static const char *row_summary(const struct oncall *oncall, size_t i)
     return command_summary(oncall, call_rows[i].same_as ? call_rows[i].same_as : call_rows[i].en);
 }
 
-/* Does the line begin with this word?  What follows it. */
+/* If the line starts with this word, returns the text after it. Otherwise returns NULL. */
 static const char *after_word(const char *line, const char *word)
 {
     size_t bytes = strlen(word);
@@ -233,7 +237,7 @@ bool typing_word_act(struct oncall *oncall, const char *line)
     return false;
 }
 
-/* --- notes ------------------------------------------------------------------------------------ */
+/* --- Notes ------------------------------------------------------------------------------------ */
 
 static const struct words note_questions[] = {
     [ONCALL_ASKS_SAW] = {{"Observation", "관찰한 내용"}},
@@ -241,7 +245,7 @@ static const struct words note_questions[] = {
     [ONCALL_ASKS_DISPROVES] = {
         {"What would disprove the hypothesis", "가설이 틀렸다면 나타날 현상"}}};
 
-/* `# words`, or an empty one: then three questions, one after the other. */
+/* Records `# text` as a note. An empty `#` starts a sequence of three questions. */
 static void note_take(struct oncall *oncall, const char *words)
 {
     words += strspn(words, " ");
@@ -274,9 +278,9 @@ const char *oncall_question(const struct oncall *oncall)
                : note_questions[oncall->asks].in[oncall->options.language];
 }
 
-/* --- a line ----------------------------------------------------------------------------------- */
+/* --- Handling a line -------------------------------------------------------------------------- */
 
-/* redis-cli takes words in single quotes, too. */
+/* Converts single quotes to double quotes in a `tell` command, because redis-cli accepts both. */
 static void quotes_read(char *line)
 {
     if (strncmp(line, "tell ", 5) != 0 || strchr(line, '"'))
@@ -285,7 +289,7 @@ static void quotes_read(char *line)
         *c = '"';
 }
 
-/* `tell NAME` alone: what can be asked there. */
+/* Lists the component's admin commands, for `tell NAME` without arguments. */
 static void tells_say(struct oncall *oncall, uint32_t id)
 {
     char words[2048];
@@ -315,7 +319,7 @@ static void command_type(struct oncall *oncall, const char *line)
     char words[LINE_MAX_BYTES];
     snprintf(words, sizeof words, "%s", line);
     if (!language_split(&command, words, 0, &error) || !rules_is_sql(call_world(oncall), &command))
-        quotes_read(words); /* SQL has its own use for them */
+        quotes_read(words); /* In SQL, single quotes have their own meaning. */
     if (!language_split(&command, words, 0, &error) ||
         !rules_read(oncall, &command, &act, &error)) {
         diagnose_paste_error_in_line(&error, &command, words, PASTED_WORLD);
@@ -335,7 +339,8 @@ static void command_type(struct oncall *oncall, const char *line)
         inquiry_begin(oncall, &command, act);
 }
 
-/* What runs later gets its own line, and would stand twice in the timeline. */
+/* Removes the rest of a command chain from the transcript entry. Those commands get their own
+ * entries, and would otherwise appear twice in the timeline. */
 static void typed_cut(struct oncall *oncall, const char *rest)
 {
     char *typed = oncall->said[oncall->said_count - 1].words;
@@ -360,7 +365,7 @@ static void typed_keep(struct oncall *oncall, const char *line)
     oncall->history[oncall->history_count++] = xstrdup(line);
 }
 
-/* As engineers type it: the shell makes a command of it, or answers itself. */
+/* Passes the line to the shell, which translates it into a lab command or answers it directly. */
 static void shell_type(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
@@ -368,7 +373,7 @@ static void shell_type(struct oncall *oncall, const char *line)
     shell->typed = typed_next;
     shell->owner = oncall;
     shell_read(shell, call_world(oncall), line, oncall->options.language);
-    shell->typed = NULL; /* the session may outlive the call */
+    shell->typed = NULL; /* The simulation session may outlive the on-call session. */
     typed_cut(oncall, shell->rest);
     if (shell->end == SHELL_REFUSES)
         call_say(oncall, ONCALL_REFUSED, shell->said);
@@ -401,7 +406,8 @@ static void line_type(struct oncall *oncall, const char *line)
         shell_type(oncall, line);
 }
 
-/* Each command of a chain is a line of its own: a change counts, and a pasted one waits. */
+/* Each command of a chain is handled as a separate line, so each change is counted, and each
+ * pasted change waits for confirmation. */
 void typing_go_on(struct oncall *oncall)
 {
     char line[LINE_MAX_BYTES], speaker[sizeof oncall->speaker];
@@ -421,7 +427,7 @@ void typing_go_on(struct oncall *oncall)
     memcpy(oncall->speaker, speaker, sizeof speaker);
 }
 
-/* A command in place of a bet comes behind those that wait. */
+/* If a command is typed instead of a prediction, appends it to the pending command chain. */
 static bool chain_takes(struct oncall *oncall, const char *line)
 {
     char *rest = session_shell(oncall->session)->rest;
@@ -463,10 +469,11 @@ bool oncall_type(struct oncall *oncall, const char *line)
         typing_go_on(oncall);
         return true;
     }
-    if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1])) /* a bet that nobody asked for */
+    /* Ignore a prediction that was not requested. */
+    if (!*line || (line[0] >= '0' && line[0] <= '9' && !line[1]))
         return true;
     session_shell(oncall->session)->rest[0] = 0;
-    if (!oncall_host(oncall)[0]) /* the cd of an ssh lasts for its line */
+    if (!oncall_host(oncall)[0]) /* A `cd` in an ssh command lasts only for that line. */
         session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");

@@ -1,4 +1,7 @@
-/* Your own row among the author's ways: all from one instant, and equally long. */
+/*
+ * Compares the player's response with the author's mitigations. All of them start at the same
+ * instant and run for the same duration.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 
@@ -50,15 +53,16 @@ void ways_close(struct oncall *oncall)
     oncall->from = NULL;
 }
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Measuring losses ------------------------------------------------------------------------- */
 
 static uint64_t begin_ns(const struct oncall *oncall)
 {
     return oncall->repaired_ns != TIME_NEVER ? oncall->repaired_ns : oncall->paged_ns;
 }
 
-/* As long behind the last change as the author counts, from the page on: who waits for long
- * afterwards has no longer row, and no longer wait for the others. */
+/* Returns the end of the comparison: the last change plus the author's whole period from the
+ * page to the end. Waiting longer therefore neither extends the player's row nor slows the
+ * simulation of the alternatives. */
 static uint64_t enough_ns(const struct oncall *oncall)
 {
     uint64_t last_ns =
@@ -78,8 +82,8 @@ static bool own_was_counted(struct oncall *oncall)
     return false;
 }
 
-/* The next shift lets the world run to where the ways end, and what was ordered arrives.  False:
- * the budget is used up. */
+/* Runs the player's session to the end of the comparison, and applies pending changes as they
+ * become due. Returns false if the event budget runs out. */
 static bool own_go_on(struct oncall *oncall, uint64_t budget)
 {
     if (!oncall->count_ns && own_was_counted(oncall))
@@ -92,7 +96,7 @@ static bool own_go_on(struct oncall *oncall, uint64_t budget)
             stop_ns = oncall->count_ns;
         bool there = session_advance(oncall->session, stop_ns, budget);
         if (session_state(oncall->session) == SESSION_FAILED)
-            break; /* what was lost so far counts */
+            break; /* Keep the losses so far. */
         if (!there)
             return false;
         change_due(oncall);
@@ -139,7 +143,7 @@ unsigned oncall_retro_percent(const struct oncall *oncall)
     return oncall->counted ? 100 : oncall->trial ? incident_trial_percent(oncall->trial) : 0;
 }
 
-/* --- the rows --------------------------------------------------------------------------------- */
+/* --- Rows ------------------------------------------------------------------------------------- */
 
 static bool all_met(const struct incident *incident, const struct incident_losses *losses)
 {

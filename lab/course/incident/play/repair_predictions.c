@@ -1,16 +1,17 @@
 /*
- * The bet on a repair: which graph will come back?
+ * Asks the player to predict which graph a change will bring back to normal.
  *
- * It is asked before the first change, and before each later one of another kind, about the graphs
- * that are not normal.  Nobody has to answer.  A minute later one line says what that graph did,
- * while the way back is still open.  A change from the chat always waits here, for Enter.
+ * The question is asked before the first change and before each change of a new kind, and offers
+ * only the abnormal graphs. Answering is optional. One minute later, a message reports how that
+ * graph changed, while the change can still be undone. A change from the chat always waits here
+ * until Enter is pressed.
  */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- Asking ----------------------------------------------------------------------------------- */
 
 static void prediction_add(struct oncall *oncall, struct text *to)
 {
@@ -94,14 +95,14 @@ unsigned oncall_bet_graphs(const struct oncall *oncall)
     return oncall->asks == ONCALL_ASKS_BET ? oncall->bet_graphs : 0;
 }
 
-/* --- answering -------------------------------------------------------------------------------- */
+/* --- Answering -------------------------------------------------------------------------------- */
 
 static bool can_bet(const struct oncall *oncall, uint32_t graph)
 {
     return !graph || (graph <= ONCALL_GRAPHS && oncall->bet_graphs >> (graph - 1) & 1);
 }
 
-/* A person's later bet replaces the earlier one. */
+/* A person's later prediction replaces the earlier one. */
 void bet_place(struct oncall *oncall, const char *who, uint32_t graph)
 {
     char words[300];
@@ -130,7 +131,7 @@ uint32_t oncall_bets_open(const struct oncall *oncall, const struct oncall_bet *
     return oncall->bet_count - oncall->bets_made;
 }
 
-/* One for each graph that somebody named.  The timeline follows the first. */
+/* Creates a wager for each graph that someone chose. The timeline shows the first. */
 static void wagers_make(struct oncall *oncall, const struct oncall_graph *graphs,
                         struct ordered *order)
 {
@@ -153,7 +154,7 @@ static void wagers_make(struct oncall *oncall, const struct oncall_graph *graphs
     oncall->bets_made = oncall->bet_count;
 }
 
-/* The word stands there already, under its writer's name. */
+/* Runs the waiting on-call command, which is already in the transcript under its author's name. */
 static void word_run(struct oncall *oncall)
 {
     char word[sizeof oncall->held_word];
@@ -201,7 +202,7 @@ void bet_take(struct oncall *oncall, const char *line)
                 "Type a graph number, or 0 if you are not sure. An empty line runs the command.",
                 "그래프 번호를 입력하세요. 모르겠으면 0을 입력하고, 예측 없이 실행하려면 Enter를 "
                 "누르세요."));
-    } else if (!oncall->holds) { /* the next command: nobody has to answer */
+    } else if (!oncall->holds) { /* This is the next command, because answering is optional. */
         held_run(oncall);
         oncall_type(oncall, line);
     } else if (line[0] == '#') {
@@ -244,7 +245,7 @@ void bet_void(struct oncall *oncall)
         oncall->wager_count--;
 }
 
-/* --- a minute later --------------------------------------------------------------------------- */
+/* --- Evaluating predictions ------------------------------------------------------------------- */
 
 static void bets_judge(struct oncall *oncall, const struct wager *wager, struct text *to)
 {

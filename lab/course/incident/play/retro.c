@@ -1,4 +1,7 @@
-/* The retrospective: its three questions, the timeline, and the same night again. */
+/*
+ * Implements the retrospective's three questions, its timeline, and the replay of the same
+ * incident.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 
@@ -19,7 +22,7 @@ void call_end(struct oncall *oncall)
         oncall->ended_ns = oncall_now(oncall);
 }
 
-/* --- the questions ---------------------------------------------------------------------------- */
+/* --- The questions ---------------------------------------------------------------------------- */
 
 static const struct words questions[ONCALL_QUESTIONS] = {
     {{"What evidence did you base your decision on?", "어떤 근거로 대응을 결정했나요?"}},
@@ -65,9 +68,9 @@ bool retro_is_open(const struct oncall *oncall)
     return oncall->answered == ONCALL_QUESTIONS;
 }
 
-/* --- the timeline ----------------------------------------------------------------------------- */
+/* --- The timeline ----------------------------------------------------------------------------- */
 
-/* What a graph showed at the last scrape before an instant. */
+/* Appends a graph's value at the last scrape before an instant. */
 static void figure_at(struct oncall *oncall, struct text *text, uint32_t graph, uint64_t at_ns)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
@@ -80,7 +83,8 @@ static void figure_at(struct oncall *oncall, struct text *text, uint32_t graph, 
         oncall_figure_add(text, &graphs[graph], points[count - 1].number);
 }
 
-/* A minute after a change, or when the next one was made: what follows is that one's. */
+/* Returns when to measure a change's effect: one minute later, or at the next change, because
+ * later values belong to that one. */
 static uint64_t turn_ends(const struct oncall *oncall, const struct said *said)
 {
     uint64_t end_ns = said->at_ns + BET_NS;
@@ -92,7 +96,8 @@ static uint64_t turn_ends(const struct oncall *oncall, const struct said *said)
     return end_ns;
 }
 
-/* A command's graph, before and after; of a look as it was. */
+/* Describes a graph before and after a change. For a diagnostic command, it gives only the value
+ * at that time. */
 static void found_add_turn(struct oncall *oncall, const struct said *said, struct moment *moment)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
@@ -107,7 +112,8 @@ static void found_add_turn(struct oncall *oncall, const struct said *said, struc
     struct scraped point;
     uint64_t end_ns = turn_ends(oncall, said);
     if (!oncall_points(oncall, graph, said->at_ns + 1, end_ns, &point, 1)) {
-        text_clear(&text); /* The same scrape twice would say that the change had no effect. */
+        /* Showing the same scrape twice would suggest that the change had no effect. */
+        text_clear(&text);
         return;
     }
     text_add(&text, " -> ");
@@ -132,7 +138,8 @@ static int by_time(const void *a, const void *b)
     return one->order < two->order ? -1 : one->order > two->order;
 }
 
-/* So many more are lost than at the point before; of fewer, the newest came back with its store. */
+/* Records a change in the number of lost writes. A decrease is subtracted from the newest
+ * losses, which reappeared when their data store recovered. */
 static void lost_add(struct oncall *oncall, uint64_t at_ns, int64_t more)
 {
     struct lost_then *lost = oncall->lost;
@@ -151,8 +158,8 @@ static void lost_add(struct oncall *oncall, uint64_t at_ns, int64_t more)
     lost[oncall->lost_count - 1].count += more;
 }
 
-/* Nothing rings when data is lost.  The rows of the timeline are made from what your own row of the
- * table counts, and end with it: their sum is its number. */
+/* Builds the timeline rows for lost writes, for which no alert fires. They use the same samples
+ * and end time as the player's row in the table, so they add up to its number. */
 static void losses_find(struct oncall *oncall)
 {
     int64_t before = oncall->page_losses.of[INCIDENT_LOST], now;
@@ -214,7 +221,7 @@ static uint32_t moments_make(struct oncall *oncall)
             .words = oncall->escalated ? CALL_TR(oncall, "Escalated", "에스컬레이션")
                                        : CALL_TR(oncall, "Marked as resolved", "해결로 처리")};
     for (uint32_t i = 0; i < count; i++)
-        moments[i].order = i; /* only glibc's qsort keeps equals in their order */
+        moments[i].order = i; /* qsort is not guaranteed to be stable. */
     qsort(moments, count, sizeof *moments, by_time);
     return count;
 }
@@ -240,7 +247,7 @@ uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, ui
     return count;
 }
 
-/* --- again ------------------------------------------------------------------------------------ */
+/* --- Replaying the incident ------------------------------------------------------------------- */
 
 bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error)
 {

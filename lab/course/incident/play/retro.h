@@ -1,8 +1,10 @@
 /*
- * The retrospective of a call: what happened, what you write, then the ways and the cause.
+ * The retrospective of an on-call session: the timeline, the player's answers, and then the
+ * alternative mitigations and the cause.
  *
- * Three questions come first.  Until each has an answer, or a no, what names the cause stays blank:
- * the fault in the timeline, the names of the ways, the author's texts.
+ * Three questions come first. Until each has been answered or skipped, everything that reveals the
+ * cause stays blank: the fault in the timeline, the names of the mitigations, and the author's
+ * texts.
  */
 #ifndef LAB_COURSE_INCIDENT_PLAY_RETRO_H
 #define LAB_COURSE_INCIDENT_PLAY_RETRO_H
@@ -12,39 +14,43 @@
 
 #define ONCALL_QUESTIONS 3
 
-/* The questions, in their order, and what was written ("": nothing yet, or a no). */
+/* Return question `i` and its answer. The answer is "" if the question is open or was skipped. */
 const char *oncall_retro_question(const struct oncall *oncall, uint32_t i);
 const char *oncall_retro_answer(const struct oncall *oncall, uint32_t i);
-uint32_t oncall_retro_asked(const struct oncall *oncall); /* ONCALL_QUESTIONS: all are through */
-void oncall_retro_write(struct oncall *oncall, const char *words); /* to the one that is asked */
+/* Returns the index of the current question, or ONCALL_QUESTIONS if all are done. */
+uint32_t oncall_retro_asked(const struct oncall *oncall);
+/* Answers the current question. */
+void oncall_retro_write(struct oncall *oncall, const char *words);
 
-/* Goes on with counting the ways and your own row; false: all is counted.  `budget`: about so many
- * events (0: to the end). */
+/* Continues simulating the player's row and the alternatives, for about `budget` events, or to
+ * the end if that is 0. Returns false when all are done. */
 bool oncall_retro_work(struct oncall *oncall, uint64_t budget);
-/* The world as it was at the first repair, or else at the page.  Only between the last question and
- * the first oncall_retro_work; else NULL. */
+/* Returns the world as it was at the first change, or else at the page. It is available only
+ * between the last question and the first oncall_retro_work, and is NULL otherwise. */
 struct world *oncall_retro_world(struct oncall *oncall);
 unsigned oncall_retro_percent(const struct oncall *oncall);
 
-/* --- what happened ---------------------------------------------------------------------------- */
+/* --- The timeline ----------------------------------------------------------------------------- */
 
 struct oncall_moment {
     int64_t from_page_ns;
-    bool fault;        /* the world's own: a fault, or power that comes back */
-    const char *words; /* "": a fault, blank until the questions are through */
-    const char *found; /* what graph 1, or the graph of the bet, did: "45 -> 84 %"; "" nothing */
-    const char *who;   /* wrote it into the chat; "" nobody */
+    bool fault;        /* The event came from the script, such as a fault or the return of power. */
+    const char *words; /* "" for a fault until the questions are done. */
+    /* How graph 1 or the predicted graph changed, such as "45 -> 84 %", or "". */
+    const char *found;
+    const char *who; /* The author in the chat, or "". */
 };
 uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t most);
 
 struct oncall_result {
-    bool counted;                       /* the losses are known */
-    struct incident_losses looking;     /* from the page to the first repair */
-    struct incident_losses choosing;    /* from then on, to the end */
-    struct incident_losses all;         /* since the page: the goals are held against these */
-    uint64_t repaired_ns, recovered_ns; /* since the page; TIME_NEVER: not */
+    bool counted;                    /* The losses have been computed. */
+    struct incident_losses looking;  /* From the page to the first change. */
+    struct incident_losses choosing; /* From the first change to the end. */
+    struct incident_losses all; /* The total since the page, which is checked against the goals. */
+    /* Relative to the page, or TIME_NEVER if it did not happen. */
+    uint64_t repaired_ns, recovered_ns;
     uint32_t changes, hints, pauses;
-    uint64_t paused_ms; /* by the caller's clock */
+    uint64_t paused_ms; /* Measured with the caller's clock. */
 };
 void oncall_result(struct oncall *oncall, struct oncall_result *result);
 
@@ -60,16 +66,17 @@ uint32_t oncall_earlier_periods(struct oncall *oncall,
 /* Names the period of the comparison: "The 160 s after your first change". */
 void oncall_compared_period_add(struct oncall *oncall, struct text *to);
 
-/* --- the ways --------------------------------------------------------------------------------- */
+/* --- Comparing responses ---------------------------------------------------------------------- */
 
-/* Each from the instant of your first repair (none: from the page) and equally long; the best
- * first, once all are counted. */
+/* A row of the comparison. All rows start at the player's first change (or at the page if there
+ * was none) and have the same duration. Once all are computed, they are sorted with the best
+ * first. */
 struct oncall_way {
-    const char *words; /* "": blank until the questions are through */
+    const char *words; /* "" until the questions are done. */
     bool yours;
-    bool known;   /* it was counted */
-    bool met;     /* every goal */
-    bool refused; /* a command of it could not act at that moment */
+    bool known;   /* The losses have been computed. */
+    bool met;     /* Every goal was met. */
+    bool refused; /* One of its commands failed. */
     struct incident_losses losses;
 };
 uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t most);
@@ -77,26 +84,27 @@ uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t mo
 void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
                              const struct oncall_way *way);
 
-/* --- again, knowing the cause ----------------------------------------------------------------- */
+/* --- Replaying with the cause known ----------------------------------------------------------- */
 
-/* The same night again, with a bet on how many requests fail (-1: none).  The call begins anew; the
- * graphs of the run before stay to be compared. */
+/* Restarts the same incident, with a prediction of how many requests will fail (-1 for none).
+ * The graphs of the previous run are kept for comparison. */
 bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error);
-bool oncall_knows(const struct oncall *oncall); /* it is such a second run */
+bool oncall_knows(const struct oncall *oncall); /* Returns whether this is such a replay. */
 int64_t oncall_again_bet(const struct oncall *oncall);
-/* As oncall_points, of the first run. */
+/* Like oncall_points, but for the first run. */
 uint32_t oncall_points_before(struct oncall *oncall, uint32_t graph, uint64_t from_ns,
                               uint64_t to_ns, struct scraped *points, uint32_t most);
 
-/* --- to keep ---------------------------------------------------------------------------------- */
+/* --- Formatting and saving -------------------------------------------------------------------- */
 
-/* "+1:07" since the page, "-0:40" before it; "lost 0, failed 9,044, downtime 0 s". */
+/* These append a time relative to the page, such as "+1:07" or "-0:40", and losses, such as
+ * "lost 0, failed 9,044, downtime 0 s". */
 void oncall_since_add(struct text *to, int64_t from_page_ns);
 struct grouped_digits oncall_loss_digits(int64_t number); /* A restore makes a loss negative. */
 void oncall_losses_add(struct text *to, const struct incident_losses *losses,
                        enum language language);
 
-/* The page for the team, as Markdown. */
+/* Appends the retrospective as a Markdown page for the team. */
 void oncall_markdown(struct oncall *oncall, struct text *to);
 /* Appends a cell of a Markdown table and the bar that closes it. */
 void oncall_cell_add(struct text *to, const char *words);
@@ -105,10 +113,11 @@ void oncall_cell_add(struct text *to, const char *words);
  * names the file or the error. */
 void oncall_save(struct oncall *oncall, bool replay, struct text *message);
 
-/* The night with all that was typed, as a world file that repeats it; beside the page. */
+/* Saves the incident with all typed commands as a world file that replays it, in the same folder
+ * as the Markdown page. */
 bool oncall_share(struct oncall *oncall, char name[ONCALL_FILE_BYTES], struct error *error);
 
-/* The author's parts that open with the retrospective, under their headings. */
+/* The sections of the author's text that the retrospective reveals, with their headings. */
 struct oncall_opened {
     enum incident_part part;
     struct words heading;
@@ -116,8 +125,8 @@ struct oncall_opened {
 #define ONCALL_OPENED 3
 extern const struct oncall_opened oncall_opened[ONCALL_OPENED];
 
-/* Keeps the losses and that page in the file of progress, once all is counted; `started_ms` tells
- * the night from others.  Times are of the caller's clock. */
+/* Stores the losses and the Markdown page in the progress file, once all losses are computed.
+ * `started_ms` identifies this attempt. Times are from the caller's clock. */
 bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
                  uint64_t now_ms);
 

@@ -1,9 +1,9 @@
 /*
- * What an engineer on call may type.
+ * Decides which commands an on-call engineer may use.
  *
- * Whoever is at work can ask each part with its own tool, change settings, restart, and order a
- * machine.  Nobody there sees the schedule, goes back in time or pulls a plug; all that opens with
- * the retrospective.
+ * A real engineer can query each component with its own admin tool, change settings, restart
+ * processes and order a host. Seeing the schedule, rewinding time and cutting power are not
+ * possible at work, so those commands are unavailable until the retrospective.
  */
 #include "lab/course/incident/play/on_call_state.h"
 
@@ -68,9 +68,9 @@ bool rules_read(const struct oncall *oncall, const struct command *command, enum
     return error_set(error, best ? ERROR_UNKNOWN_COMMAND : ERROR_NO_COMMAND, 0, name, best);
 }
 
-/* --- looks and changes ------------------------------------------------------------------------ */
+/* --- Diagnostics and changes ------------------------------------------------------------------ */
 
-/* Words of the admin tools that change how a system runs: a word, and the one after it. */
+/* The admin commands that change how a system runs, as a command and an optional subcommand. */
 static const char *const changing[][2] = {
     {"CONFIG", "SET"},        {"CONFIG", "REWRITE"},      {"REPLICAOF", NULL},
     {"SLAVEOF", NULL},        {"SHUTDOWN", NULL},         {"FLUSHALL", NULL},
@@ -94,8 +94,8 @@ static bool is_among(const char *word, size_t bytes, const char *list)
     return false;
 }
 
-/* A statement that begins with a word that changes, or calls a function that acts.  What stands in
- * quotes is only text. */
+/* Returns whether the SQL has a statement that changes something, or calls a function with side
+ * effects. Quoted text is ignored. */
 static bool sql_changes(const struct command *command)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
@@ -107,7 +107,7 @@ static bool sql_changes(const struct command *command)
         "pg_create_physical_replication_slot pg_drop_replication_slot pg_wal_replay_pause "
         "pg_wal_replay_resume";
     bool first = true, quoted = false;
-    const char *option = command_word(command, 3); /* psql -c, mysql -e */
+    const char *option = command_word(command, 3); /* As in psql -c or mysql -e. */
     unsigned from = strcmp(option, "-c") == 0 || strcmp(option, "-e") == 0 ? 4 : 2;
     for (unsigned i = from; i < command->count; i++)
         for (const char *at = command_word(command, i); *at;) {
@@ -133,7 +133,7 @@ bool rules_tell_changes(const struct world *world, const struct command *command
     if (rules_is_sql(world, command))
         return sql_changes(command);
     unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
-    if (strcmp(command_word(command, 2), "-n") == 0) /* a database of Redis */
+    if (strcmp(command_word(command, 2), "-n") == 0) /* Skip the Redis database number. */
         at = 4;
     for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
         if (text_same_key(command_word(command, at), changing[i][0]) &&
@@ -162,9 +162,10 @@ uint32_t rules_part(const struct world *world, const struct command *command)
     return component_find(world, name);
 }
 
-/* --- customers -------------------------------------------------------------------------------- */
+/* --- Customer traffic ------------------------------------------------------------------------- */
 
-/* The author's own ways turn this part down: then it is a job or an app, and no customer. */
+/* Returns whether one of the author's mitigations changes this client. If so, it is a job or an
+ * app rather than customers. */
 static bool is_in_a_way(const struct incident *incident, const char *part)
 {
     for (uint32_t i = 0; i < incident->way_count; i++)
@@ -177,7 +178,7 @@ static bool is_in_a_way(const struct incident *incident, const char *part)
     return false;
 }
 
-/* Is it about what people want, or how many they are? */
+/* Returns whether the setting describes what users request, or how many there are. */
 static bool is_demand(const char *key)
 {
     static const char *const keys[] = {"rate",  "connections", "connect_rate", "count",
@@ -217,11 +218,11 @@ bool rules_customers(const struct oncall *oncall, const struct command *command)
     return true;
 }
 
-/* --- metrics ---------------------------------------------------------------------------------- */
+/* --- Metrics ---------------------------------------------------------------------------------- */
 
 bool rules_secret_metric(const char *metric)
 {
-    /* Of writes that are gone, or would be: no process can count those. */
+    /* No real process can measure these, such as writes that are lost or at risk. */
     static const char *const secrets[] = {
         "acked_lost",    "lost",         "unacked_kept",   "unreachable",
         "at_risk",       "only_copied",  "done_twice",     "out_of_order",

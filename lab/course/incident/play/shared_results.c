@@ -1,4 +1,7 @@
-/* Tells a night in one line, and compares those that were pasted.  See shared_results.h. */
+/*
+ * Formats an incident's result as one line, and compares the results that were pasted. See
+ * shared_results.h.
+ */
 #include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
@@ -21,7 +24,7 @@ static const char *subject_of(const struct oncall *oncall)
     return oncall->incident->id[0] ? oncall->incident->id : "-";
 }
 
-/* Whole changes while they fit, then how many more there were. */
+/* Appends as many whole changes as fit, followed by the number of omitted ones. */
 static void did_add(const struct oncall *oncall, struct text *to)
 {
     uint32_t all = 0, more = 0;
@@ -91,7 +94,7 @@ void night_line_add(struct oncall *oncall, struct text *to)
     result_line_add(to, &line, oncall->options.language);
 }
 
-/* "failed 9,044", in either language. */
+/* Parses a cell such as "failed 9,044", in either language. */
 static bool loss_read(const char *cell, int64_t *number)
 {
     unsigned digits = 0;
@@ -129,7 +132,7 @@ bool nights_take(struct oncall *oncall, const struct night *night)
     uint32_t i = 0;
     own_take(oncall, &own);
     if (strcmp(night->name, nights->own) == 0 && memcmp(night->of, own.of, sizeof own.of) == 0)
-        return true; /* your own line came back with the chat */
+        return true; /* The player's own line was pasted back with the chat. */
     while (i < nights->count && strcmp(nights->others[i].name, night->name) != 0)
         i++;
     if (i == NIGHTS_MOST)

@@ -1,4 +1,7 @@
-/* The same night on several machines: the line that tells one, and the table of all. */
+/*
+ * Compares the results of one incident that was played on several computers. Each player shares a
+ * result as one line, and the pasted lines form a table.
+ */
 #ifndef LAB_COURSE_INCIDENT_PLAY_SHARED_RESULTS_H
 #define LAB_COURSE_INCIDENT_PLAY_SHARED_RESULTS_H
 
@@ -7,29 +10,32 @@
 
 #define NIGHTS_MOST     8
 #define NIGHT_ROWS_MOST (NIGHTS_MOST + 32)
-#define NIGHT_DID_BYTES 170 /* with all else it fits into one line of a pasted chat */
+/* Small enough that the whole result fits into one line of a pasted chat. */
+#define NIGHT_DID_BYTES 170
 
 struct night {
-    char name[LINE_NAME_BYTES];  /* "": one of the author's ways */
-    char did[LINE_CELL_BYTES];   /* "+0:40 kill web-1; +1:10 start web-2" */
-    int64_t of[INCIDENT_LOSSES]; /* since the page; dark in seconds */
+    char name[LINE_NAME_BYTES];  /* "" for one of the author's mitigations. */
+    char did[LINE_CELL_BYTES];   /* The changes, such as "+0:40 kill web-1; +1:10 start web-2". */
+    int64_t of[INCIDENT_LOSSES]; /* The losses since the page. Downtime is in seconds. */
 };
 
 struct nights {
-    char own[LINE_NAME_BYTES]; /* "": not given yet */
+    char own[LINE_NAME_BYTES]; /* The player's name, or "" if not entered yet. */
     struct night others[NIGHTS_MOST];
     uint32_t count;
 };
 
 struct nights *oncall_nights(struct oncall *oncall);
 uint64_t oncall_seed(const struct oncall *oncall);
-/* These need the ways counted. */
+/* The following functions require the comparison to be complete. */
 void night_line_add(struct oncall *oncall, struct text *to);
-/* The first such line in the words.  False with the sentence that says why it is not taken. */
+/* Parses the first result line in the text. If it is rejected, returns false and writes the
+ * reason to `why`. */
 bool night_read(struct oncall *oncall, const char *words, struct night *night, struct text *why);
-/* A name that is there gets the new night.  False: there is no room. */
+/* Adds a result, or replaces the one with the same name. Returns false if the table is full. */
 bool nights_take(struct oncall *oncall, const struct night *night);
-/* People and ways, the cheapest first; 0: no line was taken. */
+/* Lists the players and the author's mitigations, with the smallest losses first. Returns 0 if
+ * no result has been added. */
 uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MOST]);
 const char *nights_heading(const struct oncall *oncall);
 const char *nights_remark(const struct oncall *oncall);

@@ -1,4 +1,6 @@
-/* What was said in a call, in its order: the prompt's memory, and what the timeline is made from.
+/*
+ * The transcript of an on-call session, in chronological order. The console displays it, and the
+ * timeline is built from it.
  */
 #include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"

@@ -1,6 +1,6 @@
 /*
- * postgresql.conf, my.cnf and pgbouncer.ini: their settings, and the world that one of them makes
- * alone.
+ * Imports the settings of postgresql.conf, my.cnf and pgbouncer.ini, and builds a world from one
+ * such file alone.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -42,7 +42,8 @@ const char *database_standbys(char *words, char count[32])
     return names;
 }
 
-/* A name alone turns a switch on, skip- turns it off; log-bin may have the name of a file. */
+/* An option without a value turns a switch on, and a skip- prefix turns it off. The value of
+ * log-bin may be a file name. */
 static void mysql_take(struct given *given, uint32_t line, const char *name, const char *value)
 {
     name += strncmp(name, "loose", 5) == 0 && name[5] ? 6 : 0;
@@ -98,9 +99,10 @@ void bouncer_text_take(struct given *given, const char *text)
     given_lines(given, text, "pgbouncer|databases", bouncer_line_take);
 }
 
-/* --- the file alone --------------------------------------------------------------------------- */
+/* --- Importing a file alone ------------------------------------------------------------------- */
 
-/* Does a line begin with one of the words, and go on with `sign`? */
+/* Returns whether some line starts with one of the words, followed by one of the characters in
+ * `signs`. */
 static bool line_begins(const struct import *import, const char *words, const char *signs)
 {
     const char *at = import->text, *line;
@@ -132,7 +134,7 @@ bool postgresql_conf_is(const struct import *import)
         "=");
 }
 
-/* Writes its machine and the beginning of its line. */
+/* Writes the component's host and the start of its `add` line. */
 static void part_begin(const struct given *given, char name[PLAN_NAME], const char *like,
                        const char *on)
 {
@@ -144,7 +146,7 @@ static void part_begin(const struct given *given, char name[PLAN_NAME], const ch
             catalog[given->kind]->name, name, machine);
 }
 
-/* A commit waits for them, so the world has them. */
+/* Adds the synchronous standbys, because commits would otherwise wait for them. */
 static void standbys_make(struct given *given, const char *primary)
 {
     char count[32], word[64], name[PLAN_NAME], names[STANDBYS_MOST * (PLAN_NAME + 2)];

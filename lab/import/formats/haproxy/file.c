@@ -1,6 +1,4 @@
-/*
- * A haproxy.cfg, line by line: what its sections say, and what is left out.
- */
+/* Parses a haproxy.cfg line by line into sections, and records the lines that are skipped. */
 #include "lab/import/formats/haproxy/file.h"
 
 #include <stdlib.h>
@@ -31,7 +29,7 @@ static const struct {
 #include "lab/import/formats/haproxy/haproxy.def"
 };
 
-/* --- for each line ---------------------------------------------------------------------------- */
+/* --- Helpers for each line -------------------------------------------------------------------- */
 
 void haproxy_wrong(struct haproxy_reader *reader, unsigned word, const struct error *error)
 {
@@ -44,7 +42,8 @@ void haproxy_left(struct haproxy_reader *reader, const char *name, const char *e
               reader->import->language == LANGUAGE_KO ? ko : en);
 }
 
-/* Can the balancer have this value?  Where not, the file stands: HAProxy starts with it. */
+/* Returns whether the simulated balancer supports this value. If not, the line is skipped rather
+ * than rejected, because HAProxy accepts it. */
 static bool fits(struct haproxy_reader *reader, const char *parameter, uint64_t value)
 {
     const struct kind *kind = catalog[KIND_BALANCER];
@@ -89,15 +88,14 @@ static void copy(char to[HAPROXY_NAME], const char *from)
     text_add(&text, from);
 }
 
-/* --- keywords that a balancer has something for -------------------------------------------------
- */
+/* --- Supported keywords ----------------------------------------------------------------------- */
 
 static void mode_take(struct haproxy_reader *reader)
 {
     reader->proxy->tcp = strcmp(command_word(reader->words, 1), "tcp") == 0;
 }
 
-/* The nearest policy stands for those that a balancer here does not have. */
+/* An unsupported algorithm is replaced by the most similar supported policy. */
 static void balance_take(struct haproxy_reader *reader)
 {
     static const struct {
@@ -171,7 +169,8 @@ static void disabled_take(struct haproxy_reader *reader)
     reader->proxy->disabled = strcmp(command_word(reader->words, 0), "disabled") == 0;
 }
 
-/* `option httpchk`, METHOD URI or URI alone; since 2.2 `http-check send uri /health`, too. */
+/* Parses `option httpchk` with METHOD URI or only a URI, and `http-check send uri /health`,
+ * which exists since 2.2. */
 static void page_take(struct haproxy_reader *reader)
 {
     const struct command *words = reader->words;
@@ -207,7 +206,7 @@ static void ping_take(struct haproxy_reader *reader)
     reader->proxy->asks = ASKS_PING;
 }
 
-/* tcp-check send PING\r\n, tcp-check expect string role:master */
+/* Recognizes the Redis checks `tcp-check send PING` and `tcp-check expect string role:master`. */
 static void tcp_check_take(struct haproxy_reader *reader)
 {
     struct haproxy_proxy *proxy = reader->proxy;
@@ -222,7 +221,7 @@ static void tcp_check_take(struct haproxy_reader *reader)
 
 static void connect_take(struct haproxy_reader *reader)
 {
-    unsigned word = reader->words->count > 2 ? 2 : 1; /* `contimeout 5000`, as it once was */
+    unsigned word = reader->words->count > 2 ? 2 : 1; /* The legacy form is `contimeout 5000`. */
     if (strcmp(command_word(reader->words, word), "0") == 0)
         reader->proxy->connect_ns = HAPROXY_UNSET;
     else
@@ -272,7 +271,7 @@ static const struct {
              {"option redispatch", redispatch_take},
              {"redispatch", redispatch_take},
              {"option redis-check", ping_take},
-             {"option tcp-check", NULL}, /* the lines tcp-check say what it asks */
+             {"option tcp-check", NULL}, /* The tcp-check lines define the check. */
              {"tcp-check", tcp_check_take},
              {"timeout connect", connect_take},
              {"contimeout", connect_take},
@@ -285,8 +284,7 @@ static const struct {
              {"default-server", haproxy_server_take}};
 enum { KNOWN = sizeof known / sizeof known[0], KEYWORDS = sizeof keywords / sizeof keywords[0] };
 
-/* --- one line -----------------------------------------------------------------------------------
- */
+/* --- Parsing a line --------------------------------------------------------------------------- */
 
 static void left_take(struct haproxy_reader *reader, const char *written)
 {
@@ -295,7 +293,7 @@ static void left_take(struct haproxy_reader *reader, const char *written)
     unsigned distance = 99;
     char en[128] = "unknown to HAProxy 2.6", ko[128] = "HAProxy 2.6에 없는 설정";
     if (strncmp(name, "tune.", 5) == 0)
-        name = "nbthread"; /* of the process, like it */
+        name = "nbthread"; /* Like nbthread, these tune the process. */
     for (size_t i = 0; i < KEYWORDS; i++) {
         if (strcmp(keywords[i].name, name) == 0) {
             const char *const *words = reasons[keywords[i].reason].words;
@@ -313,7 +311,8 @@ static void left_take(struct haproxy_reader *reader, const char *written)
     haproxy_left(reader, name, en, ko);
 }
 
-/* "option httpchk" and "timeout connect" are one name; `no option redispatch` takes it back. */
+/* "option httpchk" and "timeout connect" are each treated as one keyword. A `no` prefix, as in
+ * `no option redispatch`, turns an option off. */
 static void keyword_take(struct haproxy_reader *reader)
 {
     struct command rest;
@@ -343,8 +342,7 @@ static void keyword_take(struct haproxy_reader *reader)
     left_take(reader, name);
 }
 
-/* --- sections -----------------------------------------------------------------------------------
- */
+/* --- Sections --------------------------------------------------------------------------------- */
 
 static enum haproxy_section section_of(const char *word, bool *is_section)
 {
@@ -369,7 +367,8 @@ static enum haproxy_section section_of(const char *word, bool *is_section)
     return SECTION_NONE;
 }
 
-/* What a proxy begins with: the defaults that `from` names, or the last ones before it. */
+/* Returns the defaults that a proxy inherits: the section that `from` names, or else the last
+ * one before it. */
 static const struct haproxy_proxy *defaults_of(const struct haproxy_reader *reader)
 {
     const struct command *words = reader->words;

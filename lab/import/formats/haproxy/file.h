@@ -1,16 +1,15 @@
-/*
- * What a haproxy.cfg says, section by section, as far as a balancer here can do it.
- */
+/* The parsed sections of a haproxy.cfg, limited to what the simulated load balancer supports. */
 #ifndef LAB_IMPORT_FORMATS_HAPROXY_FILE_H
 #define LAB_IMPORT_FORMATS_HAPROXY_FILE_H
 
 #include "lab/import/common/plan.h"
 
 #define HAPROXY_NAME  64
-#define HAPROXY_UNSET UINT64_MAX /* the file does not say it */
+#define HAPROXY_UNSET UINT64_MAX /* The file does not set the value. */
 
 enum haproxy_section {
-    SECTION_NONE, /* one that changes no request here: peers, resolvers, ... */
+    /* A section that does not affect simulated requests, such as peers or resolvers. */
+    SECTION_NONE,
     SECTION_GLOBAL,
     SECTION_DEFAULTS,
     SECTION_FRONTEND,
@@ -21,19 +20,19 @@ enum haproxy_section {
 enum haproxy_asks { ASKS_CONNECTION, ASKS_PAGE, ASKS_PING, ASKS_MASTER };
 
 struct haproxy_server {
-    char name[HAPROXY_NAME], address[HAPROXY_NAME]; /* HOST:PORT */
+    char name[HAPROXY_NAME], address[HAPROXY_NAME]; /* The address is HOST:PORT. */
     uint32_t line;
-    uint32_t port; /* 0: none is said */
-    uint32_t id;   /* 0: HAProxy numbers the server by its position. */
+    uint32_t port; /* 0 if not specified. */
+    uint32_t id;   /* If 0, HAProxy numbers the server by its position. */
     bool check, backup, disabled, shuts_sessions;
-    uint64_t inter_ns, fall, rise, weight, maxconn; /* HAPROXY_UNSET each */
+    uint64_t inter_ns, fall, rise, weight, maxconn; /* Each may be HAPROXY_UNSET. */
 };
 
-/* Where a frontend sends requests. */
+/* A backend to which a frontend sends requests. */
 struct haproxy_route {
     char backend[HAPROXY_NAME];
     uint32_t line;
-    bool usual; /* default_backend */
+    bool usual; /* The route is the default_backend. */
 };
 
 struct haproxy_proxy {
@@ -41,11 +40,12 @@ struct haproxy_proxy {
     char name[HAPROXY_NAME];
     uint32_t line;
     bool tcp, tls, cookie, redispatch, disabled, all_backups, consistent;
-    char policy[HAPROXY_NAME]; /* one that a balancer has; "" none is said */
+    /* A policy that the simulated balancer supports, or "" if not specified. */
+    char policy[HAPROXY_NAME];
     enum haproxy_asks asks;
-    char page[HAPROXY_NAME];                                     /* ASKS_PAGE */
-    uint64_t connect_ns, answer_ns, tunnel_ns, retries, maxconn; /* HAPROXY_UNSET each */
-    struct haproxy_server usual;                                 /* default-server */
+    char page[HAPROXY_NAME]; /* The health check URI for ASKS_PAGE. */
+    uint64_t connect_ns, answer_ns, tunnel_ns, retries, maxconn; /* Each may be HAPROXY_UNSET. */
+    struct haproxy_server usual;                                 /* The default-server settings. */
     struct haproxy_server *servers;
     struct haproxy_route *routes;
     uint32_t server_count, route_count;
@@ -54,62 +54,63 @@ struct haproxy_proxy {
 struct haproxy_file {
     struct haproxy_proxy *proxies;
     uint32_t proxy_count;
-    uint64_t maxconn; /* of the process; HAPROXY_UNSET */
-    bool chooses;     /* a backend's name is made of the request */
+    uint64_t maxconn; /* The global limit, or HAPROXY_UNSET. */
+    bool chooses;     /* A backend's name is computed from the request. */
 };
 
-/* Tells plan_left what is left out, and import_wrong what HAProxy would refuse, too. */
+/* Parses the file. Records unsupported lines with plan_skip_line, and reports errors for lines
+ * that HAProxy would also reject. */
 void haproxy_read(struct haproxy_file *file, struct import *import, struct plan *plan);
 void haproxy_free(struct haproxy_file *file);
 
-/* --- haproxy.c: balancers before servers that are there -----------------------------------------
- */
+/* --- haproxy.c: adding balancers in front of existing servers --------------------------------- */
 
-/* What an address leads to. */
+/* The component at an address. */
 struct haproxy_part {
     char name[PLAN_NAME], address[HAPROXY_NAME];
     bool store;
-    bool foreign; /* it can stand behind no balancer here */
+    bool foreign; /* The component cannot be a backend of a simulated balancer. */
 };
 
-#define HAPROXY_WAYS 8u /* balancers that visitors come to */
+#define HAPROXY_WAYS 8u /* The maximum number of balancers that clients connect to. */
 
 struct haproxy_site {
-    const char *name, *machine; /* of the first balancer, and where all are */
-    struct haproxy_part *parts; /* for plan_more; servers that are not among them are made */
+    const char *name, *machine; /* The name of the first balancer, and the host of all balancers. */
+    /* Grown with plan_grow_array. Servers that are not listed here are created. */
+    struct haproxy_part *parts;
     uint32_t part_count;
     struct {
         char name[PLAN_NAME];
-        const char *words; /* what a client does there */
+        const char *words; /* The parameters for a client of this balancer. */
     } ways[HAPROXY_WAYS];
-    uint32_t way_count; /* 0: the file leads nowhere */
+    uint32_t way_count; /* 0 if the file routes no traffic. */
 };
 void haproxy_site_make(struct haproxy_site *site, struct import *import, struct plan *plan,
                        const struct haproxy_file *file);
 
-/* --- inside: one line ---------------------------------------------------------------------------
- */
+/* --- Internal: parsing one line --------------------------------------------------------------- */
 
 struct haproxy_reader {
     struct import *import;
     struct plan *plan;
     struct haproxy_file *file;
-    struct haproxy_proxy *proxy; /* of the present section; NULL: one that changes nothing */
-    bool inside;                 /* a section has begun */
+    /* The current section, or NULL if it does not affect the simulation. */
+    struct haproxy_proxy *proxy;
+    bool inside; /* A section has begun. */
     const struct command *words;
 };
 
-/* Tells import_wrong; `word` counts from 0. */
+/* Reports an error at a word, counted from 0. */
 void haproxy_wrong(struct haproxy_reader *reader, unsigned word, const struct error *error);
-/* Left out for a reason in two languages. */
+/* Records that the line is skipped, with the reason in both languages. */
 void haproxy_left(struct haproxy_reader *reader, const char *name, const char *en, const char *ko);
-/* A number of a parameter of the balancer; one that it cannot have is left out. */
+/* These parse the value of a balancer parameter. A value outside the supported range is skipped. */
 void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
                     uint64_t *number);
 void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *parameter,
                   uint64_t *time_ns);
 
-/* server, server-template and default-server. */
+/* Parses server, server-template and default-server. */
 void haproxy_server_take(struct haproxy_reader *reader);
 
 #endif

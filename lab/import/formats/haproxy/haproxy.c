@@ -1,6 +1,6 @@
 /*
- * A haproxy.cfg becomes a world: a balancer for each frontend and backend, a server or store on a
- * machine of its own for each server.
+ * Converts a haproxy.cfg to a world. Each pair of a frontend and a backend becomes a balancer, and
+ * each server becomes a web server or a Redis server on its own host.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/formats/haproxy/file.h"
 
-#define BACKENDS_MOST 16u /* behind one balancer (sim/balancer/backends.c) */
+#define BACKENDS_MOST 16u /* The maximum per balancer (sim/balancer/backends.c). */
 #define REDIS_PORT    6379u
 
 struct maker {
@@ -16,10 +16,11 @@ struct maker {
     struct plan *plan;
     const struct haproxy_file *file;
     struct haproxy_site *site;
-    uint32_t given;  /* of its parts: they were there before */
-    FILE *balancers; /* their lines, behind those of all servers */
-    bool named;      /* --name went to the first balancer */
-    bool said_tcp;   /* that servers behind mode tcp answer HTTP */
+    /* The number of the site's components that existed before this file was read. */
+    uint32_t given;
+    FILE *balancers; /* The balancers' lines, which are written after those of all servers. */
+    bool named;      /* The first balancer has received the name from --name. */
+    bool said_tcp;   /* The comment that servers in mode tcp use HTTP has been written. */
 };
 
 bool haproxy_cfg_is(const struct import *import)
@@ -42,7 +43,7 @@ static void left(struct maker *maker, uint32_t line, const char *name, const cha
     plan_left(maker->plan, line, name, maker->import->language == LANGUAGE_KO ? ko : en);
 }
 
-/* --- the servers ------------------------------------------------------------------------------ */
+/* --- Servers ---------------------------------------------------------------------------------- */
 
 static bool is_redis(const struct haproxy_proxy *back, const struct haproxy_server *server)
 {
@@ -78,7 +79,7 @@ static uint32_t part_new(struct maker *maker, const struct haproxy_server *serve
     return maker->site->part_count++;
 }
 
-/* One that was there before the file was read; NULL: the address leads to none. */
+/* Returns the component at this address that existed before the file was read, or NULL. */
 static const struct haproxy_part *given_part(const struct maker *maker, const char *address)
 {
     for (uint32_t i = 0; i < maker->given; i++)
@@ -94,8 +95,8 @@ static bool leads_to_stores(const struct maker *maker, const struct haproxy_prox
     return given ? given->store : back->server_count > 0 && is_redis(back, &back->servers[0]);
 }
 
-/* The server's part: the same address in another backend is the same process.  `behind` are those
- * that this backend has already. */
+/* Finds or creates the server's component. The same address in another backend is the same
+ * process. `chosen` lists the components that this backend already has. */
 static uint32_t part_of(struct maker *maker, const struct haproxy_server *server, bool store,
                         const uint32_t *behind, uint32_t count)
 {
@@ -109,8 +110,7 @@ static uint32_t part_of(struct maker *maker, const struct haproxy_server *server
     return part_new(maker, server, store, count > 0 ? master : NULL);
 }
 
-/* --- one balancer
- * --------------------------------------------------------------------------------- */
+/* --- Balancers -------------------------------------------------------------------------------- */
 
 static void add_count(FILE *to, const char *name, uint64_t number)
 {
@@ -126,7 +126,8 @@ static void add_time(FILE *to, const char *name, uint64_t time_ns)
         fprintf(to, " %s=%s", name, words);
 }
 
-/* One balancer checks all its servers alike, as the first one says. */
+/* Returns the first server that has a health check, or NULL. A simulated balancer uses its check
+ * settings for all servers. */
 static const struct haproxy_server *checked(struct maker *maker, const struct haproxy_proxy *back)
 {
     const struct haproxy_server *first = NULL;
@@ -198,17 +199,18 @@ static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
     checks_add(maker, back, store);
     add_count(to, "retries", back->retries);
     fprintf(to, " redispatch=%s", back->redispatch ? "yes" : "no");
-    /* Without `timeout connect` the kernel gives up, after a good two minutes. */
+    /* Without `timeout connect`, the kernel gives up after a little over two minutes. */
     add_time(to, "timeout_connect",
              back->connect_ns == HAPROXY_UNSET ? 180 * SECOND_NS : back->connect_ns);
     add_time(to, "timeout_server", back->answer_ns);
     add_time(to, "timeout_tunnel", back->tunnel_ns);
     add_count(to, "maxconn", maxconn);
     if (!back->tcp && !store)
-        fprintf(to, " keepalive_timeout=5s%s", front->tls ? "" : " tls=no"); /* pool-purge-delay */
+        /* This corresponds to pool-purge-delay. */
+        fprintf(to, " keepalive_timeout=5s%s", front->tls ? "" : " tls=no");
 }
 
-/* What a server's own line says and is set at the balancer's admin socket. */
+/* Writes the per-server settings, which are applied through the balancer's admin socket. */
 static void servers_tell(struct maker *maker, const char *balancer,
                          const struct haproxy_server *server, const char *name)
 {
@@ -219,8 +221,8 @@ static void servers_tell(struct maker *maker, const char *balancer,
         fprintf(maker->balancers, "tell %s disable server %s\n", balancer, name);
 }
 
-/* Where servers were there before: may it stand behind the balancer?  An address of a service leads
- * to each of its replicas once. */
+/* If the address belongs to existing components, returns whether one of them can be added to the
+ * balancer. A service's address is used once for each of its replicas. */
 static bool is_given(struct maker *maker, const struct haproxy_server *server, bool store,
                      const uint32_t *behind, uint32_t count)
 {
@@ -282,7 +284,8 @@ static void balancer_comment(struct maker *maker, const struct haproxy_proxy *ba
     maker->said_tcp = maker->said_tcp || (!store && back->tcp);
 }
 
-/* Often a server is called like the way to it: it keeps the name, and the balancer is NAME-lb. */
+/* Chooses the balancer's name. If a server has the same name, which is common, the server keeps
+ * it and the balancer becomes NAME-lb. */
 static void balancer_name(struct maker *maker, char name[PLAN_NAME], const char *wanted)
 {
     char own[PLAN_NAME], other[PLAN_NAME], longer[PLAN_NAME + 4];
@@ -305,7 +308,8 @@ static void balancer_name(struct maker *maker, char name[PLAN_NAME], const char 
     plan_name(maker->plan, name, longer, "lb");
 }
 
-/* Replicas refuse writes; where checks find the master, the first requests wait for them. */
+/* Returns the client's parameters. Replicas reject writes, and if health checks find the master,
+ * the client waits for them before it starts. */
 static const char *client_words(const struct haproxy_proxy *back, bool store, uint32_t count)
 {
     if (!store)
@@ -333,7 +337,7 @@ static void balancer_make(struct maker *maker, const char *wanted,
         behind[count] = part_of(maker, servers[count], store, behind, count);
         count++;
     }
-    if (count == 0) { /* only where the servers were there before */
+    if (count == 0) { /* This happens only if the servers already existed. */
         maker->named = false;
         return;
     }
@@ -356,7 +360,7 @@ static void balancer_make(struct maker *maker, const char *wanted,
     }
 }
 
-/* --- who leads where -------------------------------------------------------------------------- */
+/* --- Frontends and routes --------------------------------------------------------------------- */
 
 static const struct haproxy_proxy *backend_find(const struct haproxy_file *file, const char *name)
 {
@@ -374,7 +378,8 @@ static bool is_frontend(const struct haproxy_proxy *proxy)
     return proxy->section == SECTION_FRONTEND || proxy->section == SECTION_LISTEN;
 }
 
-/* Has another of its routes made the balancer?  The usual one comes before all others. */
+/* Returns whether another route of the frontend has already created this backend's balancer. The
+ * default backend comes before all others. */
 static bool leads_there_before(const struct haproxy_proxy *front, uint32_t route)
 {
     for (uint32_t i = 0; i < front->route_count; i++)
@@ -397,8 +402,8 @@ static void route_make(struct maker *maker, const struct haproxy_proxy *front, u
         balancer_make(maker, usual ? front->name : back->name, front, back);
 }
 
-/* A balancer for each backend that the frontend sends requests to; the usual one, which has its
- * name, comes first. */
+/* Creates a balancer for each backend that the frontend uses. The default backend comes first,
+ * and gets the frontend's name. */
 static void frontend_make(struct maker *maker, const struct haproxy_proxy *front)
 {
     if (front->disabled) {
@@ -427,7 +432,8 @@ static bool is_led_to(const struct haproxy_file *file, const char *backend)
     return false;
 }
 
-/* Backends that no frontend names: chosen by the request, or of a file that is only a part. */
+/* Handles the backends that no frontend names. They are either chosen dynamically, or the file
+ * is only a fragment. */
 static void backends_make(struct maker *maker)
 {
     const struct haproxy_file *file = maker->file;

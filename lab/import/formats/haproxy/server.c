@@ -1,6 +1,4 @@
-/*
- * The servers of a haproxy.cfg: server, server-template, default-server.
- */
+/* Parses the server, server-template and default-server lines of a haproxy.cfg. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +7,7 @@
 
 #define TEMPLATE_MOST 1000u
 
-/* Words of a server that stand alone; behind any other stands its value. */
+/* Returns whether a server option takes no value. */
 static bool stands_alone(const char *word)
 {
     static const char *const begins[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
@@ -20,7 +18,8 @@ static bool stands_alone(const char *word)
                              "enabled tls-tickets check-via-socks4");
 }
 
-/* Words that say nothing about requests: how a name becomes an address, or a cookie's value. */
+/* Returns whether an option has no effect on requests, such as name resolution or a cookie's
+ * value. */
 static bool says_nothing(const char *word)
 {
     return word_listed(
@@ -66,7 +65,8 @@ static bool value_take(struct haproxy_reader *reader, struct haproxy_server *ser
     return true;
 }
 
-/* The words from `first` on; those that change nothing here stand in one comment. */
+/* Parses the options from word `first` on. All unsupported options are listed in a single
+ * remark. */
 static void words_take(struct haproxy_reader *reader, struct haproxy_server *server, unsigned first)
 {
     char names[512];
@@ -87,7 +87,7 @@ static void words_take(struct haproxy_reader *reader, struct haproxy_server *ser
                      "시뮬레이션하지 않는 서버 옵션입니다");
 }
 
-/* HOST:PORT, IPv6 too; ports such as :+1000 are none. */
+/* Parses HOST:PORT, including IPv6. A relative port such as :+1000 counts as no port. */
 static void address_take(struct haproxy_server *server, const char *address)
 {
     const char *colon = strrchr(address, ':');
@@ -113,7 +113,7 @@ static struct haproxy_server *server_new(struct haproxy_reader *reader, const ch
     return server;
 }
 
-/* "5" is 1 to 5, "3-7" as it says; false: it is neither. */
+/* Parses a range: "5" means 1 to 5, and "3-7" means 3 to 7. Returns false for anything else. */
 static bool range_read(const char *word, unsigned *first, unsigned *last)
 {
     char *end;

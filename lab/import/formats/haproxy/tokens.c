@@ -1,6 +1,4 @@
-/*
- * haproxy.cfg's words: blanks, both kinds of quotes, escapes, environment variables.
- */
+/* Tokenizes haproxy.cfg lines, with both kinds of quotes, escapes and environment variables. */
 #include "lab/import/formats/haproxy/tokens.h"
 
 #include <stdlib.h>
@@ -21,7 +19,8 @@ static bool is_comment(const struct line_reader *reader)
     return *reader->at == '#';
 }
 
-/* A backslash keeps the next character; \n \r \t and \xNN are no text. */
+/* A backslash makes the next character literal. The escapes for newline, carriage return, tab
+ * and hex bytes are all treated as one control character. */
 static void escape_take(struct line_reader *reader)
 {
     char next = line_peek(reader, 1);
@@ -37,7 +36,8 @@ static bool is_named(char c, bool first)
     return letter || (!first && c >= '0' && c <= '9');
 }
 
-/* $NAME, ${NAME}, ${NAME-otherwise}, ${NAME[*]}; one that is not set is empty. */
+/* Expands $NAME, ${NAME}, ${NAME-default} or ${NAME[*]}. An unset variable without a default is
+ * empty. */
 static void variable_take(struct line_reader *reader)
 {
     char name[VARIABLE_BYTES], otherwise[VARIABLE_BYTES] = "";
@@ -59,7 +59,8 @@ static void variable_take(struct line_reader *reader)
         line_put(reader, *c);
 }
 
-/* From the opening quote to behind the closing one; false when there is none. */
+/* Reads a quoted string and advances past its closing quote. Returns false if it is
+ * unterminated. */
 static bool quoted_take(struct line_reader *reader, char quote)
 {
     line_step(reader, 1);
@@ -114,7 +115,7 @@ bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error)
     } units[] = {
         {"", MS_NS},           {"us", US_NS},           {"ms", MS_NS},           {"s", SECOND_NS},
         {"m", 60 * SECOND_NS}, {"h", 3600 * SECOND_NS}, {"d", 86400 * SECOND_NS}};
-    const uint64_t most_ns = 2147483647 * MS_NS; /* HAProxy's own */
+    const uint64_t most_ns = 2147483647 * MS_NS; /* HAProxy's own limit. */
     uint64_t number = 0;
     const char *at = word;
     for (; *at >= '0' && *at <= '9' && number < most_ns / 10; at++)

@@ -1,6 +1,6 @@
 /*
- * haproxy.cfg's own grammar: a line becomes words, and a word a time (configuration.txt of HAProxy
- * 2.6, chapters 2.2, 2.3 and 2.5).
+ * Splits a haproxy.cfg line into words, and parses time values (configuration.txt of HAProxy 2.6,
+ * chapters 2.2, 2.3 and 2.5).
  */
 #ifndef LAB_IMPORT_FORMATS_HAPROXY_TOKENS_H
 #define LAB_IMPORT_FORMATS_HAPROXY_TOKENS_H
@@ -8,13 +8,14 @@
 #include "lab/base/errors.h"
 #include "sim/sim.h"
 
-/* Splits a line; count is 0 for an empty one and a comment.  Environment variables stand for their
- * values between double quotes.  False with the error and its column: an open quote, or
- * ERROR_LINE_TOO_LONG, where the words that found room are there. */
+/* Splits a line into words. `count` is 0 for an empty line or a comment. Environment variables
+ * are expanded inside double quotes. On failure, returns false and sets the error with its
+ * column: an unterminated quote, or ERROR_LINE_TOO_LONG, after which the words that fit are
+ * still available. */
 bool haproxy_split(struct command *command, const char *line, size_t bytes, uint32_t line_number,
                    struct error *error);
 
-/* 5000, 5000ms, 5s, 1m, 2h, 1d: without a unit milliseconds. */
+/* Parses a time such as 5000, 5000ms, 5s, 1m, 2h or 1d. The default unit is milliseconds. */
 bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error);
 
 #endif

@@ -1,5 +1,6 @@
 /*
- * nginx's own grammar: words up to a semicolon, blocks in braces, and `include` (ngx_conf_file.c).
+ * Parses nginx's configuration syntax: directives that end in a semicolon, blocks in braces, and
+ * `include` (ngx_conf_file.c).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "lab/import/formats/nginx/nginx.h"
 #include "lab/session/language/text_file.h"
 
-#define DEEPEST         32u /* blocks and files in one another */
+#define DEEPEST         32u /* The maximum nesting of blocks and included files. */
 #define DIRECTIVES_MOST 50000u
 #define INCLUDES_MOST   5000u
 
@@ -42,7 +43,7 @@ static void blanks_skip(struct reader *reader)
             step(reader);
 }
 
-/* To be freed.  A brace belongs to the word in ${name}. */
+/* Reads a word, which the caller frees. The brace in ${name} is part of the word. */
 static char *word_read(struct reader *reader)
 {
     char quote = 0;
@@ -60,7 +61,7 @@ static char *word_read(struct reader *reader)
     return word;
 }
 
-/* Lua's own text, up to the brace that ends it. */
+/* Skips a block of Lua code, up to its closing brace. */
 static void foreign_skip(struct reader *reader)
 {
     for (unsigned open = 1; *reader->at && open > 0; step(reader))
@@ -72,7 +73,7 @@ static void files_take(struct nginx_file *file, const char *pattern, uint32_t li
     struct import *import = file->import;
     struct variables files = {0};
     const char *outer = import->file;
-    unsigned skipped_links = import->skipped_links; /* A link has its own note. */
+    unsigned skipped_links = import->skipped_links; /* A skipped symbolic link gets its own note. */
     if (!file->find(file->user, pattern, &files) && line > 0 &&
         import->skipped_links == skipped_links &&
         !import_has(pattern, "mime.types|_params|fastcgi.conf|modules"))

@@ -58,7 +58,8 @@ static const char *resolve_mapped_value(const struct nginx_file *file, const cha
         }
         return fallback;
     }
-    /* If its map is in a file that was not imported, that of nginx's WebSocket guide applies. */
+    /* If the variable's map is in a file that was not imported, assume the map from nginx's
+     * WebSocket guide. */
     return strcmp(value, "$connection_upgrade") == 0 ? "close" : value;
 }
 

@@ -1,4 +1,4 @@
-/* nginx's limits and proxy_next_upstream as the parameters of a balancer. */
+/* Converts nginx's limits and proxy_next_upstream to balancer parameters. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +14,7 @@ static void unfit(const struct nginx_site *site, const struct nginx_directive *s
                "로드 밸런서가 지원하지 않는 값입니다");
 }
 
-/* What follows `head` in one of its words; NULL: none begins so. */
+/* Returns the rest of the first argument that starts with `head`, or NULL. */
 static const char *word_after(const struct nginx_directive *said, const char *head)
 {
     for (uint32_t i = 1; i < said->count; i++)
@@ -23,7 +23,8 @@ static const char *word_after(const struct nginx_directive *said, const char *he
     return NULL;
 }
 
-/* False: they cannot stand between two quotes. */
+/* Appends the directive's arguments. Returns false if they do not fit or cannot be written in
+ * quotes. */
 static bool words_add(struct text *text, const struct nginx_directive *said)
 {
     for (uint32_t i = 1; i < said->count; i++) {
@@ -33,7 +34,8 @@ static bool words_add(struct text *text, const struct nginx_directive *said)
     return !text->cut && !strpbrk(text->at, "\"\\\r\n");
 }
 
-/* The limit_req_zone or limit_conn_zone of a limit; NULL, and it is told: it cannot be used. */
+/* Returns a limit's limit_req_zone or limit_conn_zone. If it is missing or unsupported, records
+ * a remark and returns NULL. */
 static const struct nginx_directive *zone_find(const struct nginx_site *site,
                                                const struct nginx_directive *limit,
                                                const char *kind, const char *name)
@@ -60,7 +62,7 @@ static bool is_by_address(const struct nginx_directive *zone)
     return zone != NULL && import_has(zone->words[1], "remote_addr|forwarded_for|real_ip");
 }
 
-/* Its zone; NULL: nothing was written. */
+/* Writes limit_req and returns its zone, or returns NULL if nothing was written. */
 static const struct nginx_directive *requests_put(FILE *to, const struct nginx_site *site,
                                                   const struct nginx_directive *said)
 {
@@ -120,7 +122,8 @@ static void next_put(FILE *to, const struct nginx_site *site, const struct nginx
 
 void nginx_cures_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route)
 {
-    if (!route->tcp) /* in `stream` only a failed connect goes on, which retries= does */
+    /* In `stream`, only a failed connect is retried, which retries= already covers. */
+    if (!route->tcp)
         next_put(to, site, &route->cures);
     limits_put(to, site, &route->cures);
     plan_put(to, "worker_connections", site->connections > 4 ? site->connections : 4, UNIT_COUNT);

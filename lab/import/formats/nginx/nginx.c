@@ -1,5 +1,6 @@
 /*
- * nginx's configuration becomes a world: a balancer for each upstream that gets requests.
+ * Converts nginx's configuration to a world, with a balancer for each upstream that receives
+ * requests.
  */
 #include "lab/import/formats/nginx/nginx.h"
 
@@ -9,7 +10,7 @@
 
 #define BACKENDS_MOST 16u
 
-/* Who stands behind one balancer. */
+/* The backends of one balancer. */
 struct behind {
     char names[BACKENDS_MOST][PLAN_NAME];
     const struct nginx_server *servers[BACKENDS_MOST];
@@ -63,7 +64,7 @@ static void servers_put(FILE *to, const struct behind *behind)
         fputs(" allbackups=yes", to);
 }
 
-/* One balancer counts the failures of all its servers alike. */
+/* A simulated balancer uses the first server's failure settings for all servers. */
 static void fails_put(FILE *to, const struct nginx_site *site, const struct behind *behind)
 {
     const struct nginx_server *first = behind->servers[0];
@@ -118,7 +119,7 @@ static void servers_tell(FILE *to, const struct nginx_site *site, const char *na
     }
 }
 
-/* `first` remembers the servers of the first balancer. */
+/* `first` records the backends of the first balancer. */
 static void balancer_make(struct nginx_maker *maker, const struct nginx_route *route,
                           struct behind *first)
 {
@@ -163,20 +164,21 @@ static void balancer_make(struct nginx_maker *maker, const struct nginx_route *r
 void nginx_make(struct nginx_maker *maker)
 {
     struct behind first = {0};
-    for (int root = 1; root >= 0; root--) /* the way to / has nginx's own name */
+    /* The route for / comes first, so that it gets nginx's own name. */
+    for (int root = 1; root >= 0; root--)
         for (uint32_t i = 0; i < maker->site->route_count; i++)
             if (maker->site->routes[i].is_root == root)
                 balancer_make(maker, &maker->site->routes[i], &first);
 }
 
-/* --- the file alone --------------------------------------------------------------------------- */
+/* --- Importing a file alone ------------------------------------------------------------------- */
 
 struct alone {
     struct import *import;
     struct plan *plan;
     const char *path;
-    struct variables parts; /* by their addresses */
-    char host[PLAN_NAME];   /* The machine of nginx, once it is written. */
+    struct variables parts; /* The components' names, keyed by address. */
+    char host[PLAN_NAME];   /* nginx's host, once its line is written. */
 };
 
 bool nginx_conf_is(const struct import *import)
@@ -200,7 +202,7 @@ bool nginx_conf_is(const struct import *import)
     return false;
 }
 
-/* The file's folder stands for /etc/nginx; nothing outside of it is read. */
+/* Treats the file's folder as /etc/nginx, and reads nothing outside it. */
 static bool files_find(void *user, const char *pattern, struct variables *files)
 {
     const struct alone *alone = user;
@@ -212,7 +214,7 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
         return false;
     snprintf(whole, sizeof whole, "%.*s%s", slash ? (int)(slash + 1 - alone->path) : 0, alone->path,
              pattern);
-    /* A site's file lies in conf.d itself, beside the files that it includes from there. */
+    /* A site's file may itself be in conf.d, beside the files that it includes from there. */
     if (glob(whole, 0, NULL, &found) != 0)
         return strncmp(pattern, "conf.d/", 7) == 0 && !strchr(pattern, '*') &&
                files_find(user, pattern + 7, files);
@@ -224,7 +226,7 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
     return files->count > 0;
 }
 
-/* Servers at a loopback address share this machine with nginx. */
+/* Servers at a loopback address share this host with nginx. */
 static void machine_make(void *user, char name[PLAN_NAME])
 {
     struct alone *alone = user;

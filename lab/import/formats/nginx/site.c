@@ -1,6 +1,6 @@
 /*
- * What nginx's directives mean: which upstreams get requests, with which servers and time-outs.
- * Defaults are those of ngx_http_upstream_module, ngx_http_proxy_module and
+ * Interprets nginx's directives to find which upstreams receive requests, and their servers and
+ * timeouts. The defaults are those of ngx_http_upstream_module, ngx_http_proxy_module and
  * ngx_stream_proxy_module.
  */
 #include <stdlib.h>
@@ -14,13 +14,13 @@
 #define ROUTES_MOST                64u
 #define DEFAULT_KEEPALIVE_REQUESTS 1000u
 
-/* What a block says for all blocks in it. */
+/* The settings that a block passes on to its nested blocks. */
 struct scope {
     uint64_t connect_ns, read_ns;
     struct nginx_cures cures;
     struct nginx_reuse reuse;
-    bool tcp, is_root, stays; /* stays: proxy_next_upstream off */
-    bool is_websocket;        /* It passes the Upgrade header on. */
+    bool tcp, is_root, stays; /* `never_retries` means proxy_next_upstream off. */
+    bool is_websocket;        /* The block forwards the Upgrade header. */
 };
 
 void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
@@ -48,7 +48,7 @@ static const char *value_of(const struct nginx_directive *directive)
     return directive->count > 1 ? directive->words[1] : "";
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
 static void unfit(const struct nginx_site *site, const struct nginx_directive *directive,
                   const char *words)
@@ -68,7 +68,8 @@ static void count_take(const struct nginx_site *site, const struct nginx_directi
         *to = number;
 }
 
-/* 30, 500ms, 1m30s, 7d: a plain number is seconds.  More than a year is a year. */
+/* Parses a time such as 30, 500ms, 1m30s or 7d. The default unit is seconds, and the result is
+ * capped at one year. */
 static void time_take(const struct nginx_site *site, const struct nginx_directive *directive,
                       const char *words, uint64_t *to_ns)
 {
@@ -91,7 +92,7 @@ static void time_take(const struct nginx_site *site, const struct nginx_directiv
         *to_ns = sum_ns < LONGEST_NS ? sum_ns : LONGEST_NS;
 }
 
-/* --- upstreams -------------------------------------------------------------------------------- */
+/* --- Upstreams -------------------------------------------------------------------------------- */
 
 static struct nginx_server *server_add(struct nginx_site *site, const struct nginx_directive *said,
                                        const char *address)
@@ -156,7 +157,7 @@ static void upstream_read(struct nginx_site *site, struct nginx_route *route, ui
     }
 }
 
-/* The place of the block; the count of directives: there is none. */
+/* Returns the index of the upstream block, or the number of directives if there is none. */
 static uint32_t upstream_find(const struct nginx_site *site, const char *name)
 {
     uint32_t i = 0;
@@ -167,15 +168,15 @@ static uint32_t upstream_find(const struct nginx_site *site, const char *name)
     return i;
 }
 
-/* --- who leads where -------------------------------------------------------------------------- */
+/* --- Routes ----------------------------------------------------------------------------------- */
 
 static const char *scheme_skip(const char *url)
 {
     return strstr(url, "://") ? strstr(url, "://") + 3 : url;
 }
 
-/* app of http://app/x.  People write `set $to app:80; proxy_pass http://$to` to have it looked up
- * late: the last `set` before it counts. */
+/* Extracts the target, such as app from http://app/x. The idiom `set $to app:80; proxy_pass
+ * http://$to` defers the DNS lookup, so a variable is resolved with the last `set` before it. */
 static void target_read(const struct nginx_site *site, const struct nginx_directive *pass,
                         char name[NGINX_NAME])
 {
@@ -209,7 +210,7 @@ static void route_set(struct nginx_route *route, const struct nginx_directive *p
     route->reuse = scope->reuse;
 }
 
-/* A location that is only there for WebSockets wins over `location /`. */
+/* A dedicated WebSocket location takes precedence over `location /`. */
 static void route_set_tunnel(struct nginx_route *route, const struct scope *scope)
 {
     if (!scope->is_websocket || route->has_websocket_location)
@@ -228,8 +229,9 @@ static void limit_lost(const struct nginx_site *site, const struct nginx_directi
             "upstream마다 로드 밸런서가 하나이므로 다른 location의 설정을 적용했습니다");
 }
 
-/* A balancer has one timeout for WebSockets, and one set of timeouts for requests.  Each comes from
- * the location that is there for it: for requests `location /`, or else the first other one. */
+/* Merges another location into an existing route. A balancer has one timeout for WebSockets and
+ * one set of timeouts for requests. The WebSocket timeout comes from the WebSocket location, and
+ * the request timeouts come from `location /`, or else from the first other location. */
 static void route_again(const struct nginx_site *site, struct nginx_route *route,
                         const struct nginx_directive *pass, const struct scope *scope)
 {
@@ -297,9 +299,10 @@ static void pass_read(struct nginx_site *site, const struct nginx_directive *pas
     route->count = site->server_count - route->first;
 }
 
-/* --- blocks ----------------------------------------------------------------------------------- */
+/* --- Blocks ----------------------------------------------------------------------------------- */
 
-/* "read_timeout" of proxy_read_timeout, fastcgi_read_timeout and so on; else "". */
+/* Strips the module prefix, so proxy_read_timeout and fastcgi_read_timeout both give
+ * "read_timeout". Returns "" if there is no such prefix. */
 static const char *of_module(const struct nginx_directive *directive)
 {
     static const char *const modules[] = {"proxy_", "fastcgi_", "uwsgi_", "grpc_", "scgi_"};
@@ -309,7 +312,7 @@ static const char *of_module(const struct nginx_directive *directive)
     return "";
 }
 
-/* A block's own limit replaces that of the blocks around it. */
+/* A block's own limit replaces the inherited one. */
 static void limit_take(const struct nginx_site *site, const struct nginx_directive *one,
                        const struct nginx_directive *outer, const struct nginx_directive **to)
 {
@@ -369,7 +372,7 @@ static void setting_read(struct nginx_site *site, const struct nginx_directive *
     }
 }
 
-/* Its settings count for the whole block, wherever they stand in it. */
+/* A block's settings apply to the whole block, regardless of their position in it. */
 static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, struct scope scope)
 {
     const struct nginx_directive *all = site->file.directives;

@@ -1,6 +1,6 @@
 /*
- * redis-server --appendonly yes --save "": its words as a shell reads them, and as redis-server
- * does (main in server.c of 7.0.15).
+ * Imports a command line such as `redis-server --appendonly yes --save ""`. It splits the words as
+ * a shell does, and interprets them as redis-server does (main in server.c of 7.0.15).
  */
 #include "lab/import/formats/redis/command_line.h"
 
@@ -13,7 +13,7 @@
 #include "lab/import/formats/redis/conf.h"
 #include "lab/session/language/text_file.h"
 
-/* Is the last part of its path one of these? */
+/* Returns whether the base name of the path is one of `names`. */
 static bool is_program(const char *word, const char *const *names)
 {
     const char *slash = strrchr(word, '/');
@@ -55,12 +55,12 @@ char *command_line_join(char **words, size_t *bytes)
     return text;
 }
 
-/* --- a shell's words -------------------------------------------------------------------------- */
+/* --- Shell words ------------------------------------------------------------------------------ */
 
 struct scan {
     const char *at;
     uint32_t line, column;
-    char *to; /* the word goes there */
+    char *to; /* The output position for the current word. */
 };
 
 static void step(struct scan *scan)
@@ -92,13 +92,13 @@ static void quoted_take(struct scan *scan)
         step(scan);
 }
 
-/* How many bytes the blank at `at` takes; 0: there is no blank. */
+/* Returns the length of the whitespace character at `at`, or 0 if there is none. */
 static size_t blank_bytes(const char *at)
 {
     return *at == ' ' || *at == '\t' || *at == '\r' ? 1 : pasted_space_bytes(at);
 }
 
-/* Blanks, and a backslash before the end of a line. */
+/* Skips whitespace and line continuations. */
 static void blanks_skip(struct scan *scan)
 {
     for (;;) {
@@ -165,7 +165,8 @@ static void word_add(struct command *line, const char *word, const struct flag *
     line->used = (uint16_t)(line->used + bytes);
 }
 
-/* "--port" or "--port 7000" in one word: the line that it begins.  True: its value is there. */
+/* Starts a configuration line from a word such as "--port" or "--port 7000". Returns true if the
+ * word includes the value. */
 static bool option_begin(struct command *line, const struct flag *flag)
 {
     struct command words;
@@ -187,7 +188,7 @@ static bool is_option(const struct flag *flags, uint32_t count, uint32_t i)
 void settings_take_flags(struct settings *settings, const struct flag *flags, uint32_t count)
 {
     struct command line = {0};
-    bool whole = true; /* the option before has its value */
+    bool whole = true; /* The previous option has its value. */
     uint32_t i = 0;
     if (count > 0 && flags[0].words[0] != '-')
         settings_take_file(settings, &flags[i++]);
@@ -204,15 +205,15 @@ void settings_take_flags(struct settings *settings, const struct flag *flags, ui
         bool saves = !whole && text_same_key(command_word(&line, 0), "save");
         if (!saves || (i + 1 < count && !is_option(flags, count, i + 1)))
             continue;
-        word_add(&line, "", &flags[i]); /* --save --port 7000: as --save "" */
+        word_add(&line, "", &flags[i]); /* In `--save --port 7000`, --save means --save "". */
         whole = true;
     }
     settings_take_words(settings, &line);
 }
 
-/* --- the kind --------------------------------------------------------------------------------- */
+/* --- Detecting and importing the format ------------------------------------------------------- */
 
-/* What may stand before the program in a shell, a script or a systemd unit. */
+/* Skips what may precede the program in a shell, a script or a systemd unit. */
 static const char *prefix_skip(const char *line)
 {
     static const char *const prefixes[] = {" ",     "\t",     "$",         "exec ",
@@ -220,12 +221,13 @@ static const char *prefix_skip(const char *line)
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
         if (strncmp(line, prefixes[i], strlen(prefixes[i])) == 0) {
             line += strlen(prefixes[i]);
-            i = (size_t)-1; /* from the first one again */
+            i = (size_t)-1; /* Restart with the first prefix. */
         }
     return line;
 }
 
-/* The first line that starts redis-server, from that word on; NULL: there is none. */
+/* Finds the first line that starts redis-server, and returns the position of the program's name,
+ * or NULL. */
 static const char *program_find(const struct import *import, uint32_t *number)
 {
     const char *at = import->text, *line;
@@ -249,7 +251,8 @@ bool flags_is(const struct import *import)
     return program_find(import, &number) != NULL;
 }
 
-/* redis-sentinel FILE, redis-server FILE --sentinel: the file says it all. */
+/* Handles `redis-sentinel FILE` and `redis-server FILE --sentinel` by importing the file.
+ * Returns false for any other command. */
 static bool sentinel_take(struct import *import, const struct flag *flags, uint32_t count)
 {
     bool is = false;

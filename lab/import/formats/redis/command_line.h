@@ -1,30 +1,34 @@
 /*
- * The command line of redis-server, whose options are lines of redis.conf: --name value.
+ * Parses a redis-server command line, whose --name value options are equivalent to lines of
+ * redis.conf.
  */
 #ifndef LAB_IMPORT_COMMAND_LINE_H
 #define LAB_IMPORT_COMMAND_LINE_H
 
 #include "lab/import/formats/redis/settings.h"
 
-/* A word as a shell reads it, and where it stands. */
+/* A word after shell parsing, and its position. */
 struct flag {
     char *words;
     uint32_t line, column;
 };
 
-/* Is this word redis-server or redis-sentinel (or valkey-), with or without its folder? */
+/* Returns whether the word is redis-server, redis-sentinel or their valkey- equivalent, with or
+ * without a folder. */
 bool command_line_is(const char *word);
 
-/* The words of a program's arguments (NULL ends them) as one line, quoted where needed; the caller
+/* Joins a NULL-terminated argument list into one line, with quotes where necessary. The caller
  * frees it. */
 char *command_line_join(char **words, size_t *bytes);
 
-/* Splits as a shell does, up to the command's end: quotes, backslashes, comments.  `line` and
- * `column` are those of the first letter.  The caller frees all with flags_free. */
+/* Splits the text up to the end of the command as a shell does, handling quotes, backslashes and
+ * comments. `line` and `column` are the position of the first character. The caller frees the
+ * result with flags_free. */
 struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint32_t *count);
 void flags_free(struct flag *flags, uint32_t count);
 
-/* What redis-server makes of the words behind its name: a file, then --name value ... */
+/* Applies the arguments after the program's name as redis-server does: an optional file, and
+ * then --name value options. */
 void settings_take_flags(struct settings *settings, const struct flag *flags, uint32_t count);
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * What redis-cli prints for CONFIG GET *: names and values on lines of their own in a pipe; else
- * all of them in quotes, whatever stands between: 1) "name", 1# "name" => "value", --csv, --json.
+ * Imports the output of CONFIG GET * from redis-cli. In a pipe, each name and value is on its own
+ * line. In all other forms, they are quoted strings, and whatever is between them is ignored: 1)
+ * "name", 1# "name" => "value", --csv and --json.
  */
 #include <string.h>
 
@@ -8,13 +9,13 @@
 #include "lab/import/formats/redis/settings.h"
 #include "sim/redis/real_names.h"
 
-#define PAIRS_LOOKED 8u /* to know such a text by */
+#define PAIRS_LOOKED 8u /* The number of pairs that format detection examines. */
 
 struct reader {
-    const char *at, *line; /* line: where the present one begins */
-    uint32_t number;       /* of that line */
+    const char *at, *line; /* `line` is the start of the current line. */
+    uint32_t number;       /* The current line number. */
     bool quoted;
-    struct command words; /* the pair that was read last */
+    struct command words; /* The most recently read pair. */
 };
 
 static void line_skip(struct reader *reader)
@@ -40,7 +41,7 @@ static void word_add(struct reader *reader, const char *at, size_t bytes, const 
     words->used = (uint16_t)(words->used + bytes + 1);
 }
 
-/* The next string in quotes, with the escapes of redis-cli. */
+/* Reads the next quoted string, with the escapes of redis-cli. */
 static bool quoted_next(struct reader *reader)
 {
     struct command string;
@@ -48,7 +49,7 @@ static bool quoted_next(struct reader *reader)
     while (*reader->at && *reader->at != '"') {
         char c = *reader->at++;
         if ((c >= 'a' && c <= 'z') || c == '\'')
-            return false; /* words between them: a redis.conf with quotes */
+            return false; /* Words between the strings indicate a redis.conf with quotes. */
         if (c == '\n') {
             reader->line = reader->at;
             reader->number++;
@@ -82,13 +83,13 @@ static bool pair_next(struct reader *reader)
 {
     bool (*next)(struct reader *) = reader->quoted ? quoted_next : plain_next;
     memset(&reader->words, 0, sizeof reader->words);
-    /* Every setting has a name, so empty lines there were added by an editor or a chat. */
+    /* Every setting has a name, so an empty line here was added by an editor or a chat program. */
     while (!reader->quoted && reader->at[strspn(reader->at, " \t\r")] == '\n')
         line_skip(reader);
     return next(reader) && next(reader);
 }
 
-/* Before the first pair stand empty lines, and the prompt with what was typed. */
+/* Skips the empty lines and the prompt line that may precede the first pair. */
 static void begin(struct reader *reader, const struct import *import)
 {
     *reader = (struct reader){.at = import->text, .line = import->text, .number = 1};

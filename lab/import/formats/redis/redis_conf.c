@@ -1,13 +1,12 @@
-/*
- * A redis.conf, which has no mark of its own but the names of its settings.
- */
+/* Detects and imports a redis.conf, which can be recognized only by the names of its settings. */
 #include <string.h>
 
 #include "lab/base/errors.h"
 #include "lab/import/common/project.h"
 #include "lab/import/formats/redis/settings.h"
 
-/* The first line that is no comment and not empty; 0: there is none. */
+/* Finds the first line that is neither empty nor a comment, and returns its number, or 0 if
+ * there is none. */
 static uint32_t line_first(const struct import *import, const char **first)
 {
     const char *at = import->text, *line;
@@ -22,7 +21,7 @@ static uint32_t line_first(const struct import *import, const char **first)
     return 0;
 }
 
-/* "redis_version:7.0.15" */
+/* Returns whether the line is INFO output, such as "redis_version:7.0.15". */
 static bool is_info(const char *line)
 {
     size_t name = strspn(line, "abcdefghijklmnopqrstuvwxyz_0123456789");
@@ -30,7 +29,7 @@ static bool is_info(const char *line)
            line[name + 1] != '\n';
 }
 
-/* At least half of its lines must name a setting, unless its file name says what it is. */
+/* At least half of the lines must name a setting, unless the file name identifies it. */
 bool redis_conf_is(const struct import *import)
 {
     const char *at = import->text, *line = "";
@@ -59,7 +58,7 @@ static void nothing_known(struct import *import)
     const char *first = "";
     uint32_t line = line_first(import, &first);
     if (line == 0)
-        return; /* comments alone are Redis with its defaults */
+        return; /* A file with only comments is Redis with its defaults. */
     error_set(&error, is_info(first) ? ERROR_CONF_INFO : ERROR_CONF_NONE, 0, NULL);
     import_wrong(import, line, 1, &error);
 }

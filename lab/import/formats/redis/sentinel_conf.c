@@ -1,6 +1,6 @@
 /*
- * A sentinel.conf: each master that it names, with its replicas and the Sentinels that watch it
- * (sentinelHandleConfiguration of Redis 7.0).
+ * Imports a sentinel.conf: each master that it names, with its replicas and the Sentinels that
+ * monitor it (sentinelHandleConfiguration of Redis 7.0).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -12,24 +12,26 @@
 #include "sim/engine/need.h"
 
 #define MASTERS_MOST 16u
-#define COPIES_MOST  32u /* replicas, and Sentinels, of one master */
-#define PART_BYTES   21  /* room for -replica-32 behind it */
+#define COPIES_MOST  32u /* The maximum number of replicas, and of Sentinels, for one master. */
+#define PART_BYTES   21  /* Leaves room for the suffix -replica-32. */
 
 struct master {
-    char name[64];                                             /* as the file has it */
-    char part[NAME_BYTES];                                     /* as the world has it */
-    long quorum, down_after, failover_timeout, parallel_syncs; /* 0: not said */
-    uint32_t replicas, sentinels;                              /* that the file knows */
+    char name[64];                                             /* The name in the file. */
+    char part[NAME_BYTES];                                     /* The name in the world. */
+    long quorum, down_after, failover_timeout, parallel_syncs; /* 0 if not set. */
+    uint32_t replicas, sentinels; /* The numbers that the file lists. */
 };
 
 struct masters {
     struct import *import;
     struct master rows[MASTERS_MOST];
     uint32_t count;
-    bool known; /* Sentinel itself wrote the file: it names all that it found */
+    /* Sentinel itself rewrote the file, so it lists all the instances that it discovered. */
+    bool known;
 };
 
-/* Options of one master, `sentinel NAME MASTER NUMBER`; `at` is where the number goes. */
+/* Per-master options of the form `sentinel NAME MASTER NUMBER`. `at` is the offset of the number
+ * in struct master. */
 static const struct {
     const char *name;
     size_t at;
@@ -83,7 +85,8 @@ static bool wrong(struct masters *masters, const struct command *line, struct er
     return false;
 }
 
-/* As atoi reads it.  What a Sentinel here cannot have becomes the nearest that it can. */
+/* Parses a number as atoi does. A value that the simulated Sentinel does not support is clamped
+ * to the nearest supported one. */
 static bool number_read(struct masters *masters, const struct command *line, uint16_t word,
                         long most, long *number)
 {
@@ -96,7 +99,7 @@ static bool number_read(struct masters *masters, const struct command *line, uin
         snprintf(name, sizeof name, "sentinel %s", command_word(line, 1));
         *number = strtol(initial, NULL, 10);
         if (*number < 1 || *number > most)
-            *number = is(line, 1, "monitor") ? 2 : 0; /* 0: as if it was not said */
+            *number = is(line, 1, "monitor") ? 2 : 0; /* 0 means not set. */
         import_changed(masters->import, line->line, name,
                        ko ? "템플릿 변수이므로 기본값을 사용함"
                           : "a template variable, so the default is used");
@@ -120,9 +123,9 @@ static bool number_read(struct masters *masters, const struct command *line, uin
     return true;
 }
 
-/* --- the masters ------------------------------------------------------------------------------ */
+/* --- Masters ---------------------------------------------------------------------------------- */
 
-/* Names that the world has for others. */
+/* Returns whether the world uses this name for other components. */
 static bool is_reserved(const char *name)
 {
     static const char *const stems[] = {"redis", "sentinel", "s", "app", "orders"};
@@ -162,7 +165,7 @@ static void part_name(struct masters *masters, struct master *master)
     snprintf(master->part, sizeof master->part, "%s", legal);
 }
 
-/* sentinel monitor NAME ADDRESS PORT QUORUM */
+/* Parses `sentinel monitor NAME ADDRESS PORT QUORUM`. */
 static void monitor_take(struct masters *masters, const struct command *line)
 {
     static const char usage[] = "sentinel monitor NAME ADDRESS PORT QUORUM";
@@ -204,7 +207,8 @@ static void option_left(struct masters *masters, const struct command *line)
     import_left(masters->import, line->line, name, reason);
 }
 
-/* The master that the line is about; NULL: said that there is none. */
+/* Returns the master that the line refers to, or NULL. An unknown master is an error, unless the
+ * limit on masters has been reached. */
 static struct master *master_of(struct masters *masters, const struct command *line)
 {
     struct master *master = master_find(masters, command_word(line, 2));
@@ -225,7 +229,8 @@ static void option_take(struct masters *masters, const struct command *line)
         masters->known = true;
         if ((master = master_of(masters, line)) != NULL) {
             master->replicas += replica;
-            master->sentinels += sentinel && line->count == 6; /* 5: an old form without its id */
+            /* A line with 5 words is an old form without the id. */
+            master->sentinels += sentinel && line->count == 6;
         }
         return;
     }
@@ -240,7 +245,7 @@ static void option_take(struct masters *masters, const struct command *line)
     option_left(masters, line);
 }
 
-/* A setting of the process, as redis.conf has it. */
+/* Skips a redis.conf setting of the Sentinel process. */
 static void setting_left(struct masters *masters, const struct command *line)
 {
     bool ko = masters->import->language == LANGUAGE_KO;
@@ -251,7 +256,8 @@ static void setting_left(struct masters *masters, const struct command *line)
                        : "not simulated for Sentinel");
 }
 
-/* Masters first: their options may stand before them. */
+/* Parses either the `monitor` lines or all other lines. The masters are parsed first, because
+ * their options may precede them. */
 static void lines_take(struct masters *masters, bool monitors)
 {
     const char *at = masters->import->text, *line;
@@ -275,10 +281,10 @@ static void lines_take(struct masters *masters, bool monitors)
     }
 }
 
-/* --- the world -------------------------------------------------------------------------------- */
+/* --- Writing the world ------------------------------------------------------------------------ */
 
-/* Without replicas of its own a file gets one; three Sentinels, or so many that the quorum is their
- * majority. */
+/* If the file lists no known instances, the master gets one replica and three Sentinels, or as
+ * many Sentinels as make the quorum a majority. */
 static void copies_count(const struct masters *masters, struct master *master)
 {
     uint32_t majority = master->quorum < 2 ? 3 : 2 * (uint32_t)master->quorum - 1;

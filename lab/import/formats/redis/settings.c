@@ -1,5 +1,6 @@
 /*
- * The settings of one store: finds out what each line is about.
+ * Classifies each redis.conf line of one Redis server, and passes on the settings that are
+ * simulated.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,7 @@
 #include "lab/import/formats/redis/settings_internal.h"
 #include "sim/engine/need.h"
 
-#define GUESSES_MOST 1000u /* looking for a nearest name takes long */
+#define GUESSES_MOST 1000u /* Limits the searches for a similar name, which are slow. */
 #define KEPT_MOST    200u
 
 static const struct {
@@ -24,7 +25,8 @@ static const struct {
 };
 enum { DIRECTIVES = sizeof directives / sizeof directives[0] };
 
-/* Of these a line may have any number of words; of the others Redis takes a name and a value. */
+/* These settings take any number of words. For the others, Redis accepts only a name and one
+ * value. */
 static const char *const lists[] = {"bind",
                                     "client-output-buffer-limit",
                                     "latency-tracking-info-percentiles",
@@ -40,7 +42,7 @@ static const char *const lists[] = {"bind",
 
 bool setting_wrong(struct settings *settings, const struct command *command, struct error *error)
 {
-    /* The word that an error quotes may be a part of the password. */
+    /* The word that an error quotes may be part of a password. */
     if ((error->id == ERROR_EXTRA_WORD || error->id == ERROR_CONF_COMMENT) &&
         import_has(command_word(command, 0), "pass|masterauth"))
         snprintf(error->arguments[0], sizeof error->arguments[0], "...");
@@ -48,9 +50,9 @@ bool setting_wrong(struct settings *settings, const struct command *command, str
     return false;
 }
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- Names ------------------------------------------------------------------------------------ */
 
-/* The store has a setting of this name, maybe under a newer one. */
+/* Looks up a simulated setting by its current or its former name. */
 static bool row_find(struct entry *entry, const char *name)
 {
     for (int i = 0; i < STORE_PARAMETERS; i++)
@@ -87,7 +89,8 @@ static void nearest_find(struct settings *settings, struct entry *entry, const c
         nearest_try(name, store_parameters[i].name, &entry->other, &distance);
 }
 
-/* Another host's copy: which store that is, the file cannot say. */
+/* Returns whether the line makes this server a replica. The file cannot identify which simulated
+ * server its master is. */
 static bool is_copy(const struct command *command, const struct entry *entry)
 {
     return entry->row == STORE_REPLICAOF && !(text_same_key(command_word(command, 1), "no") &&
@@ -99,7 +102,7 @@ char *setting_keep(const char *words)
     size_t bytes = strlen(words);
     if (bytes > KEPT_MOST)
         for (bytes = KEPT_MOST; ((unsigned char)words[bytes] & 0xC0) == 0x80;)
-            bytes--; /* not within a letter */
+            bytes--; /* Do not split a UTF-8 character. */
     char *copy = xstrndup(words, bytes);
     for (char *at = copy; *at; at++)
         if ((unsigned char)*at < ' ' || *at == 0x7F)
@@ -118,7 +121,7 @@ static void name_find(struct settings *settings, struct entry *entry, const stru
         entry->about = ABOUT_HOST;
         entry->row = -1;
     } else if (has && entry->row == STORE_PORT && strcmp(command_word(command, 1), "0") == 0) {
-        entry->fate = FATE_ABOUT; /* its clients come by TLS, or by a file */
+        entry->fate = FATE_ABOUT; /* With port 0, clients connect through TLS or a Unix socket. */
         entry->about = ABOUT_CONNECTIONS;
         entry->row = -1;
     } else if (place >= 0) {
@@ -127,7 +130,7 @@ static void name_find(struct settings *settings, struct entry *entry, const stru
         entry->name = directives[place].name;
     } else if (!has) {
         entry->fate = FATE_UNKNOWN;
-        /* What it includes may be any file: nothing of that one stands in the world. */
+        /* An included file could be any file, so none of its text may appear in the world. */
         entry->name = entry->own = setting_keep(settings->depth > 0 ? "?" : name);
         nearest_find(settings, entry, name);
     }
@@ -144,7 +147,7 @@ const char *setting_reason(const char *name, enum language language)
     return place < 0 ? NULL : reasons[directives[place].about][language];
 }
 
-/* --- one line --------------------------------------------------------------------------------- */
+/* --- Parsing a line --------------------------------------------------------------------------- */
 
 struct entry *setting_entry(struct settings *settings)
 {
@@ -163,7 +166,7 @@ static bool is_list(const char *name)
     return false;
 }
 
-/* People write a comment behind a value, which Redis reads as one more value. */
+/* Rejects a comment after a value, which Redis would read as another value. */
 static bool comment_wrong(struct settings *settings, const struct command *command)
 {
     struct error error;
@@ -182,7 +185,7 @@ static bool words_good(struct settings *settings, const struct command *command)
     char usage[SETTING_BYTES + 16];
     struct error error;
     if (strcmp(name, "user") == 0 || strcmp(name, "loadmodule") == 0)
-        return true; /* # is the hash of a password there */
+        return true; /* In these lines, # may start a password hash. */
     if (comment_wrong(settings, command))
         return false;
     text_printf(&TEXT(usage), "%s VALUE", name);
@@ -190,7 +193,8 @@ static bool words_good(struct settings *settings, const struct command *command)
            setting_wrong(settings, command, &error);
 }
 
-/* The line with what stands in ${NAME:-1gb}; false: a word does not say what it is. */
+/* Copies the line with each placeholder such as ${NAME:-1gb} replaced by its default. Returns
+ * false if one has no default. */
 static bool placeholders_fill(struct command *filled, const struct command *command)
 {
     *filled = *command;
@@ -201,7 +205,7 @@ static bool placeholders_fill(struct command *filled, const struct command *comm
         if (i > 0 && import_placeholder(word, initial)) {
             if (!initial[0])
                 return false;
-            word = initial; /* it is shorter */
+            word = initial; /* The default is shorter, so it fits. */
         }
         filled->words[i].start = filled->used;
         memmove(filled->bytes + filled->used, word, strlen(word) + 1);
@@ -210,8 +214,8 @@ static bool placeholders_fill(struct command *filled, const struct command *comm
     return true;
 }
 
-/* `whole` is false when the line has more words than there is room for: it may be of a kind that is
- * left out. */
+/* `whole` is false if the line had too many words to store. That is an error only if the setting
+ * is simulated. */
 static void entry_take(struct settings *settings, const struct command *command, bool whole)
 {
     struct entry *entry = setting_entry(settings);
@@ -257,7 +261,7 @@ void settings_take(struct settings *settings, const char *line, size_t bytes, ui
         entry_take(settings, &command, whole);
 }
 
-/* --- all lines -------------------------------------------------------------------------------- */
+/* --- Finishing, opening and closing ----------------------------------------------------------- */
 
 void settings_end(struct settings *settings)
 {
@@ -287,13 +291,13 @@ static bool world_line(struct settings *settings, const char *option, const char
     struct error error;
     if (session_line(settings->session, words, &error))
         return true;
-    error.column = 1; /* the option's word is what is wrong */
+    error.column = 1; /* The error is in the option's value. */
     batch_error(option, NULL, &error, settings->import->language);
     settings->import->wrong++;
     return false;
 }
 
-/* The machine and a stopped store by the names that the options gave. */
+/* Creates the host and a stopped Redis server with the configured names. */
 static bool world_begin(struct settings *settings)
 {
     char on[256], add[256], kill[256];

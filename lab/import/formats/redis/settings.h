@@ -1,5 +1,6 @@
 /*
- * The settings of one store, as lines of redis.conf give them.  The store itself judges each value.
+ * Collects the settings of one Redis server from redis.conf lines. The simulated server itself
+ * validates each value.
  */
 #ifndef LAB_IMPORT_SETTINGS_H
 #define LAB_IMPORT_SETTINGS_H
@@ -8,36 +9,39 @@
 
 struct settings;
 
-/* A store of this name on a machine; NULL: as --name and --on say, or cache on redis-1.  Both stay
- * the caller's.  NULL, and import_wrong was called, when they are no names. */
+/* Starts collecting for a server with this name and host. If they are NULL, --name and --on are
+ * used, or else `cache` on `redis-1`. The caller keeps ownership of both strings. Reports an
+ * error and returns NULL if a name is invalid. */
 struct settings *settings_open(struct import *import, const char *name, const char *machine);
 void settings_close(struct settings *settings);
 
-/* They are not what somebody wrote but all that there are: what the world does not need is counted,
- * not listed. */
+/* Marks the input as a complete dump of all settings, rather than a file that someone wrote.
+ * Settings that the world does not need are then counted instead of listed. */
 void settings_are_all(struct settings *settings);
 
-/* All lines of a redis.conf, and those of the files that it includes. */
+/* Parses all lines of a redis.conf, and of the files that it includes. */
 void settings_take_text(struct settings *settings, const char *text);
-/* The same for a text that begins at this line of another file, such as a ConfigMap. */
+/* Like settings_parse_text, but for a text that starts at this line of another file, such as a
+ * ConfigMap. */
 void settings_take_inline(struct settings *settings, const char *text, struct source_line place);
-/* One line of it: `bytes` without its end. */
+/* Parses one line. `bytes` excludes the line ending. */
 void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number);
-/* The file that redis-server is started with. */
+/* settings_parse_file parses the file that redis-server is started with. */
 struct flag;
 void settings_take_file(struct settings *settings, const struct flag *path);
-/* The name of a setting and its values, split already: as CONFIG SET or --name VALUE say them. */
+/* Parses a setting whose name and values are already split, as in CONFIG SET or --name VALUE. */
 void settings_take_words(struct settings *settings, const struct command *words);
 
-/* After the last line: finds out what is the default, and tells import_left what is not in the
- * world. */
+/* Call after the last line. Determines which values are defaults, and records the lines that
+ * were not imported. */
 void settings_end(struct settings *settings);
-/* How many lines have a name that Redis knows. */
+/* Returns the number of lines whose name Redis knows. */
 uint32_t settings_known(const struct settings *settings);
 
-/* After settings_end: " appendonly=yes maxmemory=1gb", what differs from a new store. */
+/* Writes the settings that differ from a new server's, as in " appendonly=yes maxmemory=1gb".
+ * Call after settings_end. */
 void settings_print(const struct settings *settings);
-/* Is this setting in the world, with another value than the default? */
+/* Returns whether the setting was imported with a value other than the default. */
 bool settings_has(const struct settings *settings, const char *name);
 /* Returns the value of `dir`, or "" if nothing sets it. */
 const char *settings_directory(const struct settings *settings);
@@ -45,12 +49,12 @@ const char *settings_directory(const struct settings *settings);
 struct source_line settings_source(const struct settings *settings, const char *name,
                                    struct source_line otherwise);
 
-/* settings_end, then the whole world: the machine, the store or the nodes of a cluster, and the
- * client. */
+/* Calls settings_end, and then writes the whole world: the host, the server or the nodes of a
+ * cluster, and the client. */
 void settings_world(struct settings *settings);
 
-/* Why a store here has no setting of this name, though Redis has; NULL: Redis has none, or the
- * store has it. */
+/* Returns why the simulated server lacks a setting that Redis has. Returns NULL if Redis has no
+ * such setting, or if it is simulated. */
 const char *setting_reason(const char *name, enum language language);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * The lines of a redis.conf, and of the files that it includes (loadServerConfig): they stand where
- * the `include` stands, so later lines win.
+ * Reads a redis.conf and the files that it includes. As in loadServerConfig, included lines apply
+ * at the position of the `include`, so later lines override them.
  */
 #include <errno.h>
 #include <glob.h>
@@ -13,8 +13,8 @@
 #include "lab/import/formats/redis/settings_internal.h"
 #include "lab/session/language/text_file.h"
 
-#define DEPTH_MOST 16u   /* files in files */
-#define FILES_MOST 1000u /* of one import */
+#define DEPTH_MOST 16u   /* The maximum nesting of includes. */
+#define FILES_MOST 1000u /* The maximum for one import. */
 
 uint32_t settings_file_add(struct settings *settings, const char *path)
 {
@@ -51,7 +51,7 @@ void settings_take_inline(struct settings *settings, const char *text, struct so
     settings->import->file = outer;
 }
 
-/* --- include ---------------------------------------------------------------------------------- */
+/* --- Includes --------------------------------------------------------------------------------- */
 
 static bool too_many(struct settings *settings, const struct command *command)
 {
@@ -89,7 +89,7 @@ static void file_take(struct settings *settings, const char *path, const struct 
     free(text);
 }
 
-/* All files of a path with or without wildcards; false: there is none. */
+/* Parses all files that match a path, which may have wildcards. Returns false if there are none. */
 static bool files_take(struct settings *settings, const char *path, const struct command *command)
 {
     glob_t found;
@@ -113,7 +113,8 @@ static bool files_take(struct settings *settings, const char *path, const struct
     return any;
 }
 
-/* redis-server looks in the folder that it was started in; people keep such files together. */
+/* Resolves a relative path against the including file's folder. redis-server uses its working
+ * directory, but such files are usually kept together. */
 static bool beside_take(struct settings *settings, const char *path, const struct command *command)
 {
     const char *file = settings->files[settings->file], *slash = strrchr(file, '/');
@@ -133,9 +134,9 @@ void include_take(struct settings *settings, const struct directive *directive)
     bool found = files_take(settings, path, directive->command) ||
                  beside_take(settings, path, directive->command);
     settings->save_is_over = true;
-    found =
-        found || settings->import->skipped_links != skipped_links; /* A link has its own note. */
-    struct entry *entry = &settings->entries[index]; /* there may be more of them now */
+    /* A skipped symbolic link gets its own note. */
+    found = found || settings->import->skipped_links != skipped_links;
+    struct entry *entry = &settings->entries[index]; /* The array may have been reallocated. */
     entry->fate = found ? FATE_READ : FATE_MISSING;
     if (!found)
         entry->other = entry->own = setting_keep(path);

@@ -1,5 +1,6 @@
 /*
- * What the lines of a redis.conf were found to be: each one, and why it is in the world or is not.
+ * The internal state of a redis.conf import, which records for each line whether it was imported
+ * and why.
  */
 #ifndef LAB_IMPORT_SETTINGS_INSIDE_H
 #define LAB_IMPORT_SETTINGS_INSIDE_H
@@ -17,83 +18,88 @@ enum about {
     ABOUT_COUNT
 };
 
-/* Why a line is not in the world; TAKEN: it is, NEAREST: with another value. */
+/* The outcome of a line. FATE_TAKEN means that it was imported, and FATE_NEAREST that it was
+ * imported with a different value. The others give the reason why it is not in the world. */
 enum fate {
     FATE_TAKEN,
     FATE_NEAREST,
-    FATE_READ, /* it includes a file, whose lines are here */
+    FATE_READ, /* It includes a file, whose lines were read. */
     FATE_DEFAULT,
     FATE_REPLACED,
     FATE_ABOUT,
     FATE_UNKNOWN,
     FATE_PLACEHOLDER,
-    FATE_MISSING /* the file that it includes */
+    FATE_MISSING /* The file that it includes was not found. */
 };
 
-/* One line; there may be a million of them. */
+/* One line. A file may have a million of them. */
 struct entry {
-    uint32_t line, by; /* by: the entry that replaced it */
-    uint16_t file;     /* of settings->files */
+    uint32_t line, by; /* `by` is the entry that replaced this one. */
+    uint16_t file;     /* An index into settings->files. */
     uint8_t fate, about;
-    int16_t row;       /* of the store's table; -1 none */
-    char *own;         /* words of the file that are kept for it, or NULL */
-    const char *name;  /* as it is written, in lower case */
-    const char *other; /* UNKNOWN: the nearest name, or NULL; MISSING: the path */
+    int16_t row;      /* An index into the Redis parameter table, or -1. */
+    char *own;        /* An owned copy of text from the file, or NULL. */
+    const char *name; /* As written, in lower case. */
+    /* For FATE_UNKNOWN, the most similar name or NULL. For FATE_MISSING, the path. */
+    const char *other;
 };
 
-/* What the lines of one setting come to. */
+/* The combined result of all lines for one setting. */
 struct setting {
-    uint32_t lines;       /* so many entries make it: 0 none */
-    uint32_t first, last; /* the first and the last one */
+    uint32_t lines;       /* The number of entries that contribute to it. */
+    uint32_t first, last; /* The first and the last of those entries. */
     bool is_default;
-    char typed[SETTING_BYTES]; /* of a value that is not simulated */
-    char words[RULES_BYTES];   /* as it is set */
+    char typed[SETTING_BYTES]; /* The text of a value that is not simulated. */
+    char words[RULES_BYTES];   /* The value as it is set. */
 };
 
 struct settings {
     struct import *import;
-    const char *name, *machine; /* of the store */
+    const char *name, *machine; /* The Redis server's name and host. */
     struct session *session;
     struct entry *entries;
     uint32_t count, room;
-    char **files; /* what was read: the first one is the import's */
+    char **files; /* The files that were read, starting with the import's own. */
     uint32_t file_count, file, depth;
-    uint32_t guesses;    /* how often a nearest name was looked for */
-    uint32_t known;      /* lines whose name Redis knows */
+    uint32_t guesses;    /* The number of searches for a similar name. */
+    uint32_t known;      /* The number of lines whose name Redis knows. */
     char directory[256]; /* The value of the last `dir`, or "". */
     bool are_all;
-    bool save_is_read; /* a file had a `save` */
-    bool save_is_over; /* each `save` begins anew */
+    bool save_is_read; /* A file has had a `save` line. */
+    bool save_is_over; /* Each `save` line replaces the earlier rules instead of adding to them. */
     struct setting rows[STORE_PARAMETERS];
-    uint32_t limit_lines[OUTPUT_CLASSES]; /* the entry that set each class, + 1 */
+    uint32_t limit_lines[OUTPUT_CLASSES]; /* The index + 1 of the entry that set each class. */
     char limits[OUTPUT_CLASSES][SETTING_BYTES];
 };
 
-/* A line that has found its place among the entries. */
+/* A line that has been added to the entries. */
 struct directive {
     const struct command *command;
     struct entry *entry;
-    uint32_t index; /* of the entry */
+    uint32_t index; /* The index of the entry. */
 };
 
-/* --- settings_value.c: what a value does ------------------------------------------------------ */
-/* False: Redis refuses it, and import_wrong was called. */
+/* --- settings_value.c: applying values -------------------------------------------------------- */
+/* Returns false after reporting an error if Redis would reject the value. */
 bool setting_take(struct settings *settings, const struct directive *directive);
 void setting_judge_default(struct settings *settings, int row);
 
 /* --- settings_file.c -------------------------------------------------------------------------- */
-uint32_t settings_file_add(struct settings *settings, const char *path); /* its place */
+/* Returns the file's index. */
+uint32_t settings_file_add(struct settings *settings, const char *path);
 void include_take(struct settings *settings, const struct directive *directive);
 
 /* --- settings.c ------------------------------------------------------------------------------- */
-/* A copy of words of the file that is safe in a comment, for entry->own. */
+/* Returns a copy of text from the file that is safe to put in a comment, for entry->own. */
 char *setting_keep(const char *words);
-struct entry *setting_entry(struct settings *settings); /* room for one more, behind the last */
+/* Makes room for one more entry, and returns it. */
+struct entry *setting_entry(struct settings *settings);
 bool setting_wrong(struct settings *settings, const struct command *command, struct error *error);
 
 /* --- settings_output.c --------------------------------------------------------------------------
  */
-/* Tells import_left and import_changed why each line is not in the world as it is written. */
+/* Reports each line that was not imported as written, through import_skip_line or
+ * import_changed. */
 void settings_left(const struct settings *settings);
 
 #endif

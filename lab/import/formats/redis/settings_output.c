@@ -1,5 +1,6 @@
 /*
- * The settings of a store as words of `add store`, and why each other line was left out.
+ * Writes the imported Redis settings as parameters of `add store`, and reports why each remaining
+ * line was left out.
  */
 #include <stdio.h>
 #include <string.h>
@@ -45,7 +46,7 @@ void settings_print(const struct settings *settings)
     }
 }
 
-/* --- reasons ---------------------------------------------------------------------------------- */
+/* --- Reasons for leaving a line out ----------------------------------------------------------- */
 
 static void reason_add(struct text *text, const struct settings *settings,
                        const struct entry *entry)

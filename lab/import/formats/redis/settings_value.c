@@ -1,6 +1,7 @@
 /*
- * What the value of a line does to its setting.  Redis's own reading of it decides (the store's
- * CONFIG SET); what Redis takes and the lab does not simulate becomes the nearest that it does.
+ * Applies the value of a redis.conf line to its setting. Values are validated by the simulated
+ * server's CONFIG SET parser, which follows Redis. A value that Redis accepts but the simulator
+ * does not support is replaced by the nearest supported value.
  */
 #include <errno.h>
 #include <stdlib.h>
@@ -20,7 +21,7 @@ static uint32_t store_of(const struct settings *settings)
     return component_find(world_of(settings), settings->name);
 }
 
-/* Sets a value in the store's configuration file, as a line of a world would. */
+/* Sets a value in the simulated server's configuration file, as a `set` line in a world would. */
 static bool store_set(struct settings *settings, int row, const char *value, struct error *error)
 {
     char words[COMMAND_BYTES], answer[16] = "";
@@ -41,9 +42,9 @@ static bool redis_takes(struct settings *settings, int row, const char *words, u
     return takes;
 }
 
-/* --- what was there before -------------------------------------------------------------------- */
+/* --- Earlier lines for the same setting ------------------------------------------------------- */
 
-/* The lines that made the setting so far no longer count. */
+/* Marks the earlier lines for this setting as replaced by the directive. */
 static void replace_earlier(struct settings *settings, const struct directive *directive)
 {
     struct setting *setting = &settings->rows[directive->entry->row];
@@ -65,7 +66,7 @@ static void line_count(struct settings *settings, const struct directive *direct
     setting->last = directive->index;
 }
 
-/* --- one value -------------------------------------------------------------------------------- */
+/* --- Settings with a single value ------------------------------------------------------------- */
 
 static bool refuse(struct settings *settings, const struct directive *directive, const char *value,
                    const char *why)
@@ -88,7 +89,8 @@ static bool refuse(struct settings *settings, const struct directive *directive,
     return setting_wrong(settings, directive->command, &error);
 }
 
-/* What Redis reads, before the limits of the simulation. */
+/* Returns true if `value` is exactly the number that Redis reads from `words`, so it was not
+ * clamped to the simulator's limits. */
 static bool is_exact(int row, const char *words, uint64_t value)
 {
     int64_t number;
@@ -129,7 +131,8 @@ static bool value_take(struct settings *settings, const struct directive *direct
 
 /* --- save ------------------------------------------------------------------------------------- */
 
-/* The arguments as one line; one that has blanks in it is several (loadServerConfigFromString). */
+/* Joins the arguments into one line, because an argument that contains spaces counts as several
+ * (loadServerConfigFromString). */
 static void arguments_join(struct text *text, const struct command *command)
 {
     text_clear(text);
@@ -143,14 +146,14 @@ static bool word_next(const char **list, char word[SETTING_BYTES])
     *list += strspn(*list, " \t");
     size_t bytes = strcspn(*list, " \t");
     if (bytes == 0)
-        return false; /* `word` stays the last one */
+        return false; /* `word` keeps the previous word. */
     text_clear(&text);
     text_add_bytes(&text, *list, bytes);
     *list += bytes;
     return true;
 }
 
-/* The word of the line that the `i`-th of its values stands in, from 0. */
+/* Returns the index of the command word that contains value `i`, which counts from 0. */
 static uint16_t word_of(const struct command *command, unsigned i)
 {
     return (uint16_t)(command->count > 2 && i + 1 < command->count ? i + 1 : 1);
@@ -164,7 +167,8 @@ static bool rules_wrong(struct settings *settings, const struct command *command
     return setting_wrong(settings, command, &error);
 }
 
-/* Seconds from 1 on, changes from 0 on, as strtoll reads them: +60 and 060 are 60. */
+/* Parses pairs of seconds (at least 1) and changes (at least 0). As in strtoll, +60 and 060 both
+ * mean 60. */
 static bool rules_read(struct settings *settings, const struct command *command, struct text *rules)
 {
     char line[COMMAND_BYTES], word[SETTING_BYTES];
@@ -184,8 +188,9 @@ static bool rules_read(struct settings *settings, const struct command *command,
     return count % 2 == 0 || rules_wrong(settings, command, count - 1, word);
 }
 
-/* The lines add up; `save ""` takes back all before it, and so does each line behind an `include`
- * (setConfigSaveOption: redis-server no longer knows then that it reads a file). */
+/* `save` lines accumulate. `save ""` clears the earlier rules, and so does every `save` line
+ * after an `include`, because redis-server then no longer knows that it is reading a file
+ * (setConfigSaveOption). */
 static bool save_take(struct settings *settings, const struct directive *directive)
 {
     const struct command *command = directive->command;
@@ -225,7 +230,7 @@ static int class_of(const char *word)
     return -1;
 }
 
-/* Words of four: class, hard limit, soft limit, seconds. */
+/* Validates one word of a group of four: class, hard limit, soft limit and seconds. */
 static bool limit_word_good(unsigned place, const char *word)
 {
     uint64_t bytes;
@@ -247,7 +252,7 @@ static void limit_keep(struct settings *settings, const struct directive *direct
     text_add_lower(&text, words);
     for (int i = 0; i < OUTPUT_CLASSES; i++)
         if (before == 0 || settings->limit_lines[i] == before)
-            return; /* it still says something about another class */
+            return; /* The earlier line, if any, still sets another class. */
     settings->entries[before - 1].fate = FATE_REPLACED;
     settings->entries[before - 1].by = directive->index;
 }
@@ -283,7 +288,7 @@ static bool limits_take(struct settings *settings, const struct directive *direc
     return setting_wrong(settings, command, &error);
 }
 
-/* The classes whose limits are not Redis's own. */
+/* Builds the setting's value from the classes whose limits differ from the Redis defaults. */
 static void limits_join(struct settings *settings)
 {
     struct output_limit initial[OUTPUT_CLASSES], limits[OUTPUT_CLASSES];
@@ -298,7 +303,7 @@ static void limits_join(struct settings *settings)
     }
 }
 
-/* ---------------------------------------------------------------------------------------------- */
+/* --- Entry points ----------------------------------------------------------------------------- */
 
 bool setting_take(struct settings *settings, const struct directive *directive)
 {

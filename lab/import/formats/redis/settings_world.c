@@ -1,5 +1,6 @@
 /*
- * The world of one store's settings: the store alone, or the nodes of a cluster.
+ * Generates a world from one Redis server's settings. The world has a single server, or six nodes
+ * if cluster mode is enabled.
  */
 #include <string.h>
 
@@ -7,7 +8,8 @@
 
 #define CLUSTER_NODES 6u
 
-/* redis-1 and cache-1 are the first of several: the numbers of the others follow the same name. */
+/* Returns the length of a name without its numeric suffix, such as the "-1" of redis-1, so that
+ * the other nodes can be numbered after the same stem. */
 static int stem_of(const char *name)
 {
     size_t bytes = strlen(name), end = bytes;
@@ -16,7 +18,8 @@ static int stem_of(const char *name)
     return (int)(end > 1 && end < bytes && name[end - 1] == '-' ? end - 1 : bytes);
 }
 
-/* All nodes of a cluster have the same file, and one alone serves nothing. */
+/* Writes a whole cluster, because all nodes share the same configuration file and a single node
+ * cannot serve requests. */
 static void cluster_print(const struct settings *settings)
 {
     struct import *import = settings->import;

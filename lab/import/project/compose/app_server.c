@@ -1,4 +1,7 @@
-/* Reads the command, the environment, uWSGI's ini file and Puma's configuration file. */
+/*
+ * Finds an app server's process and thread counts in its command, its environment, uWSGI's ini file
+ * or Puma's configuration file.
+ */
 #include "lab/import/project/compose/app_server.h"
 
 #include <stdlib.h>
@@ -22,7 +25,8 @@ static const char *option_of(const struct compose_service *service, const char *
     return at ? at + strlen(option) : NULL;
 }
 
-/* Returns the number after one of the options, else that of the variable, else `otherwise`. */
+/* Returns the number after one of the options or, if none is present, the value of the variable.
+ * Returns `otherwise` if the number is missing or out of range. */
 static unsigned long count_of(const struct compose_service *service, const char *options,
                               const char *variable, unsigned long otherwise)
 {
@@ -35,11 +39,11 @@ static unsigned long count_of(const struct compose_service *service, const char 
     return count > 0 && count <= COUNT_MAX ? count : otherwise;
 }
 
-/* A count of 0 is unknown. */
+/* A count of 0 means that it is unknown. */
 struct concurrency {
     unsigned long workers, threads;
     struct source_line source;
-    char *path; /* Of the server's own configuration file, or NULL. */
+    char *path; /* The server's own configuration file, or NULL. */
 };
 
 /* Reads a file of the image, whose working directory is taken to be the build context. */

@@ -1,4 +1,7 @@
-/* The processes and threads of an app server that is not Spring: gunicorn, uWSGI, Puma or Node. */
+/*
+ * Finds the process and thread counts of an app server other than Spring: gunicorn, uWSGI, Puma or
+ * Node.
+ */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_APP_SERVER_H
 #define LAB_IMPORT_PROJECT_COMPOSE_APP_SERVER_H
 

@@ -71,7 +71,8 @@ static bool is_of_kind(const struct compose_service *service, const struct backe
            (backend->part == PART_MYSQL && service->part == PART_MARIADB);
 }
 
-/* The likeliest service of this kind: one that publishes the port, or that the caller waits for. */
+/* Returns the index of the likeliest service of this kind, or -1. A service is preferred if it
+ * publishes the port or the caller depends on it. */
 static int candidate_of(const struct compose *compose, const struct compose_service *caller,
                         const struct backend *backend, unsigned long port, bool wants_replica)
 {
@@ -114,7 +115,9 @@ static int outside_add(struct compose *compose, const struct backend *backend, c
     return place;
 }
 
-/* A name without a dot can only be resolved inside the deployment, as a placeholder may be. */
+/* Connects the caller to the backend at an address. A host name without a dot can only be
+ * resolved inside the deployment, so it is matched to a local service, as is an unresolved
+ * placeholder. */
 static void backend_use(struct compose *compose, struct compose_service *caller,
                         const struct backend *backend, const char *text, bool is_replica,
                         struct source_line source)
@@ -123,7 +126,7 @@ static void backend_use(struct compose *compose, struct compose_service *caller,
     bool is_remote = strchr(address.host, '.') && !host_is_local(address.host);
     int found = compose_find(compose, address.host, strlen(address.host));
     uint32_t how = USE_NAMES;
-    /* A JDBC URL shows what an image with a name of its own really is. */
+    /* A JDBC URL reveals that a service with a custom image name is really a database. */
     if (found >= 0 && backend->driver && compose->services[found].part == PART_SERVER &&
         !compose->services[found].spring && !compose->services[found].jvm)
         compose->services[found].part = backend->part;
@@ -191,7 +194,8 @@ static const struct backend *backend_of_key(const char *key)
                                    : NULL;
 }
 
-/* Which database it is, when the URL does not say. */
+/* Identifies the database from the driver, dialect or dependencies when the URL does not
+ * identify it. */
 static const struct backend *backend_of_driver(const struct compose_service *service)
 {
     static const char *const names[] = {"spring.datasource.driver-class-name",
@@ -275,7 +279,8 @@ static void unsimulated_note(struct compose *compose, const struct compose_servi
     }
 }
 
-/* H2 is in most builds for their tests, but HSQLDB usually serves when there is no URL. */
+/* Most builds include H2 only for tests, whereas HSQLDB is usually the real database when there
+ * is no URL. */
 static bool has_embedded_database(const struct compose_service *service)
 {
     char url[PROPERTY_VALUE_BYTES];

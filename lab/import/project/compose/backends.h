@@ -1,4 +1,4 @@
-/* What the searches for a service's backends share. */
+/* Declares the helpers shared by the code that finds a service's backends. */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_BACKENDS_H
 #define LAB_IMPORT_PROJECT_COMPOSE_BACKENDS_H
 
@@ -14,8 +14,7 @@ struct address {
 /* Parses HOST[:PORT], which may follow a scheme and credentials. */
 struct address address_parse(const char *text);
 bool host_is_local(const char *host);
-/* Adds a service that runs outside the deployment.  Returns its place, or -1 if there is no room.
- */
+/* Adds a service that runs outside the deployment. Returns its index, or -1 if there is no room. */
 int compose_outside_add(struct compose *compose, const char *name, enum compose_part part,
                         struct source_line source);
 

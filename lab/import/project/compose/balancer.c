@@ -1,5 +1,6 @@
 /*
- * nginx, HAProxy and the like in a compose file, and Docker's own address for replicas.
+ * Generates load balancers for nginx, HAProxy and similar services in a compose file, and for the
+ * shared address that Docker or Kubernetes gives to a service's replicas.
  */
 #include <stdlib.h>
 
@@ -27,7 +28,8 @@ static bool is_web(const struct compose_service *service)
     return service->made > 0 && serves && service->user && !service->background;
 }
 
-/* nginx tries another server after an error, and leaves one alone for 10 s (max_fails=1). */
+/* Returns the default balancer settings. After an error, nginx tries another server and avoids
+ * the failed one for 10 s (max_fails=1). */
 static const char *settings_of(const struct compose_service *service)
 {
     bool haproxy = compose_haproxy_is(service);
@@ -35,7 +37,8 @@ static const char *settings_of(const struct compose_service *service)
                    : "check=no max_fails=1 timeout_connect=1min timeout_server=1min";
 }
 
-/* One balancer for all services that are like the first; how many servers it has. */
+/* Writes one balancer for all services that are equivalent to `first`. Returns the number of
+ * servers. */
 static unsigned group_make(struct compose *compose, struct compose_service *service,
                            const struct compose_service *first, const char *name,
                            const char *machine)
@@ -62,7 +65,8 @@ static unsigned group_make(struct compose *compose, struct compose_service *serv
     return count;
 }
 
-/* A balancer for each group of like servers; false: it uses none. */
+/* Writes a balancer for each group of equivalent servers. Returns false if the service uses no
+ * web server. */
 static bool groups_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     char machine[PLAN_NAME], own[PLAN_NAME], longer[2 * PLAN_NAME];
@@ -95,7 +99,8 @@ static bool groups_make(struct compose *compose, struct compose_service *service
     return made;
 }
 
-/* The same with the machine that they stand on; without a balancer nothing is left of it. */
+/* Writes the HAProxy balancers and their machine. The output is buffered so that it can be
+ * discarded, with the names it reserved, if no balancer results. */
 static bool haproxy_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     char machine[PLAN_NAME], *lines = NULL;
@@ -126,7 +131,8 @@ bool compose_balancer_make(struct compose *compose, struct compose_service *serv
     return service->balances;
 }
 
-/* Stands for something that routes connections but is no process of the owner's. */
+/* Starts a hidden component that models infrastructure, such as a service address or an
+ * autoscaler, rather than one of the user's processes. */
 static void plumbing_begin(struct compose *compose, const char *kind, const char *name)
 {
     char machine[PLAN_NAME], host[PLAN_NAME + 8];
@@ -160,7 +166,8 @@ void compose_pods_make(struct compose *compose, struct compose_service *service)
     fprintf(compose->world, " target=%s %s\n", service->names[0], service->pod->autoscaler);
 }
 
-/* Others call replicas by one address, and Docker spreads their connections. */
+/* Other services reach the replicas through one address, and Docker distributes their
+ * connections. */
 void compose_address_make(struct compose *compose, struct compose_service *service)
 {
     FILE *to = compose->world;

@@ -1,12 +1,14 @@
 /*
- * RabbitMQ and Kafka in a compose file: their settings, and which of them are one cluster.
+ * Imports RabbitMQ and Kafka services from a compose file, including their settings and which nodes
+ * form a cluster.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/import/project/compose/world.h"
 
-/* A node that is made already and joined with this one: its cluster's first node; NULL: none. */
+/* Looks for an already generated node that clusters with this one. Returns the first node of
+ * that cluster, or NULL if there is none. */
 static const struct compose_service *
 cluster_find(const struct compose *compose, struct compose_service *service,
              bool (*joined)(const struct compose *, uint32_t, uint32_t))
@@ -19,14 +21,15 @@ cluster_find(const struct compose *compose, struct compose_service *service,
     if (service->made > 0 && service->group == place + 1)
         return service->part == PART_LOG || joined(compose, place, place)
                    ? service
-                   : NULL; /* its own replicas */
+                   : NULL; /* This is a further replica of the same service. */
     service->group = service->group ? service->group : place + 1;
     return service->group == place + 1 ? NULL : &compose->services[service->group - 1];
 }
 
 /* --- RabbitMQ --------------------------------------------------------------------------------- */
 
-/* Do its variables, its script or its files say that it clusters with that node? */
+/* Returns true if the service's variables, command or mounted files say that it clusters with
+ * node `other`. */
 static bool queue_names(const struct compose *compose, const struct compose_service *service,
                         uint32_t other)
 {
@@ -101,7 +104,7 @@ void compose_queue_make(struct compose *compose, struct compose_service *service
 
 /* --- Kafka ------------------------------------------------------------------------------------ */
 
-/* KAFKA_CFG_NAME of Bitnami's image, or KAFKA_NAME; "": it is not set. */
+/* Returns KAFKA_CFG_NAME (Bitnami's image) or KAFKA_NAME, or "" if neither is set. */
 static const char *variable(const struct compose_service *service, const char *name)
 {
     char whole[96];
@@ -112,7 +115,8 @@ static const char *variable(const struct compose_service *service, const char *n
     return value ? value : "";
 }
 
-/* Two lists of voters or ZooKeepers that have an address in common, under the same root. */
+/* Returns true if two lists of voters or ZooKeeper servers have the same root path and share an
+ * address other than localhost. */
 static bool lists_meet(const char *one, const char *other)
 {
     char word[128], other_word[128];
@@ -139,7 +143,8 @@ static bool logs_joined(const struct compose *compose, uint32_t one, uint32_t ot
            compose_is_named(compose, strstr(a->command, "--seeds"), other); /* Redpanda */
 }
 
-/* Of two for one parameter the later counts, as in Kafka. */
+/* If two variables map to the same parameter, the later row wins, which matches Kafka's
+ * precedence. */
 static const struct {
     const char *variable, *parameter, *unit;
 } log_settings[] = {{"NUM_PARTITIONS", "partitions", ""},

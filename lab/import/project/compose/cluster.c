@@ -1,15 +1,17 @@
 /*
- * Redis Cluster in a compose file: which nodes belong together, and how many are replicas.
+ * Imports Redis Cluster from a compose file by finding which nodes belong together and how many of
+ * them are replicas.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/import/project/compose/world.h"
 
-#define NODES_MOST 28u /* their names fit into one line */
+#define NODES_MOST 28u /* The node names must fit on one line. */
 
-/* The nodes that a service names for one cluster: REDIS_NODES of Bitnami's image, or the words of
- * `redis-cli --cluster create`; NULL: it names none.  `replicas` gets how many each master has. */
+/* Returns the cluster nodes that a service lists, either in REDIS_NODES (Bitnami's image) or
+ * after `redis-cli --cluster create`, or NULL if it lists none. Sets `replicas` to the number of
+ * replicas per master. */
 static const char *nodes_of(const struct compose *compose, const struct compose_service *service,
                             long *replicas)
 {
@@ -32,8 +34,8 @@ static const char *nodes_of(const struct compose *compose, const struct compose_
     return service->cluster && nodes[0] ? nodes : NULL;
 }
 
-/* Of the nodes without a cluster those that `named` names; NULL: all.  `replicas` below 0: with six
- * or more nodes, half of them. */
+/* Creates a cluster from the unassigned nodes listed in `named`, or from all of them if it is
+ * NULL. If `replicas` is negative, half of the nodes become replicas when there are six or more. */
 static void cluster_make(struct compose *compose, const char *named, long replicas)
 {
     uint32_t places[NODES_MOST], count = 0, nodes = 0, put = 0;

@@ -1,5 +1,6 @@
 /*
- * A compose file becomes a world: a machine for each service, with the part that its image is.
+ * Converts a compose file into a world. Each service gets a machine and the component that
+ * corresponds to its image, and clients are added at the entry points.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -56,15 +57,14 @@ bool spring_config_is(const struct import *import)
            import_has(text, "\nspring:|\nspring.");
 }
 
-/* --- what has no place --------------------------------------------------------------------------
- */
+/* --- Reporting what is not simulated ---------------------------------------------------------- */
 
-/* Names of one service that stand together in one comment. */
+/* Collects names from one service so that a single comment in the world can list them. */
 struct names {
     char words[200];
     struct text text;
     size_t begin;
-    unsigned more; /* that found no room */
+    unsigned more; /* The number of names that did not fit. */
 };
 
 static void names_begin(struct names *names, const struct compose_service *service)
@@ -112,7 +112,8 @@ static bool is_read(const struct compose_service *service, const char *key)
     return takes_flags && (strcmp(key, "command") == 0 || strcmp(key, "entrypoint") == 0);
 }
 
-/* With those of the maps that it merges, and those below `deploy`. */
+/* Adds the map's unread keys to `names`, including those of merged maps and those below
+ * `deploy`. */
 static void keys_add(const struct compose *compose, const struct compose_service *service,
                      yaml_value map, unsigned depth, struct names *names)
 {
@@ -126,7 +127,8 @@ static void keys_add(const struct compose *compose, const struct compose_service
     }
 }
 
-/* One comment each names the keys, the variables and the files of a service that change nothing. */
+/* Writes one comment each for the service's keys, variables and mounts that have no effect on
+ * the world. */
 static void service_left(const struct compose *compose, const struct compose_service *service)
 {
     struct names names;
@@ -152,7 +154,8 @@ static void service_left(const struct compose *compose, const struct compose_ser
     document_leave(compose, before);
 }
 
-/* `docker compose up` lays NAME.override.yml over the file by itself. */
+/* `docker compose up` merges NAME.override.yml automatically, so report an override file that
+ * exists but was not read. */
 static void override_left(const struct compose *compose)
 {
     const char *file = compose->import->file, *dot = strrchr(file, '.');
@@ -179,8 +182,7 @@ static void top_left(const struct compose *compose)
     }
 }
 
-/* --- who comes from outside
- * ----------------------------------------------------------------------- */
+/* --- Clients and entry points ----------------------------------------------------------------- */
 
 static bool is_web(const struct compose_service *service)
 {
@@ -188,14 +190,15 @@ static bool is_web(const struct compose_service *service)
            (service->part == PART_SERVER || service->part == PART_BALANCER);
 }
 
-/* A ready-made image that nothing uses and that uses nothing is a tool, whatever its ports. */
+/* A prebuilt image without dependencies is probably a tool, even if it publishes ports. */
 static bool is_isolated(const struct compose_service *service)
 {
     return service->value && !service->context && !service->spring && service->use_count == 0 &&
            service->part == PART_SERVER;
 }
 
-/* Visitors go where a port is published, but not around a balancer. */
+/* Returns true if users enter the system here. They connect to published ports, but they do not
+ * bypass a load balancer. */
 static bool is_door(const struct compose *compose, const struct compose_service *service)
 {
     bool has_better = false;
@@ -208,8 +211,9 @@ static bool is_door(const struct compose *compose, const struct compose_service 
            !(service->spring && (service->background || compose_is_registry(service)));
 }
 
-/* What the file is there for: its doors; without any the services that nobody calls; without those
- * what keeps data.  A queue that no server publishes to gets its messages from a client. */
+/* Decides whether the service gets a client. The public endpoints come first. If there are none,
+ * the web services that nothing calls are used, and without web services the data stores. A
+ * broker that no server publishes to receives its messages from a client. */
 static bool is_entry(const struct compose *compose, const struct compose_service *service,
                      bool has_door, bool has_web)
 {
@@ -224,7 +228,8 @@ static bool is_entry(const struct compose *compose, const struct compose_service
     return !has_web && !service->called;
 }
 
-/* The first visitors are most of the traffic, so that what they need is what all depends on. */
+/* Writes a client. The first web client carries most of the traffic (200/s against 20/s for
+ * later clients), so its dependencies are the ones that matter most. */
 static void client_put(struct compose *compose, const char *way, const char *does)
 {
     char words[1200], name[PLAN_NAME], machine[PLAN_NAME];
@@ -250,7 +255,8 @@ static void client_put(struct compose *compose, const char *way, const char *doe
     import_client_as(compose->import, name, machine, words);
 }
 
-/* A client names the routes of the gateway that its requests reach. */
+/* Returns the gateway routes that a client of this service should request, looking through a
+ * balancer to the service behind it. */
 static const char *mix_of(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; service->balances && i < service->use_count; i++)
@@ -259,7 +265,7 @@ static const char *mix_of(const struct compose *compose, const struct compose_se
     return service->mix;
 }
 
-/* One for each way in that the service has. */
+/* Adds a client for the service, and one for each of its additional balancers. */
 static void client_make(struct compose *compose, uint32_t place)
 {
     struct compose_service *service = &compose->services[place];
@@ -297,8 +303,8 @@ static void client_make(struct compose *compose, uint32_t place)
     }
 }
 
-/* The main door comes first: a balancer or a gateway, then other servers, then a project's admin
- * apps, then the rest. */
+/* Ranks the entry points so that the main one comes first: a balancer or a gateway, then other
+ * servers, then a project's admin apps, then the rest. */
 static unsigned rank_of(const struct compose_service *service)
 {
     if (!is_web(service))
@@ -311,7 +317,8 @@ static unsigned rank_of(const struct compose_service *service)
                : 1;
 }
 
-/* Its callers may have its address in their own files. */
+/* Reports a service that receives no requests. Its callers may have its address in files that
+ * were not read. */
 static void uncalled_left(const struct compose *compose, const struct compose_service *service)
 {
     const char *before = service_enter(compose, service);
@@ -344,7 +351,8 @@ static void uncalled_left(const struct compose *compose, const struct compose_se
     document_leave(compose, before);
 }
 
-/* Where every part is used by another, the first that somebody could come to. */
+/* Adds clients at the entry points. If every service is used by another, the first service that
+ * can accept a client gets one. */
 static void clients_make(struct compose *compose)
 {
     bool has_door = false, has_web = false;
@@ -365,9 +373,10 @@ static void clients_make(struct compose *compose)
         uncalled_left(compose, &compose->services[i]);
 }
 
-/* --- the world -------------------------------------------------------------------------------- */
+/* --- Building the world ----------------------------------------------------------------------- */
 
-/* Stores come first: a server has to know their clusters and Sentinels. */
+/* Redis servers are generated first, because an app server needs to know their clusters and
+ * Sentinels. */
 static void parts_make(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++)
@@ -452,7 +461,7 @@ void compose_import(struct import *import)
     compose_import_from(import, NULL);
 }
 
-/* Without a deployment file, the apps and their backends are all that there is. */
+/* Without a deployment file, the world contains only the apps and their backends. */
 static void apps_only(struct compose *compose)
 {
     const struct import *import = compose->import;

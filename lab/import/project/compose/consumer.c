@@ -1,4 +1,7 @@
-/* The message consumers that no service declares. */
+/*
+ * Adds the message consumers that are not services of their own: an app's listeners, and an assumed
+ * consumer for a queue that has none.
+ */
 #include "lab/import/project/spring/clients.h"
 
 /* The consumer runs beside its `owner`, which is the app with the listener or else the broker. */

@@ -1,6 +1,4 @@
-/*
- * The variables that a compose file gives to a service's container.
- */
+/* Reads the environment variables that a compose file gives to a service's container. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +7,7 @@
 
 #define MERGES_MOST 8u
 
-/* One whose value is not said comes from where the file's own ${NAME} come from. */
+/* A variable without a value gets it from the same source as the file's own ${NAME} references. */
 static void variable_take(const struct compose *compose, struct variables *to, yaml_value item,
                           const char *name, const char *value)
 {
@@ -28,7 +26,7 @@ static void variable_take(const struct compose *compose, struct variables *to, y
     to->rows[to->count - 1].line = yaml_line(compose->yaml, item);
 }
 
-/* A map, with those that it merges, or a list of NAME=VALUE. */
+/* Reads either a map, including the maps that it merges, or a list of NAME=VALUE. */
 static void environment_read(const struct compose *compose, struct variables *to,
                              yaml_value environment, unsigned merges)
 {
@@ -60,7 +58,8 @@ static void environment_read(const struct compose *compose, struct variables *to
     }
 }
 
-/* FILE, or {path: FILE, required: false, format: raw}. */
+/* Reads one `env_file` entry, which is either FILE or {path: FILE, required: false, format:
+ * raw}. */
 static void env_file_read(struct compose *compose, struct compose_service *service, yaml_value file)
 {
     const struct yaml *yaml = compose->yaml;

@@ -1,13 +1,13 @@
 /*
- * PostgreSQL, MySQL, MariaDB and PgBouncer in a compose file: what their commands, their variables
- * and their files say, and who copies whom.
+ * Imports PostgreSQL, MySQL, MariaDB and PgBouncer services from a compose file. Their settings and
+ * replication topology come from their commands, variables and mounted files.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/import/project/compose/world.h"
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static void files_take(const struct compose *compose, const struct compose_service *service,
                        struct given *given)
@@ -40,7 +40,8 @@ static void files_take(const struct compose *compose, const struct compose_servi
     }
 }
 
-/* -c NAME=VALUE and -N COUNT of postgres; --NAME=VALUE, --NAME VALUE and --NAME of all. */
+/* Applies command-line options: -c NAME=VALUE and -N COUNT for postgres, and --NAME=VALUE,
+ * --NAME VALUE and --NAME for every server. */
 static void flags_take(struct given *given, const struct flag *flags, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -70,7 +71,7 @@ static void line_take(struct given *given, const char *words, uint32_t line)
     flags_free(flags, count);
 }
 
-/* In a script only the words behind the last start of the server are its own. */
+/* In a shell script, only the words after the last invocation of the server are its options. */
 static void command_take(const struct compose *compose, const struct compose_service *service,
                          struct given *given)
 {
@@ -94,7 +95,8 @@ static void command_take(const struct compose *compose, const struct compose_ser
                  "스크립트에서 서버 옵션만 가져왔습니다");
 }
 
-/* POSTGRESQL_NAME, MYSQL_NAME or MARIADB_NAME; "": it is not set. */
+/* Returns the variable with the first prefix that is set, such as POSTGRESQL_NAME or MYSQL_NAME,
+ * or "" if there is none. */
 static const char *variable(const struct compose_service *service, const char *name)
 {
     static const char *const prefixes[] = {"POSTGRESQL_", "POSTGRES_", "MYSQL_", "MARIADB_",
@@ -128,7 +130,7 @@ static void variables_take(const struct compose_service *service, struct given *
     line_take(given, variable(service, "EXTRA_FLAGS"), service->line);
 }
 
-/* --- who copies whom -------------------------------------------------------------------------- */
+/* --- Replication topology --------------------------------------------------------------------- */
 
 static int peer_find(const struct compose *compose, const struct compose_service *service,
                      const char *host)
@@ -140,7 +142,8 @@ static int peer_find(const struct compose *compose, const struct compose_service
                : -1;
 }
 
-/* A script that takes a base backup, or says CHANGE MASTER. */
+/* Finds the primary in a script that takes a base backup or runs CHANGE MASTER. Returns -1 if
+ * there is none. */
 static int primary_of_script(const struct compose *compose, const struct compose_service *service,
                              const char *script)
 {
@@ -164,7 +167,9 @@ static bool is_called_copy(const struct compose_service *service)
     return import_has_word(service->name, "replica|slave|standby|secondary");
 }
 
-/* Where a script outside of the file sets it up: the one that it waits for, else the only one. */
+/* Guesses the primary of a service that is named like a replica, for cases where an external
+ * script sets up replication. It is the database that the service depends on, or else the only
+ * candidate. */
 static int primary_by_name(const struct compose *compose, const struct compose_service *service)
 {
     int found = -1;
@@ -180,8 +185,8 @@ static int primary_by_name(const struct compose *compose, const struct compose_s
     return count == 1 ? found : -1;
 }
 
-/* A replica whose primary has an address that no service answers to must not be connected by a
- * guess. */
+/* Reports a primary address that matches no service, because such a replica must not be attached
+ * to a guessed primary. */
 static bool report_unknown_primary(const struct compose *compose,
                                    const struct compose_service *service, const struct given *given)
 {
@@ -234,7 +239,7 @@ static int primary_of(const struct compose *compose, const struct compose_servic
     return found;
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- Components ------------------------------------------------------------------------------- */
 
 void compose_database_make(struct compose *compose, struct compose_service *service,
                            const char *name)
@@ -267,8 +272,8 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
     variables_free(&given.values);
 }
 
-/* Its file has the names that standbys call themselves: where none of them is a service, all count.
- */
+/* Writes synchronous_standby_names. The original setting lists names that the standbys choose
+ * for themselves, so all replicas are listed if none of those names matches one. */
 void compose_standbys_put(const struct compose *compose, uint32_t place)
 {
     struct compose_service *primary = &compose->services[place];
@@ -309,7 +314,7 @@ void compose_bouncer_make(struct compose *compose, struct compose_service *servi
             if ((service->uses[i].how & how) &&
                 compose->services[service->uses[i].service].part == PART_POSTGRES)
                 found = (int)service->uses[i].service;
-    if (found < 0) /* where Bitnami's image looks */
+    if (found < 0) /* This is the default host of Bitnami's image. */
         found = compose_find(compose, "postgresql", 10);
     if (found >= 0)
         compose_make(compose, (uint32_t)found);

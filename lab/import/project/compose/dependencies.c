@@ -1,5 +1,6 @@
 /*
- * Who uses whom in a compose file, and which of its containers only run once.
+ * Finds the dependencies between the services of a compose file, and the containers that run only
+ * once.
  */
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -42,7 +43,7 @@ bool compose_are_alike(const struct compose *compose, const struct compose_servi
     return named || image || folder;
 }
 
-/* --- what the file says ----------------------------------------------------------------------- */
+/* --- Declared dependencies -------------------------------------------------------------------- */
 
 uint32_t compose_uses(const struct compose_service *service, uint32_t other)
 {
@@ -131,7 +132,7 @@ static void environment_take(struct compose *compose, struct compose_service *se
         const char *name = variables->rows[i].name, *value = variables->rows[i].value;
         bool alone = import_has(
             name, "HOST|SERVER|ADDR|URL|URI|NODE|BROKER|PEER|ENDPOINT|SEEDS|CLUSTER_WITH");
-        if (variables_find(variables, name) != value || /* a later one replaces it */
+        if (variables_find(variables, name) != value || /* A later definition replaces this one. */
             import_has(name, "CORS|ORIGIN|ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|PASSWORD") ||
             compose_is_idle_address(compose, service, &variables->rows[i]) ||
             is_unused_address(compose, service, &variables->rows[i]))
@@ -143,7 +144,7 @@ static void environment_take(struct compose *compose, struct compose_service *se
     }
 }
 
-/* depends_on: a list, or a map with conditions; links: SERVICE or SERVICE:ALIAS. */
+/* Reads `depends_on` (a list, or a map with conditions) or `links` (SERVICE or SERVICE:ALIAS). */
 static void list_take(struct compose *compose, struct compose_service *service, const char *key,
                       uint32_t how)
 {
@@ -181,7 +182,7 @@ bool compose_is_registry(const struct compose_service *service)
     return import_has_word(service->name, words) || import_has_word(service->program, words);
 }
 
-/* Traefik and nginx-proxy find their servers by what those say of themselves. */
+/* Traefik and nginx-proxy discover their backends through the backends' own labels or variables. */
 static bool asks_for_proxy(const struct compose *compose, const struct compose_service *service,
                            const struct compose_service *proxy)
 {
@@ -259,7 +260,7 @@ static void forwards_take(struct compose *compose, struct compose_service *servi
     }
 }
 
-/* --- containers that end ---------------------------------------------------------------------- */
+/* --- One-off containers ----------------------------------------------------------------------- */
 
 static bool runs_once(const struct compose *compose, const struct compose_service *service)
 {
@@ -267,7 +268,8 @@ static bool runs_once(const struct compose *compose, const struct compose_servic
     const char *command = service->command;
     if (service->published || service->part == PART_BESIDE || service->pod || service->is_outside)
         return false;
-    if (service->part != PART_SERVER) /* the image of a database, for its client program */
+    /* A database or broker image may be used only for its client program. */
+    if (service->part != PART_SERVER)
         return import_has_word(service->name, "init|setup|clustering|creator") ||
                (import_has(command, "redis-cli|valkey-cli|psql |pg_dump|pg_restore|mysql -|mariadb "
                                     "-|mysqldump|mysqlsh|"
@@ -291,7 +293,7 @@ static void ends_set(struct compose_service *service)
     service->beside = once;
 }
 
-/* Who waits for a migration needs the database that it migrates. */
+/* A service that waits for a migration depends on the database being migrated. */
 static void finished_follow(struct compose *compose, struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
@@ -306,9 +308,10 @@ static void finished_follow(struct compose *compose, struct compose_service *ser
     }
 }
 
-/* --- what the file leaves open ---------------------------------------------------------------- */
+/* --- Inferred dependencies -------------------------------------------------------------------- */
 
-/* A backend that knows the address of its frontend does not call it, when that one waits for it. */
+/* Drops reverse dependencies. A backend that has the address of its frontend is assumed not to
+ * call it if the frontend depends on that backend. */
 static void backwards_drop(const struct compose *compose, uint32_t place)
 {
     struct compose_service *service = &compose->services[place];
@@ -327,7 +330,8 @@ static void backwards_drop(const struct compose *compose, uint32_t place)
     service->use_count = kept;
 }
 
-/* Its address stands in the program's own files; a variable such as POSTGRES_DB gives it away. */
+/* Returns true if a variable such as POSTGRES_DB suggests a database dependency that is not yet
+ * known. The address itself is then in the app's own files. */
 static bool hints_at(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++)
@@ -398,7 +402,7 @@ static void idle_color_drop(struct compose *compose, uint32_t green)
                   blue->name, service->name);
 }
 
-/* A proxy whose configuration is not in the repository most likely stands in front of the app. */
+/* A proxy whose configuration is not in the repository is most likely in front of the app. */
 static void proxy_guess(struct compose *compose, struct compose_service *proxy)
 {
     const struct compose_service *app = NULL;
@@ -422,7 +426,8 @@ static void proxy_guess(struct compose *compose, struct compose_service *proxy)
     }
 }
 
-/* The only own service of a project, if it runs a prebuilt image, is built from its Dockerfile. */
+/* If a project has only one app service and it runs a prebuilt image, that image is assumed to
+ * be built from the project's Dockerfile. */
 static void dockerfile_guess(struct compose *compose)
 {
     struct compose_service *only = NULL;
@@ -486,7 +491,8 @@ void uses_read(struct compose *compose)
             compose->services[compose->services[i].uses[j].service].used +=
                 compose->services[i].part != PART_BESIDE &&
                 compose->services[i].part != PART_MONITOR;
-    /* An app that no file deploys has a port, and users come to it unless another app calls it. */
+    /* An app that no file deploys has a port, and users connect to it unless another app calls
+     * it. */
     for (struct compose_service *app = compose->services; app < compose->services + declared; app++)
         app->published = app->published || (app->is_outside && app->used == 0 && !app->background &&
                                             !compose_is_registry(app));

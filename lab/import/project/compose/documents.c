@@ -1,6 +1,6 @@
 /*
- * Which files belong to a compose file: `include`, `extends` and .env, as the compose specification
- * has them (05-services, 14-include).
+ * Loads the files that belong to a compose file through `include`, `extends` and .env, following
+ * the compose specification (05-services, 14-include).
  */
 #include "lab/import/project/compose/documents.h"
 
@@ -17,7 +17,7 @@
 #define DEPTH_MOST     16u
 #define DOCUMENTS_MOST 100u
 
-/* --- paths ------------------------------------------------------------------------------------ */
+/* --- Paths ------------------------------------------------------------------------------------ */
 
 const struct compose_document *document_of(const struct compose *compose, yaml_value value)
 {
@@ -48,7 +48,7 @@ static char *joined(const char *folder, const char *path)
     return both;
 }
 
-/* Does a part of the path lead up? */
+/* Returns true if the path has a ".." component. */
 static bool leads_up(const char *path)
 {
     for (const char *at = path; (at = strstr(at, "..")) != NULL; at += 2)
@@ -70,7 +70,7 @@ char *document_path(const struct compose *compose, yaml_value value, const char 
     free(here);
     if (is_below && !named[0])
         named = ".";
-    /* Another's compose file must not lead to any file of this computer. */
+    /* An untrusted compose file must not be able to read arbitrary files on this computer. */
     if (named[0] == 0 || named[0] == '/' || named[0] == '~' ||
         (leads_up(named) && !import->project))
         return NULL;
@@ -123,9 +123,10 @@ char *document_text(const struct compose *compose, yaml_value value, const char 
     return NULL;
 }
 
-/* --- one file --------------------------------------------------------------------------------- */
+/* --- Loading one file ------------------------------------------------------------------------- */
 
-/* What a value becomes; the first use of a variable of this shell gets a comment. */
+/* The context for expanding ${NAME} in a document's values. The first use of each variable from
+ * the user's shell is noted in a comment. */
 struct change {
     struct compose *compose;
     struct variables *variables;
@@ -138,7 +139,8 @@ static void shell_say(void *user, const char *name, const char *value)
     struct compose *compose = change->compose;
     bool ko = compose->import->language == LANGUAGE_KO;
     char shown[140];
-    if (value[0] == '/' || variables_find(&compose->told, name)) /* a path changes nothing here */
+    /* A path has no effect on the model. */
+    if (value[0] == '/' || variables_find(&compose->told, name))
         return;
     variables_add(&compose->told, name, "");
     snprintf(shown, sizeof shown, "${%s}", name);
@@ -147,7 +149,7 @@ static void shell_say(void *user, const char *name, const char *value)
                       : "the value comes from your shell's environment");
 }
 
-/* A review goes on without the value, because a repository rarely contains its secrets. */
+/* A review continues without the value, because a repository rarely contains its secrets. */
 static void missing_refuse(void *user, const char *name)
 {
     const struct change *change = user;
@@ -162,7 +164,8 @@ static char *value_change(void *user, const char *text, uint32_t line)
     return variables_expand(change->variables, text);
 }
 
-/* Puts the text behind all others; false: import_wrong said why. */
+/* Parses the text and appends it to the documents. Returns false after reporting an error with
+ * import_wrong. */
 static bool document_add(struct compose *compose, const struct compose_document *wanted,
                          const char *text)
 {
@@ -257,14 +260,15 @@ static bool is_too_deep(const struct compose *compose, yaml_value value, const c
     return true;
 }
 
-/* The file that `value` names; `include` is its entry there, or 0 for `extends`.  NULL: it cannot
- * be read, which was said. */
+/* Loads the file that `value` names. `include` is its entry in the include list, or 0 for
+ * `extends`. Returns NULL, after reporting it, if the file cannot be read. */
 static const struct compose_document *document_load(struct compose *compose, yaml_value value,
                                                     const char *named, yaml_value include);
 
 /* --- include ---------------------------------------------------------------------------------- */
 
-/* A text, or a list of them: the `i`-th; NULL: there are no more. */
+/* Returns item `i` of a value that is either a string or a list of strings, or NULL past the
+ * end. */
 static const char *text_at(const struct yaml *yaml, yaml_value value, uint32_t i)
 {
     const char *text = yaml_text(yaml, value);
@@ -288,7 +292,8 @@ static void includes_read(struct compose *compose, yaml_value root)
     }
 }
 
-/* Its own folder and variables, where the entry says them. */
+/* Sets an included document's folder and variables from `project_directory` and `env_file`.
+ * Without `env_file`, the .env file in its folder is read. */
 static void include_settle(const struct compose *compose, struct compose_document *document,
                            yaml_value include)
 {
@@ -384,7 +389,7 @@ yaml_value document_base(struct compose *compose, yaml_value service, const char
     return found;
 }
 
-/* The strongest tag on the way to a key such as "deploy.replicas". */
+/* Returns the strongest merge tag (!override or !reset) along a path such as "deploy.replicas". */
 static enum yaml_merge merge_at(const struct yaml *yaml, yaml_value value, const char *path)
 {
     enum yaml_merge merge = YAML_MERGES;
@@ -419,8 +424,7 @@ yaml_value compose_at(const struct compose *compose, const struct compose_servic
     return found;
 }
 
-/* --- all ----------------------------------------------------------------------------------------
- */
+/* --- Opening and closing the project ---------------------------------------------------------- */
 
 /* The paths and variables of an override file are those of the first file. */
 static void top_add(struct compose *compose, const char *path, const char *text, bool reads_env)

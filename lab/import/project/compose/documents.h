@@ -1,6 +1,6 @@
 /*
- * The files of one compose project: the compose file, those that it includes or extends, and others
- * beside them.
+ * Loads the files of one compose project: the compose file, the files that it includes or extends,
+ * and other files that they refer to.
  */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_DOCUMENTS_H
 #define LAB_IMPORT_PROJECT_COMPOSE_DOCUMENTS_H
@@ -12,45 +12,49 @@ struct compose;
 struct compose_service;
 
 struct compose_document {
-    yaml_value root;             /* its values have numbers from here on */
-    char *path;                  /* as errors name it */
-    char *folder;                /* where its relative paths begin: "" or up to a slash */
-    uint32_t depth;              /* how many files it stands in */
-    bool is_top;                 /* The user named it, and it overrides those before it. */
-    bool is_included;            /* its services are in the world; else others only extend them */
-    struct variables *variables; /* for its ${NAME} */
+    yaml_value root; /* The document's values are numbered from here. */
+    char *path;      /* The path as shown in errors. */
+    char *folder;    /* The base for relative paths: "" or a path that ends in a slash. */
+    uint32_t depth;  /* The nesting depth of includes. */
+    bool is_top;     /* The user named this file, and it overrides the earlier ones. */
+    /* Its services are in the world. Otherwise they are only extended by other services. */
+    bool is_included;
+    struct variables *variables; /* The values for ${NAME} references. */
 };
 
-/* Reads the Compose files, whose first has this text, and all that they include.  NULL gives one
- * empty document.  False: import_wrong said why. */
+/* Reads the Compose files and everything that they include. `text` is the content of the first
+ * file, and NULL gives one empty document. Returns false after reporting an error with
+ * import_wrong. */
 bool documents_open(struct compose *compose, const char *text);
 void documents_close(struct compose *compose);
 
-/* Under `services`; the oldest files have them at the top. */
+/* Returns the map under `services`, or the root for the oldest format, which has its services at
+ * the top level. */
 yaml_value document_services(const struct compose *compose, yaml_value root);
 
-/* The file that this value stands in. */
+/* Returns the document that contains this value. */
 const struct compose_document *document_of(const struct compose *compose, yaml_value value);
 
-/* Comments and errors name the file of this value from now on; returns the one before, for
- * document_leave. */
+/* Makes later comments and errors refer to the file that contains this value. Returns the
+ * previous file name, to be passed to document_leave. */
 const char *document_enter(const struct compose *compose, yaml_value value);
 void document_leave(const struct compose *compose, const char *before);
 
-/* The service that this one extends, in whichever file; 0: none, and where it names one a comment
- * says why. */
+/* Returns the service that this one extends, which may be in another file, or 0 if there is
+ * none. If a base is named but cannot be used, a comment in the world explains why. */
 yaml_value document_base(struct compose *compose, yaml_value service, const char *name);
 
-/* A path that the file of `value` names, when it does not lead out of that file's folder, or of the
- * project if there is one: to be freed.  NULL: it does. */
+/* Resolves a path named in the file that contains `value`. The caller frees the result. Returns
+ * NULL if the path leads out of that file's folder, or out of the project if there is one. */
 char *document_path(const struct compose *compose, yaml_value value, const char *named);
 
-/* A comment: the file that `value` asks for is not there. */
+/* Writes a comment that the file which `value` refers to is missing. */
 void document_missing(const struct compose *compose, yaml_value value, const char *name,
                       const char *path);
 
-/* Reads a file that `value` names; the caller frees the text.  NULL: there is no such file, which a
- * comment says unless `silent`, or import_wrong reported an error. */
+/* Reads a file that `value` names, and the caller frees the text. Returns NULL if the file is
+ * missing, which is noted in a comment unless `silent` is set, or if import_wrong reported an
+ * error. */
 char *document_text(const struct compose *compose, yaml_value value, const char *name,
                     const char *path, bool silent);
 

@@ -1,5 +1,6 @@
 /*
- * The services of a compose file.
+ * Reads the services of a compose file, merges their definitions and identifies the program that
+ * each one runs.
  */
 #include "lab/import/project/compose/file.h"
 
@@ -47,8 +48,7 @@ void compose_left(const struct compose *compose, uint32_t line, const char *name
     plan_say(compose->plan, line, name, en, ko);
 }
 
-/* --- values -------------------------------------------------------------------------------------
- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
 struct source_line compose_source(const struct compose *compose,
                                   const struct compose_service *service, const char *key)
@@ -89,7 +89,7 @@ static const char *word_at(const struct compose *compose, const struct compose_s
     return text ? text : "";
 }
 
-/* --- what it is called ------------------------------------------------------------------------ */
+/* --- Host names ------------------------------------------------------------------------------- */
 
 static bool is_called(const char *name, const char *host, size_t bytes)
 {
@@ -136,9 +136,10 @@ static void hosts_read(const struct compose *compose, struct compose_service *se
     }
 }
 
-/* --- one service ------------------------------------------------------------------------------ */
+/* --- Reading one service ---------------------------------------------------------------------- */
 
-/* The row of exactly this name, else the first whose word is in the name; -1: none. */
+/* Returns the row with exactly this name, or else the first wildcard row with a word that occurs
+ * in the name. Returns -1 if there is none. */
 static int image_find(const char *program)
 {
     for (int i = 0; i < IMAGES; i++)
@@ -150,7 +151,8 @@ static int image_find(const char *program)
     return -1;
 }
 
-/* docker.io/bitnami/redis:7.2@sha256:... is redis. */
+/* Extracts the program from an image name. For example, docker.io/bitnami/redis:7.2@sha256:...
+ * gives redis. */
 static void program_take(struct compose_service *service, const char *image)
 {
     const char *slash = strrchr(image, '/'), *name = slash ? slash + 1 : image;
@@ -159,7 +161,8 @@ static void program_take(struct compose_service *service, const char *image)
         snprintf(service->program, sizeof service->program, "mssql");
 }
 
-/* What is built may say it by its name, redis-2, where no Dockerfile says more. */
+/* Identifies a built service by its name, such as redis-2, when its Dockerfile does not identify
+ * it. */
 static int image_by_name(const struct compose_service *service)
 {
     char own[64];
@@ -210,7 +213,7 @@ void compose_identify(struct compose_service *service)
         service->part = PART_SENTINEL;
 }
 
-/* deploy.replicas, or scale as older files have it. */
+/* Reads deploy.replicas, or `scale` in older files. */
 static void replicas_read(const struct compose *compose, struct compose_service *service)
 {
     const struct yaml *yaml = compose->yaml;
@@ -281,7 +284,7 @@ static bool is_started(const struct compose *compose, const struct compose_servi
 static void service_read(struct compose *compose, struct compose_service *service)
 {
     const char *before = service_enter(compose, service);
-    /* The list grows meanwhile, so a base that extends another is followed too. */
+    /* The list grows during the loop, so a base that extends another is followed too. */
     for (uint32_t i = 0; i < service->level_count && service->level_count < EXTENDS_MOST; i++) {
         yaml_value base = document_base(compose, service->levels[i], service->name);
         if (base)

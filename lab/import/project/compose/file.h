@@ -1,5 +1,6 @@
 /*
- * What a compose file says of its services: which programs they are, and who uses whom.
+ * Declares the model of a compose file: its services, the programs that they run and the
+ * dependencies between them.
  */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_FILE_H
 #define LAB_IMPORT_PROJECT_COMPOSE_FILE_H
@@ -9,35 +10,37 @@
 #include "lab/import/project/compose/volumes.h"
 #include "lab/import/common/plan.h"
 
-#define REPLICAS_MOST 16u /* as many as stand behind one balancer */
+#define REPLICAS_MOST 16u /* The most servers that one balancer supports. */
 #define WAYS_MOST     8u
-#define EXTENDS_MOST  16u /* The definitions of one service: overrides, and what it extends. */
+#define EXTENDS_MOST  16u /* Limits the definitions of one service, counting overrides and bases.  \
+                           */
 
 enum compose_part {
-    PART_SERVER,   /* what is built from a Dockerfile, or unknown */
-    PART_STAND_IN, /* it keeps data, and a server stands in for it: MongoDB, Elasticsearch */
+    PART_SERVER, /* Built from a Dockerfile, or an unknown image. */
+    /* A data store, such as MongoDB or Elasticsearch, that is modeled as a server. */
+    PART_STAND_IN,
     PART_POSTGRES,
     PART_MYSQL,
     PART_MARIADB,
     PART_BOUNCER,
-    PART_MEMCACHED, /* a store without files stands in for it */
+    PART_MEMCACHED, /* Modeled as Redis without persistence. */
     PART_STORE,
     PART_SENTINEL,
     PART_QUEUE,
     PART_LOG,
     PART_BALANCER,
     PART_MONITOR,
-    PART_BESIDE /* it has no place here */
+    PART_BESIDE /* Not simulated. */
 };
 
-/* How a service says that it uses another. */
+/* Flags for the ways in which a service declares that it uses another. */
 #define USE_AWAITS   1u  /* depends_on */
-#define USE_HEALTHY  2u  /* ... with condition: service_healthy */
-#define USE_FINISHED 4u  /* ... with condition: service_completed_successfully */
-#define USE_NAMES    8u  /* as a host: in links, a variable, its command or a file */
-#define USE_CACHES   16u /* in a variable with CACHE in its name */
+#define USE_HEALTHY  2u  /* depends_on with condition: service_healthy */
+#define USE_FINISHED 4u  /* depends_on with condition: service_completed_successfully */
+#define USE_NAMES    8u  /* Named as a host in links, a variable, the command or a file. */
+#define USE_CACHES   16u /* Named in a variable that has CACHE in its name. */
 #define USE_GUESSED  32u
-#define USE_ROUTE    128u /* A gateway's route leads there. */
+#define USE_ROUTE    128u /* The target of a gateway's route. */
 #define USE_LIKELY   64u  /* The address is not in the files, but this service fits it. */
 
 struct compose_use {
@@ -45,13 +48,13 @@ struct compose_use {
     struct source_line source;
 };
 
-/* What only Kubernetes says of a service. */
+/* The properties of a service that only Kubernetes manifests provide. */
 struct pod {
     uint32_t replicas;
     double cpus;           /* The limit, or 0. */
     uint64_t memory_bytes; /* The limit, or 0. */
     unsigned long grace_s; /* 0 is the default. */
-    char probes[640];      /* Parameters, each after a blank. */
+    char probes[640];      /* Parameters, each preceded by a space. */
     double requested_cpus; /* The request, or 0. */
     char autoscaler[96];   /* The parameters of its HPA, or "". */
     bool has_service;
@@ -59,15 +62,15 @@ struct pod {
     struct source_line config_source, replicas_source, liveness;
 };
 
-/* A file or folder beside the compose file that the container has: volumes, configs, COPY. */
+/* A project file or folder that is visible in the container through volumes, configs or COPY. */
 struct compose_mount {
-    char *source; /* NULL: it lies somewhere else */
+    char *source; /* NULL if it is outside the project's folder. */
     char *target;
     yaml_value value;
     const char *text;         /* The content, if a ConfigMap or `configs` has it inline. */
     struct source_line place; /* Where that text begins, or else where the mount is declared. */
-    bool copied;              /* by its Dockerfile */
-    bool read;                /* something of it came into the world, or has a comment */
+    bool copied;              /* Its Dockerfile copies it. */
+    bool read;                /* Its content was imported or is mentioned in a comment. */
 };
 
 struct compose_service {
@@ -89,18 +92,20 @@ struct compose_service {
     char *context, *dockerfile; /* Paths, or NULL.  The first is empty or ends with a slash. */
     char *image_command;        /* The ENTRYPOINT and CMD of its Dockerfile. */
     struct source_line image_command_source;
-    yaml_value levels[EXTENDS_MOST]; /* itself, what it extends, what that one extends ... */
+    /* The service's definitions, from the highest precedence to the lowest: overrides, then its
+     * bases. */
+    yaml_value levels[EXTENDS_MOST];
     uint32_t level_count;
-    struct variables environment; /* of its container */
+    struct variables environment; /* The container's environment. */
     enum compose_part part;
-    const char *const *beside; /* why it has none, in each language */
-    char program[64];          /* its image's last name; "" built */
+    const char *const *beside; /* Why it is not simulated, in each language. */
+    char program[64];          /* The last component of the image name, or "" for a built image. */
     uint32_t replicas;
-    bool published;  /* it has ports for others outside */
-    bool background; /* by its name or command it does jobs, and answers nobody */
-    bool jvm;        /* its Dockerfile says so */
-    char *command;   /* the words of entrypoint and command, as one text */
-    char **hosts;    /* what else it is called: container_name, hostname, aliases, addresses */
+    bool published;  /* It publishes ports to the outside. */
+    bool background; /* It runs background jobs and serves no requests. */
+    bool jvm;        /* Its Dockerfile shows that it runs a JVM. */
+    char *command;   /* The entrypoint and the command, joined into one string. */
+    char **hosts;    /* Its other names: container_name, hostname, aliases and IP addresses. */
     uint32_t host_count;
     struct compose_mount *mounts;
     uint32_t mount_count;
@@ -109,80 +114,89 @@ struct compose_service {
     const char *working_directory;             /* It is "" if the image decides. */
     char data_directory[DATA_DIRECTORY_BYTES]; /* As an option or a file sets it, or "". */
     bool is_ephemeral;                         /* Its data is lost whenever its process exits. */
-    struct nginx_site *nginx;                  /* what its files say; NULL: it has none */
-    struct compose_use *uses; /* services that it names, each once, in their order */
+    struct nginx_site *nginx;                  /* Its parsed nginx configuration, or NULL. */
+    struct compose_use *uses; /* The services that it uses, in order and without duplicates. */
     uint32_t use_count;
-    uint32_t used;                       /* how many use it */
+    uint32_t used;                       /* The number of services that use it. */
     bool in_primary_url, in_replica_url; /* Which DataSources of the apps point to it. */
 
-    /* Of the world, once it is made. */
-    char address[PLAN_NAME];              /* what others call */
-    char names[REPLICAS_MOST][PLAN_NAME]; /* its replicas */
-    char machine[PLAN_NAME];              /* That of its last replica. */
+    /* The remaining members are set while the world is generated. */
+    char address[PLAN_NAME];              /* The component name that callers use. */
+    char names[REPLICAS_MOST][PLAN_NAME]; /* The component names of its replicas. */
+    char machine[PLAN_NAME];              /* The machine of its last replica. */
     char mix[640];                        /* For a gateway, the route= of its clients. */
-    uint32_t made;                        /* how many; 0: it is not, or has no place */
-    bool begun, none;                     /* none: nothing came of it, and a comment says why */
-    bool balances;                        /* a balancer that is one here, too */
-    bool called;                          /* a server, worker or balancer of the world calls it */
-    bool behind;                          /* a balancer does */
-    bool at_start;                        /* a server calls it when it starts */
+    uint32_t made; /* The number of components generated so far; 0 if it is not simulated. */
+    /* `begun`: generation has started. `none`: it produced no component, and a comment explains
+     * why. */
+    bool begun, none;
+    bool balances; /* It is also simulated as a balancer. */
+    bool called;   /* A server, worker or balancer in the world calls it. */
+    bool behind;   /* It is behind a balancer. */
+    bool at_start; /* A server calls it during startup. */
 
-    bool cluster; /* a store that is a node of a cluster */
+    bool cluster; /* It is a Redis Cluster node. */
     bool has_client;
-    bool has_consumer;   /* A queue that a worker takes from. */
-    bool works;          /* a worker: it takes from a queue */
-    char standbys[256];  /* synchronous_standby_names, as written */
-    uint32_t pools;      /* PgBouncer: its database's place, from 1 */
-    uint32_t copies;     /* a replica: its primary's place, from 1 */
-    uint32_t group;      /* of a cluster: its first node's place, from 1 */
-    uint32_t stands_for; /* a proxy that is left out: what is behind it, from 1 */
-    uint32_t watches;    /* a Sentinel: its store's place, from 1 */
+    bool has_consumer;   /* It is a queue that a worker consumes from. */
+    bool works;          /* It is a worker that consumes from a queue. */
+    char standbys[256];  /* synchronous_standby_names, as written. */
+    uint32_t pools;      /* For PgBouncer, its database's index plus 1. */
+    uint32_t copies;     /* For a replica, its primary's index plus 1. */
+    uint32_t group;      /* For a cluster member, the first node's index plus 1. */
+    uint32_t stands_for; /* For an omitted proxy, the index plus 1 of the service behind it. */
+    uint32_t watches;    /* For a Sentinel, its Redis server's index plus 1. */
     struct {
         char name[PLAN_NAME];
         const char *user;
-    } ways[WAYS_MOST]; /* a balancer's others, for services that are not alike */
+        /* The additional balancers of a proxy, for backends that are not interchangeable. */
+    } ways[WAYS_MOST];
     uint32_t way_count;
-    const char *user; /* what a client does there: "op=http"; NULL: nobody comes from outside */
+    /* The workload of a client of this service, such as "op=http", or NULL if it gets no client. */
+    const char *user;
 };
 
 struct compose {
     struct import *import;
     struct plan *plan;
-    FILE *world; /* of the import, while import->world gathers the lines of one part */
+    /* The import's real output, kept here while import->world buffers the lines of one
+     * component. */
+    FILE *world;
     struct yaml *yaml;
-    struct compose_document **documents; /* the compose file first */
+    struct compose_document **documents; /* The main compose file comes first. */
     uint32_t document_count;
     struct variables env_files; /* Keeps the paths to which variables point. */
-    struct variables told;      /* names of this shell's variables that have a comment */
+    struct variables told;      /* The shell variables that a comment has already mentioned. */
     struct compose_service *services;
-    uint32_t service_count, service_room; /* The array does not move once it has its room. */
-    struct yaml **manifests;              /* Services point into them. */
+    /* The array does not move once its capacity is reserved. */
+    uint32_t service_count, service_room;
+    struct yaml **manifests; /* Services point into them. */
     uint32_t manifest_count;
     struct spring_modules *modules;
-    struct project *contexts;    /* The sources of the build contexts, if there is no project. */
-    const char *lone_properties; /* The file name that the import's text has as Spring properties,
-                                    or NULL. */
-    char host[PLAN_NAME];        /* The machine that all containers share, or "". */
-    bool has_visitors;           /* a client for HTTP was made */
-    const struct compose_service *monitor; /* that was made; NULL: none */
+    struct project *contexts; /* The sources of the build contexts, if there is no project. */
+    /* The file name under which the import's text is read as Spring properties, or NULL. */
+    const char *lone_properties;
+    char host[PLAN_NAME];                  /* The machine that all containers share, or "". */
+    bool has_visitors;                     /* An HTTP client has been generated. */
+    const struct compose_service *monitor; /* The generated monitor's service, or NULL. */
 };
 
-/* Reads the Compose files, or lets `read` add the services.  False: import_wrong said why. */
+/* Reads the Compose files, or lets `read` add the services. Returns false after reporting an
+ * error with import_wrong. */
 bool compose_read(struct compose *compose, struct import *import, struct plan *plan,
                   void (*read)(struct compose *compose));
-/* Makes room for so many more services, and for the backends that they may imply. */
+/* Reserves room for `count` more services, and for the backends that they may imply. */
 void compose_reserve(struct compose *compose, uint32_t count);
 /* Adds a service that runs outside the deployment.  Returns NULL if there is no room. */
 struct compose_service *compose_service_add(struct compose *compose, const char *name,
                                             enum compose_part part, struct source_line source);
 void compose_identify(
-    struct compose_service *service);           /* Sets `part` and `program` by its image. */
+    struct compose_service *service);           /* Sets `part` and `program` from the image. */
 bool compose_is_stock_image(const char *image); /* A database, a proxy or a known tool. */
 void compose_host_add(struct compose_service *service, const char *host);
 void compose_keep_yaml(struct compose *compose, struct yaml *yaml);
-/* Comments name the service's file from now on.  Returns the one before, for document_leave. */
+/* Makes later comments refer to the service's file. Returns the previous file name, to be passed
+ * to document_leave. */
 const char *service_enter(const struct compose *compose, const struct compose_service *service);
-/* Where the service has this key, or else where it is defined. */
+/* Returns the location of the service's key, or of the service itself if it lacks that key. */
 struct source_line compose_source(const struct compose *compose,
                                   const struct compose_service *service, const char *key);
 struct source_line compose_variable_source(const struct compose_service *service,
@@ -191,32 +205,33 @@ bool compose_publishes(const struct compose *compose, const struct compose_servi
                        unsigned long port);
 void compose_free(struct compose *compose);
 
-/* A value such as "deploy.replicas", from the first of its definitions that has it; 0: there is
- * none. */
+/* Returns the value at a path such as "deploy.replicas" from the first definition that has it,
+ * or 0. */
 yaml_value compose_at(const struct compose *compose, const struct compose_service *service,
                       const char *key);
-/* How many of its definitions count for a key, given that !override and !reset hide the rest. */
+/* Returns how many of the service's definitions apply to a key, given that !override and !reset
+ * hide the rest. */
 uint32_t compose_levels(const struct compose *compose, const struct compose_service *service,
                         const char *key);
-/* A variable of its environment, which counts as read from now on; NULL: it is not set there. */
+/* Returns an environment variable and marks it as read. Returns NULL if it is not set. */
 const char *compose_variable(const struct compose_service *service, const char *name);
-/* The service of this host name (its name, or one of its hosts); -1: none. */
+/* Returns the index of the service with this name or host alias, or -1. */
 int compose_find(const struct compose *compose, const char *host, size_t bytes);
 
 /* --- compose/command.c --- */
 /* Sets the service's `command`. */
 void compose_command_read(const struct compose *compose, struct compose_service *service);
-/* What the container runs, entrypoint and command, split as a shell does; a `sh -c` is left away.
- * To be freed with flags_free. */
+/* Returns the container's entrypoint and command, split as a shell would split them and without
+ * a leading `sh -c`. Free the result with flags_free. */
 struct flag *compose_split_command(const struct compose *compose,
                                    const struct compose_service *service, uint32_t *count);
 
 /* --- compose/container.c ---------------------------------------------------------------------- */
-/* Its environment, from `environment` and `env_file`. */
+/* Reads the service's environment from `environment` and `env_file`. */
 void container_read(struct compose *compose, struct compose_service *service);
 
 /* --- compose/mounts.c ------------------------------------------------------------------------- */
-/* Its mounts and its Dockerfile. */
+/* Reads the service's mounts and its Dockerfile. */
 void mounts_read(struct compose *compose, struct compose_service *service);
 /* For a prebuilt image, reads the Dockerfile in this folder or else the project's own. */
 void compose_dockerfile_guess(struct compose *compose, struct compose_service *service,
@@ -230,27 +245,30 @@ const struct compose_mount *compose_inline_next(const struct compose_service *se
                                                 const char *pattern,
                                                 const struct compose_mount *after);
 void mounts_free(struct compose_service *service);
-/* Where a file of the container lies beside the compose file: to be freed; NULL: nowhere there. */
+/* Maps a path in the container to the mounted file on the host. The caller frees the result.
+ * Returns NULL if there is no such file. */
 char *compose_mounted(const struct compose_service *service, const char *path);
-/* Adds the plain files of the container that fit a pattern with * in its last part, in the order of
- * their names: `name` is the path there, `value` the one beside the compose file. */
+/* Adds the container's regular files that match a pattern with * in its last component, sorted
+ * by name. In each row, `name` is the path in the container and `value` is the path on the host. */
 void compose_mounted_all(const struct compose_service *service, const char *pattern,
                          struct variables *files);
-/* The texts of all such files as one, to be freed. */
+/* Returns the concatenated text of all files that match the pattern. The caller frees it. */
 char *compose_mounted_text(const struct compose_service *service, const char *pattern);
-/* The first of its `volumes` that is put over a file NAME.conf; 0: none. */
+/* Returns the first of the service's `volumes` that is mounted over a file NAME.conf, or 0. */
 yaml_value compose_conf_mount(const struct compose_service *service);
-/* The text of such a file, to be freed; NULL: it cannot be read, and a comment says so. */
+/* Returns the text of a configuration file, which the caller frees. Returns NULL and writes a
+ * comment if the file cannot be read. */
 char *compose_config_read(const struct compose *compose, const struct compose_service *service,
                           const char *path);
-/* compose/haproxy.c: where its haproxy.cfg lies, to be freed; NULL: none is mounted. */
+/* Returns the host path of the mounted haproxy.cfg, which the caller frees, or NULL if none is
+ * mounted. Defined in haproxy.c. */
 char *compose_haproxy_path(const struct compose *compose, const struct compose_service *service);
 
-/* compose/nginx.c: reads the files of an nginx into service->nginx. */
+/* Reads an nginx service's configuration files into service->nginx. Defined in nginx.c. */
 void compose_nginx_read(struct compose *compose, struct compose_service *service);
 
 /* --- compose/storage.c --- */
-/* Whether the simulator keeps its data in files. */
+/* Returns true if the simulator keeps the service's data in files. */
 bool compose_has_data_files(const struct compose_service *service);
 /* Records that an unread file could change the settings of the current component. */
 void compose_settings_unknown(const struct compose_service *service, struct source_line source,
@@ -262,19 +280,21 @@ void compose_file_facts_add(const struct compose *compose, struct compose_servic
 /* --- compose/roles.c --- */
 /* Decides which servers only run background jobs. */
 void compose_jobs_find(struct compose *compose);
-/* Whether the search has found endpoints in other apps, but none in this one. */
+/* Returns true if the source scan found endpoints in other apps but none in this one. */
 bool compose_lacks_endpoints(const struct compose *compose, const struct compose_service *service);
 bool compose_is_http_target(const struct compose_service *used);
-/* Drops the uses between the owner's servers for which depends_on is the only evidence. */
+/* Drops the dependencies between the user's own servers for which depends_on is the only
+ * evidence. */
 void compose_start_order_drop(const struct compose *compose, struct compose_service *service);
-/* Whether no request uses the address in this variable, as with telemetry or a disabled feature. */
+/* Returns true if no request uses the address in this variable, as with telemetry or a disabled
+ * feature. */
 bool compose_is_idle_address(const struct compose *compose, const struct compose_service *service,
                              const struct variable *row);
 /* Lets a proxy on the host's network use the Spring apps there, which it reaches as localhost. */
 void compose_host_network_use(struct compose *compose, struct compose_service *proxy);
 
-/* --- compose/uses.c --------------------------------------------------------------------------- */
-/* Who uses whom, and which containers only run once. */
+/* --- compose/dependencies.c ------------------------------------------------------------------- */
+/* Finds the dependencies between services, and the containers that run only once. */
 void uses_read(struct compose *compose);
 /* Does nothing if `other` is negative or the service itself. */
 void compose_use_add(struct compose *compose, struct compose_service *service, int other,
@@ -285,19 +305,20 @@ bool compose_hosts_take(struct compose *compose, struct compose_service *service
                         bool alone, uint32_t how, struct source_line source);
 bool compose_is_gateway(const struct compose_service *service);
 bool compose_is_registry(const struct compose_service *service); /* A config or discovery server. */
-/* How the one uses the other: USE_ bits; 0: not at all. */
+/* Returns the USE_ flags that describe how the service uses `other`, or 0 if it does not. */
 uint32_t compose_uses(const struct compose_service *service, uint32_t other);
-/* Does the text have the service's name or one of its hosts as a word? */
+/* Returns true if the text contains the service's name or one of its host aliases as a word. */
 bool compose_is_named(const struct compose *compose, const char *text, uint32_t place);
-bool compose_is_sql(const struct compose_service *service); /* PgBouncer, too */
-/* web-1 and web-2, or two of one image: requests may go to either. */
+bool compose_is_sql(const struct compose_service *service); /* Includes PgBouncer. */
+/* Returns true if two services are interchangeable, such as web-1 and web-2 or two that run the
+ * same image and command. */
 bool compose_are_alike(const struct compose *compose, const struct compose_service *one,
                        const struct compose_service *other);
 
-/* Another balancer of the service, with what a client does there. */
+/* Records an additional balancer of the service, together with the workload of its client. */
 void compose_way_note(struct compose_service *service, const char *name, const char *user);
 
-/* Left out for a reason in two languages. */
+/* Reports that something was left out of the world, with the reason in English and Korean. */
 void compose_left(const struct compose *compose, uint32_t line, const char *name, const char *en,
                   const char *ko);
 

@@ -1,6 +1,4 @@
-/*
- * HAProxy in a compose file, as the haproxy.cfg says that is mounted into its container.
- */
+/* Imports an HAProxy service from the haproxy.cfg that is mounted into its container. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +10,8 @@ bool compose_haproxy_is(const struct compose_service *service)
     return service->part == PART_BALANCER && import_has(service->program, "haproxy");
 }
 
-/* Behind -f, or where the images of haproxy, haproxytech and Bitnami look. */
+/* Tries the path after -f, and then the default paths of the haproxy, haproxytech and Bitnami
+ * images. */
 char *compose_haproxy_path(const struct compose *compose, const struct compose_service *service)
 {
     static const char *const usual[] = {"/usr/local/etc/haproxy/haproxy.cfg",
@@ -40,7 +39,7 @@ static bool is_known(const struct haproxy_site *site, const char *address)
     return false;
 }
 
-/* The parts of the service that the server's address names. */
+/* Adds the components of the service that a server's address refers to. */
 static void parts_add(struct compose *compose, const struct compose_service *balancer,
                       struct haproxy_site *site, const char *address)
 {
@@ -61,7 +60,8 @@ static void parts_add(struct compose *compose, const struct compose_service *bal
     }
 }
 
-/* A client's words for a balancer, without the rate that all clients have. */
+/* Returns the workload of a balancer's client without the rate, which is added later for every
+ * client. */
 static const char *user_of(const char *words)
 {
     if (strncmp(words, "op=http", 7) == 0)

@@ -1,6 +1,7 @@
 /*
- * Prometheus in a compose file, as the prometheus.yml and the alertmanager.yml say that are mounted
- * into the containers.  Without a file both go by those of their images, and so does the monitor.
+ * Imports Prometheus and Alertmanager from the prometheus.yml and alertmanager.yml that are mounted
+ * into their containers. Without a mounted file, each program uses the one in its image, and so
+ * does the simulated monitor.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -15,10 +16,10 @@
 /* A configuration file that a container reads. */
 struct config {
     struct compose *compose;
-    struct yaml *yaml; /* NULL: none is mounted, or it is wrong */
+    struct yaml *yaml; /* NULL if no file is mounted or it is invalid. */
     char *path;
-    char folder[512];  /* where it lies in the container, up to the last slash */
-    const char *outer; /* whose lines are counted again afterwards */
+    char folder[512];  /* Its folder in the container, up to the last slash. */
+    const char *outer; /* The import's previous file name, which config_close restores. */
 };
 
 static void path_try(struct config *config, const struct compose_service *service,
@@ -30,7 +31,7 @@ static void path_try(struct config *config, const struct compose_service *servic
              inside);
 }
 
-/* Behind --config.file, or where the image looks. */
+/* Tries the path after --config.file, and then the image's default paths. */
 static void path_find(struct config *config, const struct compose_service *service,
                       const char *const *usual)
 {
@@ -64,7 +65,7 @@ static void config_close(struct config *config)
     free(config->path);
 }
 
-/* 0: there is none. */
+/* Returns 0 if the key is missing. */
 static uint64_t duration_at(const struct config *config, yaml_value map, const char *key)
 {
     const char *words = yaml_text(config->yaml, yaml_at(config->yaml, map, key));
@@ -77,7 +78,7 @@ static void duration_put(const struct config *config, const char *parameter, uin
         plan_put(config->compose->import->world, parameter, ns, UNIT_DURATION);
 }
 
-/* A comment for each key of the map that is none of "a|b". */
+/* Reports each key of the map that is not in `read`, a list of the form "a|b". */
 static void keys_left(const struct config *config, yaml_value map, const char *read)
 {
     for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {
@@ -90,7 +91,8 @@ static void keys_left(const struct config *config, yaml_value map, const char *r
 
 /* --- prometheus.yml --------------------------------------------------------------------------- */
 
-/* Of all parts; where only jobs say one, that of the first. */
+/* Returns one scrape setting for all targets: the global value, or else that of the first job
+ * that sets it. */
 static uint64_t scraped_by(const struct config *config, const char *key)
 {
     const struct yaml *yaml = config->yaml;
@@ -127,7 +129,8 @@ static void prometheus_put(struct compose *compose, const struct compose_service
     config_close(&config);
 }
 
-/* The parts that a target is; an exporter stands for what it asks. */
+/* Appends the components that a scrape target refers to. An exporter represents the service that
+ * it monitors. */
 static void target_add(const struct compose *compose, const char *target, struct text *parts)
 {
     int found = compose_find(compose, target, strcspn(target, ":"));
@@ -206,7 +209,8 @@ void compose_alerts_make(struct compose *compose, const struct compose_service *
     config_close(&config);
 }
 
-/* Alone, these files do not say which programs their targets are. */
+/* Detects Prometheus and Alertmanager files. They cannot be imported alone, because they do not
+ * say which programs their targets are. */
 bool prometheus_yml_is(const struct import *import)
 {
     static const char *const keys[] = {
@@ -228,7 +232,8 @@ void prometheus_yml_import(struct import *import)
 
 /* --- alertmanager.yml ------------------------------------------------------------------------- */
 
-/* What the label is called here; NULL: alerts here have no such label, so they are alike in it. */
+/* Returns the simulator's name for a label, or NULL if simulated alerts lack it, in which case
+ * it cannot separate groups. */
 static const char *label_here(const char *label)
 {
     static const char *const labels[] = {"alertname", "severity", "le", "..."};

@@ -1,6 +1,6 @@
 /*
- * The files beside a compose file that a container has: by `volumes`, by `configs`, and by COPY in
- * its Dockerfile.
+ * Finds the host files that a container can see through `volumes`, `configs` and COPY instructions
+ * in its Dockerfile.
  */
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -30,7 +30,8 @@ static struct compose_mount *mount_add(const struct compose *compose,
         (struct source_line){document_of(compose, value)->path, yaml_line(compose->yaml, value)};
     for (size_t bytes = strlen(target); bytes > 0 && target[bytes - 1] == '/'; bytes--)
         mount->target[bytes - 1] = 0;
-    if (mount->source && !mount->source[0]) { /* ./ beside a file in the present folder */
+    /* The source is ./ and the compose file is in the current folder. */
+    if (mount->source && !mount->source[0]) {
         free(mount->source);
         mount->source = xstrdup(".");
     }
@@ -61,7 +62,8 @@ const struct compose_mount *compose_inline_next(const struct compose_service *se
     return NULL;
 }
 
-/* SOURCE:TARGET[:ro], or a map.  A volume has a name without dot or slash. */
+/* Reads SOURCE:TARGET[:ro] or its map form. Named volumes, which have no leading dot and no
+ * slash, are skipped. */
 static void volume_read(const struct compose *compose, struct compose_service *service,
                         yaml_value value)
 {
@@ -102,9 +104,9 @@ static void config_read(const struct compose *compose, struct compose_service *s
     }
 }
 
-/* --- the Dockerfile --------------------------------------------------------------------------- */
+/* --- Dockerfile ------------------------------------------------------------------------------- */
 
-/* COPY SOURCE TARGET, where the target may be the folder that the file goes into. */
+/* Reads COPY SOURCE TARGET, where the target may be the folder that the file is copied into. */
 static void copy_read(const struct compose *compose, struct compose_service *service,
                       yaml_value build, const char *context, const char *words)
 {
@@ -148,7 +150,8 @@ static bool instruction_read(const char **at, uint32_t *line, char words[PATH_BY
     return true;
 }
 
-/* ENV A=1 B=2, or the older ENV A 1.  A value with blanks lasts until the next NAME=. */
+/* Reads ENV A=1 B=2, or the older ENV A 1. A value that contains spaces extends to the next
+ * NAME=. */
 static void defaults_read(struct variables *defaults, const char *words, struct source_line source)
 {
     static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
@@ -173,7 +176,8 @@ static void defaults_read(struct variables *defaults, const char *words, struct 
     }
 }
 
-/* The container's own variables override those of its image, and then fill in the command. */
+/* Merges the image's variables into the container's, which take precedence, and then expands
+ * them in the image's command. */
 static void image_finish(struct compose_service *service, struct variables *defaults,
                          const char *command)
 {
@@ -199,7 +203,7 @@ static void image_finish(struct compose_service *service, struct variables *defa
         snprintf(service->base, sizeof service->base, "unknown");
 }
 
-/* The stage that `target` names counts, else the last one.  The service takes over `path`. */
+/* Reads the stage that `build.target` names, or else the last one. Takes ownership of `path`. */
 static void dockerfile_read(const struct compose *compose, struct compose_service *service,
                             char *path, const char *context)
 {
@@ -294,10 +298,10 @@ void mounts_free(struct compose_service *service)
     free(service->image_command);
 }
 
-/* --- looking files up ------------------------------------------------------------------------- */
+/* --- File lookup ------------------------------------------------------------------------------ */
 
-/* The mount that covers the path: a volume before a copy, the longest, then the last.  NULL: none.
- */
+/* Returns the mount that covers the path, or NULL. A later mount wins if its target is at least
+ * as long, or if it is a volume and the earlier one is a COPY. */
 static struct compose_mount *mount_over(const struct compose_service *service, const char *path)
 {
     struct compose_mount *found = NULL;
@@ -381,7 +385,7 @@ char *compose_mounted_text(const struct compose_service *service, const char *pa
     FILE *to = or_abort(open_memstream(&all, &bytes));
     compose_mounted_all(service, pattern, &files);
     for (uint32_t i = 0; i < files.count; i++) {
-        struct error error; /* a dump may be too large, or no text: it says nothing then */
+        struct error error; /* A dump may be too large or binary, in which case it is ignored. */
         char *text = text_file_read(files.rows[i].value, &(size_t){0}, &error);
         fprintf(to, "%s\n", text ? text : "");
         free(text);

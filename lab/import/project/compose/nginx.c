@@ -1,6 +1,4 @@
-/*
- * nginx in a compose file, as the files say that its container has.
- */
+/* Imports an nginx service from the configuration files in its container. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +9,7 @@
 struct container {
     struct compose *compose;
     struct compose_service *service;
-    const char *user; /* what a client does at the first balancer */
+    const char *user; /* The workload of a client of the first balancer. */
 };
 
 /* The official image fills in templates/NAME.template and writes it to conf.d/NAME. */
@@ -44,7 +42,7 @@ static void files_take(struct nginx_file *file, const struct compose_service *se
     for (size_t i = 0; i < sizeof parts / sizeof *parts && file->count == 0; i++)
         nginx_file_include(file, parts[i]);
     for (uint32_t i = 0; i < service->mount_count && file->count == 0;
-         i++) /* for its own envsubst */
+         i++) /* The service may run envsubst on its own template. */
         if (import_has(service->mounts[i].target, ".template|.tmpl|.tpl"))
             nginx_file_include(file, service->mounts[i].target);
 }
@@ -70,7 +68,7 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     else
         nginx_site_close(site);
     for (uint32_t i = 0; service->nginx && i < environment.count; i++)
-        environment.rows[i].read = true; /* by its templates, if at all */
+        environment.rows[i].read = true; /* Any variable may be used by the templates. */
 }
 
 static uint32_t parts_find(void *user, const struct nginx_route *route,

@@ -1,4 +1,7 @@
-/* Tells the servers and addresses that take part in requests from those that do not. */
+/*
+ * Distinguishes the servers and addresses that take part in requests from those that do not, such
+ * as background jobs and telemetry.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -73,7 +76,7 @@ void compose_jobs_find(struct compose *compose)
     for (struct compose_service *service = compose->services; service < end; service++) {
         if (service->part != PART_SERVER)
             continue;
-        /* Beside a web server, a job's port is for metrics or health checks. */
+        /* If there is a separate web server, a job's port is for metrics or health checks. */
         if (has_web && !runs_web_server(service) &&
             (runs_jobs(service) ||
              (!service->spring && service->command[0] && publishes_only_metrics(compose, service))))
@@ -122,7 +125,8 @@ void compose_host_network_use(struct compose *compose, struct compose_service *p
             compose_use_add(compose, proxy, (int)i, USE_AWAITS, proxy->source);
 }
 
-/* Whether another app gets this variable from the same line of a ConfigMap, env_file or anchor. */
+/* Returns true if another app gets this variable from the same line of a ConfigMap, env_file or
+ * anchor. */
 static bool is_shared(const struct compose *compose, const struct compose_service *service,
                       const struct variable *row)
 {
@@ -140,7 +144,7 @@ static bool is_shared(const struct compose *compose, const struct compose_servic
     return false;
 }
 
-/* Whether Spring binds the variable, or the app's settings or HTTP clients refer to it. */
+/* Returns true if Spring binds the variable, or the app's settings or HTTP clients refer to it. */
 static bool is_referenced(const struct spring *spring, const char *name)
 {
     const struct property *own = properties_find(&spring->properties, name);

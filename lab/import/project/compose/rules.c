@@ -1,6 +1,6 @@
 /*
- * Prometheus's rule files: an alert whose metrics the lab has becomes an alert of the world.  The
- * monitor of a world with all imported parts judges each.
+ * Imports Prometheus rule files. An alert is imported if the simulator has its metrics, which is
+ * checked by adding it to a trial world that contains all the imported components.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +18,7 @@ static const struct {
 #include "lab/output/export/exporters.def"
 };
 
-/* Whose processes an exporter's own `up` is about. */
+/* Returns true if an exporter's `up` metric, such as redis_up, describes this service. */
 static bool is_up_of(const char *name, const struct compose_service *service)
 {
     if (strcmp(name, "redis_up") == 0)
@@ -28,7 +28,8 @@ static bool is_up_of(const char *name, const struct compose_service *service)
     return strcmp(name, "pg_up") == 0 && service->part == PART_POSTGRES;
 }
 
-/* The parts that {job="shop"} or {instance="shop:8080"} mean; false: it asks for something else. */
+/* Resolves {job="shop"} or {instance="shop:8080"} to component names. Returns false for any
+ * other selector or if no component matches. */
 static bool labels_read(const struct compose *compose, const char *labels,
                         const struct variables *jobs, struct text *parts)
 {
@@ -46,7 +47,8 @@ static bool labels_read(const struct compose *compose, const char *labels,
     return parts->used > 0;
 }
 
-/* up{name="a"}, for several (up{name="a"} or up{name="b"}); without parts that of all. */
+/* Appends a selector: `a.up` for one component, `(a.up or b.up)` for several, and the metric of
+ * all components if `parts` is empty. */
 static void selector_add(struct text *to, const char *metric, const char *parts)
 {
     char part[PLAN_NAME];
@@ -61,8 +63,8 @@ static void selector_add(struct text *to, const char *metric, const char *parts)
     text_add(to, several ? ")" : "");
 }
 
-/* Adds the word at `at`, in the lab's names where it is a metric; returns what follows it.  NULL:
- * its labels mean no part. */
+/* Appends the word at `at`, translating a metric to the simulator's name. Returns the rest of
+ * the text, or NULL if the word's labels match no component. */
 static const char *word_add(const struct compose *compose, const char *at,
                             const struct variables *jobs, struct text *to)
 {
@@ -106,7 +108,7 @@ static bool expression_add(const struct compose *compose, const char *at,
     return at && !to->cut;
 }
 
-/* ShopDown is shop-down. */
+/* Converts an alert name such as ShopDown to shop-down. */
 static void name_make(struct plan *plan, char name[PLAN_NAME], const char *from)
 {
     char words[2 * PLAN_NAME];
@@ -146,7 +148,7 @@ static bool alert_make(struct compose *compose, const struct yaml *yaml, yaml_va
     return true;
 }
 
-/* The world as far as it is written; NULL: it cannot be built. */
+/* Builds the world as written so far. Returns NULL if it cannot be built. */
 static struct session *trial_open(const struct compose *compose)
 {
     struct error error;

@@ -1,4 +1,6 @@
-/* The services that are the owner's own programs: what they call, and how. */
+/*
+ * Generates the servers and workers for the user's own services, including what they call and how.
+ */
 #include "lab/import/project/compose/backends.h"
 #include "lab/import/project/source/evidence.h"
 #include "lab/import/project/spring/clients.h"
@@ -7,19 +9,20 @@
 #define CALLS_MOST PARAMETER_LIST_MOST
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
-/* What a service does with another. */
+/* How a service uses one of its dependencies. */
 enum role_of { OF_NOTHING, OF_CALL, OF_START, OF_CACHE, OF_QUEUE };
 
 struct calls {
     uint32_t places[CALLS_MOST], count;
-    int cache, queue, sessions; /* places; -1: none */
+    int cache, queue, sessions; /* Service indexes, or -1 if there is none. */
     bool has_database, calls_http;
 };
 
-/* --- whom it calls ---------------------------------------------------------------------------- */
+/* --- Downstream calls ------------------------------------------------------------------------- */
 
-/* A server of configuration is asked at the start.  So is any other that is only waited for, unless
- * it looks like the backend of this one. */
+/* Returns true if a dependency is called only at startup. That applies to a configuration
+ * server, and to any other server whose health the service merely waits for, unless it looks
+ * like this service's backend. */
 static bool is_for_start(const struct compose_service *service, const struct compose_service *used,
                          uint32_t how)
 {
@@ -32,8 +35,9 @@ static bool is_for_start(const struct compose_service *service, const struct com
            !import_has_word(service->name, "frontend|front|ui|nginx|proxy");
 }
 
-/* A cache is one whose errors count as misses.  Spring passes them on unless a handler swallows
- * them.  Without sources, a variable such as SPRING_CACHE_TYPE=redis has to do. */
+/* A dependency is modeled as a cache only if its errors count as misses. Spring propagates them
+ * unless a handler swallows them. Without sources, a variable such as SPRING_CACHE_TYPE=redis is
+ * taken as enough evidence. */
 static bool is_cache(const struct compose_service *service, const struct compose_service *used,
                      uint32_t how)
 {
@@ -50,8 +54,8 @@ static bool is_cache(const struct compose_service *service, const struct compose
     return said;
 }
 
-/* What answers for it: the store of a Sentinel, the first node of a cluster, what a proxy leads to.
- */
+/* Returns the service that really handles the calls: a Sentinel's Redis server, the backend of
+ * an omitted proxy, or the first node of a cluster. */
 static uint32_t answerer_of(const struct compose *compose, uint32_t place)
 {
     const struct compose_service *used = &compose->services[place];
@@ -61,8 +65,9 @@ static uint32_t answerer_of(const struct compose *compose, uint32_t place)
     return other ? other - 1 : place;
 }
 
-/* It only waits for the database behind its PgBouncer, for a replica of its own, and for a
- * database other than the one that its URL names. */
+/* Returns true if the service depends on a database but does not call it directly. That applies
+ * to the database behind its PgBouncer, to a replica of its database, and to a database other
+ * than the one that its URL names. */
 static bool is_bypassed(const struct compose *compose, const struct compose_service *service,
                         uint32_t place, uint32_t how)
 {
@@ -116,7 +121,8 @@ static void call_add(struct compose *compose, const struct compose_service *serv
     for (uint32_t i = 0; i < calls->count; i++)
         if (calls->places[i] == place)
             return;
-    if (service->works && calls->count == 1) { /* it keeps the database */
+    /* A worker has only one call, and the database takes priority. */
+    if (service->works && calls->count == 1) {
         bool replaces = compose_is_sql(used) && !calls->has_database;
         use_left(compose, service, replaces ? &compose->services[calls->places[0]] : used,
                  "a simulated worker calls only one component",
@@ -136,7 +142,7 @@ static void call_add(struct compose *compose, const struct compose_service *serv
         calls->calls_http || used->part == PART_SERVER || used->part == PART_STAND_IN;
 }
 
-/* Without sources, whoever knows a broker's address is taken to publish there. */
+/* Without sources, any service that has a broker's address is assumed to publish to it. */
 static bool publishes(const struct compose_service *service, const struct compose_service *broker)
 {
     return !service->background &&
@@ -217,7 +223,8 @@ static bool writes_to_redis(const struct compose *compose, const struct compose_
            spring_feature(service, FEATURE_REDIS_HASH).file;
 }
 
-/* A request changes a row; behind a cache, and at a replica, it reads one. */
+/* Returns the operation of a call. A request updates a row, except behind a cache or on a
+ * replica, where it reads one. */
 static const char *op_of(const struct compose *compose, const struct compose_service *service,
                          const struct compose_service *used, const struct calls *calls)
 {
@@ -229,8 +236,8 @@ static const char *op_of(const struct compose *compose, const struct compose_ser
     return cached || !used->user || strstr(used->user, "select") ? "select" : "update";
 }
 
-/* via= stands for the first store of calls=, so one that Sentinels or a cluster know goes first.
- * Returns its place; -1: there is none. */
+/* via= applies to the first Redis in calls=, so the one that is found through Sentinel or
+ * cluster discovery is moved to the front. Returns its service index, or -1 if there is none. */
 static int via_find(const struct compose *compose, const struct compose_service *service,
                     struct calls *calls)
 {
@@ -272,8 +279,8 @@ static void calls_put(struct compose *compose, const struct compose_service *ser
                 op_of(compose, service, &compose->services[calls->places[i]], calls));
 }
 
-/* Writes " KEY=NAMES" with the store or broker, or with the nodes or Sentinels that stand for it.
- */
+/* Writes " KEY=NAMES" with the Redis server or broker, or with the cluster nodes or Sentinels
+ * through which it is found. */
 static void backend_put(struct compose *compose, const struct compose_service *service,
                         const char *key, int place)
 {
@@ -317,7 +324,7 @@ static void timeouts_put(struct compose *compose, const struct compose_service *
         plan_put(to, "retryAttempts", retries->number, UNIT_COUNT);
     if (cache_ns != 0)
         plan_put(to, "cache_timeout", cache_ns, UNIT_DURATION);
-    if (sessions_ns != 0) { /* The session store has no place in a list. */
+    if (sessions_ns != 0) { /* A per-call timeout list has no entry for the session store. */
         plan_put(to, "calls_timeout", sessions_ns, UNIT_DURATION);
         import_assume(
             compose->import,
@@ -381,9 +388,10 @@ static void starts_put(struct compose *compose, const struct compose_service *se
     }
 }
 
-/* --- the part --------------------------------------------------------------------------------- */
+/* --- The component ---------------------------------------------------------------------------- */
 
-/* Who takes from a queue, has no ports and is not used is a worker. */
+/* A service is a worker if it consumes from a broker, has no ports and is not used by any other
+ * service. */
 static bool is_worker(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count && !service->published && service->used == 0 &&
@@ -461,11 +469,12 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     backend_put(compose, service, "publish", service->works ? -1 : calls.queue);
     timeouts_put(compose, service, &calls);
     compose_blocking_reads_record(compose, service);
-    if (service->mix[0]) /* A caller that names no route gets the first. */
+    if (service->mix[0]) /* A request that names no route uses the first one. */
         fprintf(to, " route=%.*s", (int)strcspn(service->mix, ":"), service->mix);
     if (route_timeout_ns != 0)
         plan_put(to, "calls_timeout", route_timeout_ns, UNIT_DURATION);
-    /* Java opens an HTTP connection per thread, and maximumPoolSize keeps the SQL pool apart. */
+    /* Java opens an HTTP connection per thread, so maximumPoolSize limits the SQL pool
+     * separately. */
     if (calls.calls_http && service->spring && !service->works) {
         fputs(" calls_connections=200", to);
         if (!variables_find(&given.values, "maximumPoolSize"))

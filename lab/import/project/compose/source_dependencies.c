@@ -1,4 +1,7 @@
-/* Finds the services that the clients in an app's sources use, and drops those that they do not. */
+/*
+ * Adds the dependencies that the clients in an app's source code use, and drops those that the code
+ * does not use.
+ */
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/backends.h"
 #include "lab/import/project/source/evidence.h"
@@ -51,7 +54,8 @@ static int app_in_code(const struct compose *compose, const struct compose_servi
     return found >= 0 && compose->services[found].spring ? found : -1;
 }
 
-/* Whether the file is in a library module that both this app and a different one contain. */
+/* Returns true if the file is in a library module that both this app and a different one
+ * contain. */
 static bool is_shared(const struct compose *compose, const struct spring_app *app, const char *file)
 {
     for (uint32_t i = 0; i < compose->service_count; i++) {

@@ -1,4 +1,7 @@
-/* Where a container keeps its data, and which of its files the import could not read. */
+/*
+ * Records facts about where a container keeps its data, and about which of its files the import
+ * could not read.
+ */
 #include <string.h>
 
 #include "lab/import/project/compose/file.h"
@@ -11,7 +14,7 @@ bool compose_has_data_files(const struct compose_service *service)
            service->part == PART_LOG || (compose_is_sql(service) && service->part != PART_BOUNCER);
 }
 
-/* A database's image also serves for its client programs, and the data of tests is disposable. */
+/* A database image is also used to run client programs, and test data is disposable. */
 static bool keeps_data(const struct compose *compose, const struct compose_service *service)
 {
     return !import_has(service->name, "test|backup|dump|job|migrat|init|seed|setup|client") &&

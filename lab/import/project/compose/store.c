@@ -1,6 +1,6 @@
 /*
- * Redis, Valkey and their Sentinels in a compose file: what their flags, their variables and the
- * files beside it say.
+ * Imports Redis, Valkey and Sentinel services from a compose file, using their flags, variables and
+ * mounted files.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -10,8 +10,7 @@
 #include "lab/import/project/compose/world.h"
 #include "sim/engine/ascii.h"
 
-/* --- what it copies
- * ------------------------------------------------------------------------------- */
+/* --- Replication ------------------------------------------------------------------------------ */
 
 /* Removes --replicaof or --slaveof from the flags, and adds its "HOST PORT" to `master`. */
 static void master_take(struct flag *flags, uint32_t *count, struct text *master)
@@ -20,7 +19,7 @@ static void master_take(struct flag *flags, uint32_t *count, struct text *master
         const char *word = flags[i].words;
         if (strcmp(word, "--replicaof") != 0 && strcmp(word, "--slaveof") != 0)
             continue;
-        const char *host = flags[i + 1].words; /* "HOST PORT" may be one word */
+        const char *host = flags[i + 1].words; /* "HOST PORT" may be a single word. */
         uint32_t taken = strchr(host, ' ') || i + 2 >= *count ? 2 : 3;
         text_printf(master, "%s %s", host, taken == 3 ? flags[i + 2].words : "");
         for (uint32_t j = i; j < i + taken; j++)
@@ -55,7 +54,8 @@ const char *compose_store_variable(const struct compose_service *service, const 
     return value ? value : "";
 }
 
-/* Bitnami's image: REDIS_REPLICATION_MODE=replica and REDIS_MASTER_HOST. */
+/* Reads the master from the variables of Bitnami's image: REDIS_REPLICATION_MODE=replica and
+ * REDIS_MASTER_HOST. */
 static void master_of_variables(const struct compose_service *service, struct text *master)
 {
     const char *mode = compose_store_variable(service, "REPLICATION_MODE");
@@ -69,8 +69,7 @@ static void master_of_variables(const struct compose_service *service, struct te
                 port[0] ? port : compose_store_variable(service, "PRIMARY_PORT_NUMBER"));
 }
 
-/* --- its settings
- * --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static void setting_take(struct settings *settings, const struct compose_service *service,
                          const char *name, const char *value)
@@ -80,7 +79,8 @@ static void setting_take(struct settings *settings, const struct compose_service
     settings_take(settings, line, strlen(line), service->line);
 }
 
-/* A file where Bitnami's image looks for it; false: none is mounted there. */
+/* Applies a configuration file from the folder where Bitnami's image looks for it. Returns false
+ * if none is mounted there. */
 static bool image_file_take(const struct compose *compose, const struct compose_service *service,
                             struct settings *settings, const char *name)
 {
@@ -96,7 +96,8 @@ static bool image_file_take(const struct compose *compose, const struct compose_
     return text != NULL;
 }
 
-/* Bitnami's image sets `appendonly yes` itself; REDIS_RDB_POLICY is "900#1 60#1000". */
+/* Applies the variables of Bitnami's image, which defaults to `appendonly yes`. REDIS_RDB_POLICY
+ * has the form "900#1 60#1000". */
 static void variables_take(const struct compose *compose, const struct compose_service *service,
                            struct settings *settings)
 {
@@ -120,7 +121,8 @@ static void variables_take(const struct compose *compose, const struct compose_s
     image_file_take(compose, service, settings, "overrides.conf");
 }
 
-/* redis-server reads no file that its command does not name, though people mount one. */
+/* Reports a mounted configuration file that has no effect, because redis-server reads only the
+ * file that its command names. */
 static void unread_say(const struct compose *compose, const struct compose_service *service,
                        const struct flag *flags, uint32_t count, uint32_t first)
 {
@@ -149,7 +151,8 @@ static void more_flags_take(const struct compose_service *service, struct settin
     flags_free(flags, count);
 }
 
-/* The words behind redis-server; the image puts the name itself before options and a file. */
+/* Returns the index of the first argument of redis-server. The image inserts the program name
+ * itself if the command starts with an option or a configuration file. */
 static uint32_t first_flag(const struct flag *flags, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -321,11 +324,12 @@ struct watch {
     const struct compose_service *sentinel;
     bool has_monitor_line;
     char host[64]; /* The master's address as the file gives it, or "". */
-    int store;     /* -1: not said */
-    unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0: not said */
+    int store;     /* The master's service index, or -1 if it is unknown. */
+    unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0 if not set. */
 };
 
-/* `sentinel NAME MASTER VALUE` anywhere in a text: of a file, or of an echo into one. */
+/* Reads `sentinel NAME MASTER VALUE` directives anywhere in a text, which may be a file or an
+ * echo command that writes one. */
 static void watch_read(const struct compose *compose, const char *text, struct watch *watch)
 {
     static const char *const names[] = {"sentinel down-after-milliseconds",
@@ -400,7 +404,8 @@ static void watch_read_command(const struct compose *compose, struct watch *watc
     watch_read(compose, watch->sentinel->command, watch);
 }
 
-/* Where nothing says it: a store that it depends on, or any, and of them no replica. */
+/* Guesses the master when the files do not name it. Returns a non-replica Redis that the
+ * Sentinel depends on, or else any non-replica Redis, or -1. */
 static int store_near(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
@@ -467,7 +472,8 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     char machine[PLAN_NAME];
     uint32_t count;
     struct flag *flags = compose_split_command(compose, service, &count);
-    for (uint32_t i = 0; i < compose->service_count; i++) /* which of them are replicas? */
+    /* Generating them shows which are replicas. */
+    for (uint32_t i = 0; i < compose->service_count; i++)
         if (compose->services[i].part == PART_STORE)
             compose_make(compose, i);
     watch_variables(compose, service, &watch);
@@ -508,8 +514,8 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     fputc('\n', to);
 }
 
-/* Is the service one of those that are named together: the Sentinels of a store, the nodes of its
- * cluster, the brokers of a log? */
+/* Returns true if `service` belongs in the address list for `target`, as one of its Sentinels, a
+ * node of its Redis Cluster or a broker of its Kafka cluster. */
 static bool is_named(const struct compose_service *asked, uint32_t place,
                      const struct compose_service *service)
 {

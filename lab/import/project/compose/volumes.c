@@ -8,7 +8,8 @@
 #include "lab/import/common/project.h"
 #include "sim/engine/ascii.h"
 
-/* Where the images keep their data.  `variables` can move it, and the first that is set counts. */
+/* Describes where each image keeps its data. The first of `variables` that is set overrides the
+ * directory. */
 static const struct image_layout {
     const char *repositories, *directory, *variables;
     const char *volume; /* The image's VOLUME, if a mount above it would be hidden. */
@@ -28,8 +29,8 @@ static const struct image_layout {
      false}};
 
 struct data_directory {
-    char path[DATA_DIRECTORY_BYTES]; /* It is "" if it is unknown. */
-    const char *image_volume;        /* It is "" if there is none. */
+    char path[DATA_DIRECTORY_BYTES]; /* "" if unknown. */
+    const char *image_volume;        /* "" if there is none. */
 };
 
 /* --- mounts --- */
@@ -202,7 +203,8 @@ static bool folder_contains_path(const char *folder, const char *path)
     return bytes > 0 && strncmp(path, folder, bytes) == 0 && (!path[bytes] || path[bytes] == '/');
 }
 
-/* If the directory is unknown, every persistent volume counts that has no other evident purpose. */
+/* If the directory is unknown, any persistent volume without another evident purpose is assumed
+ * to hold the data. */
 static struct volume_mount data_volume_guess(const struct compose_service *service)
 {
     struct volume_mount found = {.place = service->source};

@@ -1,4 +1,4 @@
-/* Which volume, if any, holds the data directory of a container. */
+/* Finds the volume, if any, that holds the data directory of a container. */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_VOLUMES_H
 #define LAB_IMPORT_PROJECT_COMPOSE_VOLUMES_H
 
@@ -16,7 +16,7 @@ enum volume_type {
 };
 
 struct volume_mount {
-    char target[DATA_DIRECTORY_BYTES]; /* It has no slash at its end, and is "" if it is unknown. */
+    char target[DATA_DIRECTORY_BYTES]; /* Has no trailing slash, and is "" if unknown. */
     enum volume_type type;
     struct source_line place;
 };

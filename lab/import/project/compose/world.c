@@ -1,5 +1,6 @@
 /*
- * The parts that the services of a compose file make.
+ * Generates the machines and components for the services of a compose file, including container
+ * limits and restart policies.
  */
 #include "lab/import/project/compose/world.h"
 
@@ -11,10 +12,9 @@
 #include "lab/import/project/spring/applications.h"
 #include "sim/monitor/promql.h"
 
-/* --- machines
- * ------------------------------------------------------------------------------------- */
+/* --- Machines --------------------------------------------------------------------------------- */
 
-/* All with 1024 (docker's units.RAMInBytes). */
+/* Every unit is a power of 1024, as in Docker's units.RAMInBytes. */
 uint64_t compose_bytes(const char *text)
 {
     static const char units[] = "bkmgt";
@@ -29,7 +29,8 @@ uint64_t compose_bytes(const char *text)
     return found && number >= 0 && number < 1e18 ? (uint64_t)number : 0;
 }
 
-/* deploy.resources.limits.NAME, or `older` as version 2 had it. */
+/* Returns deploy.resources.limits.NAME, or else the key `older` that version 2 of the format
+ * used. */
 static const char *limit_of(const struct compose *compose, const struct compose_service *service,
                             const char *name, const char *older)
 {
@@ -91,7 +92,7 @@ void compose_part_begin(struct compose *compose, struct compose_service *service
     fprintf(compose->import->world, "add %s %s on %s", kind, name, machine);
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 struct given compose_given(const struct compose *compose, enum kind_id kind)
 {
@@ -142,7 +143,7 @@ bool compose_files_take(const struct compose *compose, const struct compose_serv
     return any;
 }
 
-/* deploy.restart_policy counts before `restart`. */
+/* deploy.restart_policy takes precedence over `restart`. */
 static yaml_value restart_value(const struct compose *compose,
                                 const struct compose_service *service, bool *has_policy)
 {
@@ -152,7 +153,7 @@ static yaml_value restart_value(const struct compose *compose,
     return policy ? yaml_at(yaml, policy, "condition") : compose_at(compose, service, "restart");
 }
 
-/* NULL: a dead container stays dead. */
+/* Returns the restart policy, or NULL if a stopped container is not restarted. */
 static const char *restart_of(const struct compose *compose, const struct compose_service *service)
 {
     bool has_policy;
@@ -166,7 +167,7 @@ static const char *restart_of(const struct compose *compose, const struct compos
     return strcmp(words, "unless-stopped") == 0 ? words : NULL;
 }
 
-/* Records why a dead container stays dead. */
+/* Records why a stopped container is not restarted. */
 static void no_restart_record(const struct compose *compose, const struct compose_service *service)
 {
     struct import *import = compose->import;
@@ -192,7 +193,7 @@ static void no_restart_record(const struct compose *compose, const struct compos
                 has_policy ? "none, on-failure, any" : "no, always, on-failure, unless-stopped");
 }
 
-/* on-failure:5, or max_attempts; 0: without end. */
+/* Returns the restart limit from on-failure:5 or max_attempts, or 0 if there is no limit. */
 static unsigned long attempts_of(const struct compose *compose,
                                  const struct compose_service *service)
 {
@@ -204,7 +205,7 @@ static unsigned long attempts_of(const struct compose *compose,
     return attempts <= 1000 ? attempts : 0;
 }
 
-/* --- a service -------------------------------------------------------------------------------- */
+/* --- Generating a service --------------------------------------------------------------------- */
 
 static void monitor_make(struct compose *compose, struct compose_service *service, const char *name)
 {
@@ -220,7 +221,8 @@ static void monitor_make(struct compose *compose, struct compose_service *servic
     fputc('\n', compose->import->world);
 }
 
-/* No balancer here speaks SQL: who calls such a proxy calls the primary behind it. */
+/* The simulated balancers do not speak SQL, so the callers of a database proxy call the primary
+ * behind it. */
 static bool is_database_proxy(const struct compose *compose, struct compose_service *service)
 {
     uint32_t primary = 0;
@@ -263,7 +265,7 @@ static void part_make(struct compose *compose, struct compose_service *service, 
         makers[service->part](compose, service, name);
 }
 
-/* What Docker or Kubernetes adds to the process itself. */
+/* Writes the settings that Docker or Kubernetes adds to the process. */
 static void container_put(const struct compose *compose, const struct compose_service *service)
 {
     FILE *to = compose->world;
@@ -351,8 +353,9 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
     }
 }
 
-/* Its lines come behind those of all parts that it makes meanwhile, and each of its own processes
- * gets its container's settings. */
+/* Generates one replica. Its lines are buffered so that they follow those of any component that
+ * is generated in the meantime, and the container's settings are appended to each of its own
+ * processes. */
 static void lines_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     FILE *outer = compose->import->world;
@@ -378,7 +381,8 @@ static void lines_make(struct compose *compose, struct compose_service *service,
     free(lines);
 }
 
-/* Replicas of a web server need an address when anybody but a balancer calls them. */
+/* The replicas of a web server need a shared address if anything other than a balancer calls
+ * them. */
 static bool needs_address(const struct compose *compose, uint32_t place)
 {
     const struct compose_service *service = &compose->services[place];
@@ -429,7 +433,8 @@ static void service_make(struct compose *compose, uint32_t place)
     compose_address_make(compose, service);
 }
 
-/* What keeps data needs only others of its own kind before it: a primary, a first node. */
+/* Returns true if `used` must be generated before `service`. Servers and balancers need all
+ * their dependencies first, whereas a broker needs only other brokers of its own kind. */
 static bool waits_for(const struct compose_service *service, const struct compose_service *used)
 {
     if (service->part == PART_SERVER || service->part == PART_BALANCER)

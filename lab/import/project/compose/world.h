@@ -1,6 +1,4 @@
-/*
- * The world that the services of a compose file make.
- */
+/* Declares the functions that generate a world from the services of a compose file. */
 #ifndef LAB_IMPORT_PROJECT_COMPOSE_WORLD_H
 #define LAB_IMPORT_PROJECT_COMPOSE_WORLD_H
 
@@ -10,31 +8,36 @@
 /* Imports the services that `read` adds, or those of the Compose files if it is NULL. */
 void compose_import_from(struct import *import, void (*read)(struct compose *compose));
 
-/* Makes a service's parts, and before them those that it uses; again it does nothing. */
+/* Generates a service's components, after those of the services that it uses. A second call does
+ * nothing. */
 void compose_make(struct compose *compose, uint32_t place);
 
-/* A machine for a part of the service: its name, and its line with the limits of memory and CPU. */
+/* Chooses the machine for a component of the service and returns its name in `machine`. Unless
+ * all containers share a host, writes the `machine` line with the memory and CPU limits. */
 void compose_machine(struct compose *compose, struct compose_service *service, const char *part,
                      char machine[PLAN_NAME]);
 
-/* The same, and the beginning of the part's line: add KIND NAME on MACHINE. */
+/* Calls compose_machine and then starts the component's line with `add KIND NAME on MACHINE`. */
 void compose_part_begin(struct compose *compose, struct compose_service *service, const char *kind,
                         const char *name);
-/* 512M, 1g, 1.5GB, as Docker and the JVM read them; 0: it is no size. */
+/* Parses a size such as 512M, 1g or 1.5GB as Docker and the JVM do. Returns 0 if the text is not
+ * a size. */
 uint64_t compose_bytes(const char *text);
-uint64_t compose_memory(const struct compose *compose,
-                        const struct compose_service *service); /* 0: no limit */
+/* Returns 0 if there is no limit. */
+uint64_t compose_memory(const struct compose *compose, const struct compose_service *service);
 
 struct given compose_given(const struct compose *compose, enum kind_id kind);
-/* Takes the variables that are called PREFIX and a parameter's name. */
+/* Applies the variables whose names are `prefix` followed by a parameter name. */
 void compose_variables_take(const struct compose_service *service, const char *prefix,
                             struct given *given);
-/* Takes the container's files that fit the pattern; false: it has none. */
+/* Passes each of the container's files that match the pattern to `take`. Returns false if there
+ * is none. */
 bool compose_files_take(const struct compose *compose, const struct compose_service *service,
                         const char *pattern, struct given *given,
                         void (*take)(struct given *given, const char *text));
 
-/* Each makes one replica of the service, with a name that was chosen. */
+/* Each compose_*_make function that takes a `name` generates one replica of the service under
+ * that name. */
 void compose_server_make(struct compose *compose, struct compose_service *service,
                          const char *name);
 bool compose_listens(const struct compose_service *service, const struct compose_service *broker);
@@ -53,44 +56,48 @@ void compose_store_make(struct compose *compose, struct compose_service *service
 void compose_sentinel_make(struct compose *compose, struct compose_service *service,
                            const char *name);
 
-/* REDIS_NAME or VALKEY_NAME; "": it is not set. */
+/* Returns REDIS_NAME or VALKEY_NAME, or "" if neither is set. */
 const char *compose_store_variable(const struct compose_service *service, const char *name);
-/* Once all stores are made: `cluster create` for each cluster. */
+/* Writes `cluster create` for each Redis Cluster. Call it after all Redis servers are generated. */
 void compose_clusters_make(struct compose *compose);
-/* Once all databases are made: the standbys that this one waits for. */
+/* Writes the synchronous standbys of this database. Call it after all databases are generated. */
 void compose_standbys_put(const struct compose *compose, uint32_t place);
-/* Adds the balancers of nginx's files; false: it has none, or they lead to no server. */
+/* Adds the balancers from nginx's configuration files. Returns false if there are no files or
+ * they lead to no server. */
 bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name);
 
-/* A balancer for each group of like servers that it uses; false: it uses none. */
+/* Adds the service's balancers, from its configuration or else one for each group of equivalent
+ * servers that it uses. Returns false if none was added. */
 bool compose_balancer_make(struct compose *compose, struct compose_service *service,
                            const char *name);
 bool compose_haproxy_is(const struct compose_service *service);
-/* Adds the balancers of the haproxy.cfg that is mounted into the container.  False: none is
- * mounted, or it has no server. */
+/* Adds the balancers from the haproxy.cfg that is mounted into the container. Returns false if
+ * none is mounted or it has no server. */
 bool compose_haproxy_make(struct compose *compose, struct compose_service *service,
                           const char *name, const char *machine);
-/* The settings of the prometheus.yml and the alertmanager.yml that are mounted. */
+/* Writes the settings from the mounted prometheus.yml and alertmanager.yml. */
 void compose_monitor_put(struct compose *compose, const struct compose_service *service);
-/* Once all parts are made: the alerts of its rule files. */
+/* Writes the alerts from the monitor's rule files. Call it after all components are generated. */
 void compose_alerts_make(struct compose *compose, const struct compose_service *service);
-/* compose/rules.c: those of one file; `jobs` has the parts of each job, with commas between. */
+/* Writes the alerts of one rule file. `jobs` maps each scrape job to a comma-separated list of
+ * components. Defined in rules.c. */
 void compose_rules_make(struct compose *compose, const char *text, const struct variables *jobs);
 /* Adds the Service and the autoscaler of a Deployment. */
 void compose_pods_make(struct compose *compose, struct compose_service *service);
-/* A balancer with the service's own name before its replicas. */
+/* Adds a balancer with the service's own name in front of its replicas. */
 void compose_address_make(struct compose *compose, struct compose_service *service);
 
-/* Adds how the service is asked: " KEY=cache", " KEY=kafka-1,kafka-2", or " via=s1,s2,s3" where
- * Sentinels watch it. */
+/* Appends the parameter through which callers reach the service: " KEY=cache", "
+ * KEY=kafka-1,kafka-2", or " via=s1,s2,s3" if Sentinels monitor it. */
 void compose_way_add(const struct compose *compose, uint32_t place, const char *key,
                      struct text *way);
 void compose_way_put(const struct compose *compose, uint32_t place, const char *key);
-bool compose_has_via(const struct compose *compose, uint32_t place); /* it is asked with via= */
+/* Returns true if the service can be reached with via=. */
+bool compose_has_via(const struct compose *compose, uint32_t place);
 
 /* --- compose/redis_discovery.c --- */
 
-/* Whether the caller finds this Redis through its Sentinels or its cluster. */
+/* Returns true if the caller finds this Redis through its Sentinels or its cluster. */
 bool compose_uses_discovery(const struct compose *compose, const struct compose_service *caller,
                             uint32_t place);
 /* Records an assumption if Sentinels monitor this Redis, but the caller's settings name none. */

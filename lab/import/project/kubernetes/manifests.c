@@ -1,4 +1,7 @@
-/* Kubernetes manifests: each Deployment or StatefulSet becomes a service like those of Compose. */
+/*
+ * Imports Kubernetes manifests. Each Deployment or StatefulSet becomes a service like those of a
+ * compose file.
+ */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/world.h"
@@ -419,7 +422,7 @@ static bool is_workload(const struct object *object)
     return strcmp(object->kind, "Deployment") == 0 || strcmp(object->kind, "StatefulSet") == 0;
 }
 
-/* Patches are not applied, so the settings of the workload that one names are unknown. */
+/* Patches are not applied, so the settings of a patched workload are marked as unknown. */
 static void patch_mark(struct compose *compose, const struct object *object)
 {
     int found = compose_find(compose, object->name, strlen(object->name));

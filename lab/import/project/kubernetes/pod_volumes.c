@@ -1,3 +1,4 @@
+/* Reads a container's volumeMounts and classifies the pod volumes that they refer to. */
 #include "lab/import/project/kubernetes/pod_volumes.h"
 
 #include <string.h>

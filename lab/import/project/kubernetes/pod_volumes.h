@@ -1,4 +1,4 @@
-/* The volumes of a pod that could hold its container's data. */
+/* Reads the volumes of a pod that could hold its container's data. */
 #ifndef LAB_IMPORT_PROJECT_KUBERNETES_POD_VOLUMES_H
 #define LAB_IMPORT_PROJECT_KUBERNETES_POD_VOLUMES_H
 

@@ -1,4 +1,7 @@
-/* Connects calls with the methods of other files, and finds what starts the paths to a call. */
+/*
+ * Resolves calls to methods in other files, and finds the kind of entry point, such as a request or
+ * a job, that leads to a call.
+ */
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/source/index.h"
 
@@ -49,7 +52,7 @@ static uint32_t callers_find(const struct source_index *index, const struct sour
     return count;
 }
 
-/* Gives the calls of a method the meaning that its declaration has. */
+/* Classifies the calls to a method according to the method's declaration. */
 static void calls_resolve(struct source_index *index, const struct source_method *method,
                           bool is_own_module)
 {
@@ -78,7 +81,8 @@ void source_index_finish(struct source_index *index)
     for (uint32_t i = 0; i < index->call_count; i++)
         index->calls_by_name[i] = &index->calls[i];
     qsort((void *)index->calls_by_name, index->call_count, sizeof(void *), by_name_and_type);
-    /* Modules often have classes of the same name, so the caller's own module decides last. */
+    /* Modules often have classes of the same name, so the caller's own module is applied last
+     * and wins. */
     for (unsigned pass = 0; pass < 2; pass++)
         for (uint32_t i = 0; i < index->method_count; i++)
             calls_resolve(index, &index->methods[i], pass == 1);
@@ -115,7 +119,7 @@ static enum entry entry_of(struct source_index *index, const struct source_call 
                 : method->flags & METHOD_ENDPOINT          ? ENTRY_REQUEST
                 : is_async || (method->flags & METHOD_JOB) ? ENTRY_BACKGROUND
                                                            : ENTRY_UNDECIDED;
-        method->entry = ENTRY_UNTRACED; /* This ends a recursion. */
+        method->entry = ENTRY_UNTRACED; /* This provisional value stops infinite recursion. */
         struct source_call *found[CALLERS_MAX];
         const uint32_t count = callers_find(index, method, found);
         for (struct source_call **at = found; at < found + count; at++) {
@@ -124,12 +128,14 @@ static enum entry entry_of(struct source_index *index, const struct source_call 
                 (*at)->method == call->method)
                 continue;
             enum entry other = entry_of(index, *at, depth + 1);
-            /* A receiver of unknown type may be anything, so it proves no request. */
+            /* A receiver of unknown type may be anything, so it does not prove that a request
+             * makes the call. */
             other = other > ENTRY_UNTRACED && !(*at)->type && !(*at)->is_on_this ? ENTRY_UNTRACED
                                                                                  : other;
             entry = other > entry ? other : entry;
         }
-        /* Among so many callers, one that was not followed may belong to a request. */
+        /* If the caller list was truncated, a caller that was not followed may belong to a
+         * request. */
         if (entry == ENTRY_BACKGROUND && !is_async && count >= CALLERS_PER_TYPE)
             entry = ENTRY_UNTRACED;
         if (entry <= ENTRY_NONE)

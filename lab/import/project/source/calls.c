@@ -5,7 +5,7 @@
 #include "lab/import/project/source/index.h"
 #include "sim/engine/ascii.h"
 
-#define LOOK_MAX       2000U /* Searches stop after so many tokens, so no file makes them slow. */
+#define LOOK_MAX       2000U /* Limits each search, in tokens, so that no file is slow to scan. */
 #define STREAM_POLL_MS 2000U /* The default pollTimeout of a StreamMessageListenerContainer. */
 #define HTTP_VERBS     "get post put patch delete head method"
 /* These run their block or lambda at once.  Any other function may run it later. */
@@ -141,7 +141,7 @@ static uint32_t type_of(const struct source_scan *scan, uint32_t at, uint32_t bo
     return best ? best->type : is_type(scan->file, at) ? at : 0;
 }
 
-/* Whether a Java lambda's arrow precedes the token in its statement or argument. */
+/* Returns true if a Java lambda's arrow precedes the token in its statement or argument. */
 static bool follows_arrow(const struct source_file *file, uint32_t at)
 {
     const uint32_t parent = token_at(file, at)->parent;

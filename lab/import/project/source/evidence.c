@@ -1,3 +1,7 @@
+/*
+ * Records facts that the source index reveals: calls inside transactions, calls that run only in
+ * the background, and blocking Redis reads.
+ */
 #include "lab/import/project/source/evidence.h"
 
 #include "lab/base/files/alloc.h"

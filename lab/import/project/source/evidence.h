@@ -17,7 +17,7 @@ void source_call_cite(struct compose *compose, const char *key, const char *targ
 /* If the app has endpoints but none leads to its main call, it is unknown whether requests wait. */
 void source_request_check(struct compose *compose, const struct compose_service *service,
                           const char *target, const struct source_call *call);
-/* Records how the service uses this backend.  The service may be no Spring app. */
+/* Records how the service uses this backend. The service need not be a Spring app. */
 void source_backend_facts(struct compose *compose, const struct compose_service *service,
                           const struct compose_service *used);
 /* Records the HTTP calls and the sends that the app makes inside @Transactional. */

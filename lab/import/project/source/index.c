@@ -1,4 +1,4 @@
-/* Finds classes and methods with their annotations. */
+/* Parses Java and Kotlin files into classes and methods with their annotations. */
 #include "lab/import/project/source/index.h"
 
 #include "lab/base/files/alloc.h"

@@ -1,4 +1,4 @@
-/* The methods of a project's Java and Kotlin sources, and the calls in their bodies. */
+/* Indexes the methods of a project's Java and Kotlin sources, and the calls in their bodies. */
 #ifndef LAB_IMPORT_PROJECT_SOURCE_INDEX_H
 #define LAB_IMPORT_PROJECT_SOURCE_INDEX_H
 
@@ -6,11 +6,12 @@
 
 #define SUPERTYPES_MAX 4
 
-/* What the annotations and modifiers of a method or its class say. */
+/* Properties derived from the annotations and modifiers of a method or its class. */
 enum method_flag {
     METHOD_TRANSACTIONAL = 1 << 0,
     METHOD_READ_ONLY = 1 << 1,
-    METHOD_NO_TRANSACTION = 1 << 2, /* Its own @Transactional, or that of its class, starts none. */
+    /* It starts no transaction, even if it or its class has @Transactional. */
+    METHOD_NO_TRANSACTION = 1 << 2,
     METHOD_ASYNC = 1 << 3,
     METHOD_JOB = 1 << 4, /* A scheduler or a message listener runs it. */
     METHOD_ENDPOINT = 1 << 5,
@@ -21,10 +22,12 @@ enum method_flag {
     METHOD_FILTER = 1 << 10, /* Spring runs it before the endpoint of most requests. */
     METHOD_TIMED = 1 << 11,  /* Its file mentions a timeout, which may apply to its calls. */
     METHOD_FEIGN = 1 << 12,
-    METHOD_MEMBER = 1 << 13 /* It is neither static nor outside a class, so no import reaches it. */
+    /* It is an instance method, so it cannot be called through an import. */
+    METHOD_MEMBER = 1 << 13
 };
 
-/* What starts the paths to a method.  If there are several, the last in this list counts. */
+/* The kind of entry point that leads to a method. If there are several, the last in this list
+ * wins. */
 enum entry {
     ENTRY_UNDECIDED,
     ENTRY_NONE, /* It is in a shared module or under another profile, and the app never calls it. */
@@ -69,12 +72,12 @@ struct source_call {
     uint64_t name, type; /* The type of the receiver is 0 if it is unknown. */
     struct source_line place;
     uint32_t method;  /* The method that contains it. */
-    uint32_t wait_ms; /* Of a blocking read, or 0 if it is unknown. */
+    uint32_t wait_ms; /* The timeout of a blocking read, or 0 if it is unknown. */
     enum call_kind kind;
     enum http_client client;
     enum call_timing timing;
     bool is_unsafe, is_on_this;
-    const char *service; /* That of the Feign method which it calls, or NULL. */
+    const char *service; /* The service of the Feign method that it calls, or NULL. */
     char *title;         /* "RestTemplate.postForObject", or NULL for CALL_OTHER. */
 };
 
@@ -83,7 +86,7 @@ struct source_index {
     struct source_call *calls;
     uint32_t method_count, call_count;
     struct source_call **calls_by_name;
-    const void *selected; /* The app that the entries of the methods belong to. */
+    const void *selected; /* The app for which the methods' `entry` values were computed. */
     bool has_async;       /* Without @EnableAsync, an @Async method runs on its caller's thread. */
 };
 
@@ -113,8 +116,8 @@ void source_index_free(struct source_index *index);
 /* Resolves what depends on other files, once all have been added. */
 void source_index_finish(struct source_index *index);
 enum entry source_call_entry(struct source_index *index, const struct source_call *call);
-/* Whether only its own class calls the method, outside a transaction.  Its @Transactional then has
- * no effect. */
+/* Returns true if only its own class calls the method, outside a transaction. Its @Transactional
+ * then has no effect. */
 bool source_method_bypasses_proxy(const struct source_index *index,
                                   const struct source_method *method);
 

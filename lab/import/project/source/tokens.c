@@ -1,3 +1,7 @@
+/*
+ * Tokenizes Java and Kotlin files, matches their brackets and finds the ranges that @Profile
+ * annotates.
+ */
 #include "lab/import/project/source/tokens.h"
 
 #include "lab/base/files/alloc.h"
@@ -17,7 +21,8 @@ static bool is_name_byte(char byte)
     return ascii_is_alnum(byte) || byte == '_' || byte == '$' || (unsigned char)byte > 127;
 }
 
-/* Returns `at` itself if no comment starts there.  Only Kotlin's comments nest. */
+/* Returns the end of the comment at `at`, or `at` itself if no comment starts there. Only
+ * Kotlin's comments nest. */
 static const char *comment_end(const char *at, bool is_kotlin)
 {
     if (starts(at, "//"))

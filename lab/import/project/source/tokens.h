@@ -8,7 +8,7 @@ struct code_token {
     const char *at;
     uint32_t bytes, line;
     uint32_t parent;  /* The bracket that encloses it, or 0. */
-    uint32_t partner; /* For a bracket, the other one.  Any other token is its own partner. */
+    uint32_t partner; /* For a bracket, the matching bracket. Any other token is its own partner. */
 };
 
 #define SOURCE_PROFILES_MAX 32
@@ -19,7 +19,8 @@ struct profile_range {
     char condition[96]; /* "!test", or "dev,local" for a list. */
 };
 
-/* Both texts have the file's offsets and lines, because blanks replace what is removed. */
+/* Both texts keep the file's offsets and line numbers, because removed text is replaced by
+ * spaces. */
 struct source_file {
     const char *path;
     char *text;                /* Without comments and imports. */
@@ -42,7 +43,7 @@ const char *source_profile_at(const struct source_file *file, const char *at);
 
 /* An index outside the file gives an empty token. */
 const struct code_token *token_at(const struct source_file *file, uint32_t index);
-/* Whether the token is one of the words "a b c".  A word that ends with * is a prefix. */
+/* Returns true if the token is one of the words "a b c". A word that ends with * is a prefix. */
 bool token_is(const struct source_file *file, uint32_t index, const char *words);
 bool token_is_name(const struct source_file *file, uint32_t index);
 /* Returns the first such token from `from` to `to` - 1, at any depth, or 0. */

@@ -145,8 +145,9 @@ static bool production_variant_find(const struct properties *properties,
     return false;
 }
 
-/* The deployment decides.  Otherwise the files' default applies, unless it is an in-memory setup
- * for development, which would say nothing about the real system. */
+/* Chooses the active profiles. A profile set by the deployment takes precedence over the files'
+ * default. That default is avoided if it is an in-memory development setup, which would say
+ * nothing about the real system. */
 static void profiles_choose(struct compose *compose, struct compose_service *service,
                             char profiles[PROPERTY_VALUE_BYTES])
 {

@@ -1,4 +1,7 @@
-/* The Spring Boot applications among the services. */
+/*
+ * Represents the services that are Spring Boot applications, and gives access to their properties
+ * and source features.
+ */
 #ifndef LAB_IMPORT_COMPOSE_SPRING_H
 #define LAB_IMPORT_COMPOSE_SPRING_H
 
@@ -10,13 +13,14 @@ struct spring {
     struct properties properties;
     struct spring_app app; /* It has no modules if only an image is known. */
     char name[64];         /* spring.application.name, or "". */
-    char profiles[64];     /* Those that were selected, without their groups, or "". */
+    char profiles[64];     /* The selected profiles, without their groups, or "". */
     bool is_profile_assumed;
-    uint32_t version; /* Of Spring Boot, as 100 * major + minor, or 0 if it is unknown. */
+    uint32_t version; /* The Spring Boot version as 100 * major + minor, or 0 if it is unknown. */
     uint32_t version_line;
     char *version_file, *git_file;
     struct variables imported; /* The names are the paths that spring.config.import has loaded. */
-    /* If it has a file, it names configuration that was not read and can change any property. */
+    /* If its file is set, it points to configuration that was not read and can change any
+     * property. */
     struct source_line unread_source;
     char unread_reason[400];
 };
@@ -27,25 +31,26 @@ void compose_spring_attach(struct compose *compose);
 void spring_load(struct compose *compose, struct compose_service *service,
                  struct spring_module *module);
 void spring_free(struct spring *spring);
-/* The resolved value of a property, or "".  The service may be no Spring app. */
+/* Returns the resolved value of a property, or "". The service need not be a Spring app. */
 const char *spring_value(const struct compose_service *service, const char *name,
                          char value[PROPERTY_VALUE_BYTES]);
-/* Where the app's own files have one of these keys, even if a variable overrides it.  That is where
- * a missing setting belongs. */
+/* Returns the line where the app's own files have one of these keys, even if a variable
+ * overrides it. That is where a missing setting belongs. */
 struct source_line spring_key_place(const struct compose_service *service, const char *keys,
                                     struct source_line otherwise);
-/* Where the app's sources use this feature.  The file is NULL if they do not, or are unknown. */
+/* Returns the line where the app's sources use this feature. Its file is NULL if they do not, or
+ * if the sources are unknown. */
 struct source_line spring_feature(const struct compose_service *service,
                                   enum spring_feature feature);
 bool spring_has_sources(const struct compose_service *service);
 bool spring_depends_on(const struct compose_service *service, const char *words);
-/* Whether @Cacheable stores its values in Redis. */
+/* Returns true if @Cacheable stores its values in Redis. */
 bool spring_caches_in_redis(const struct compose_service *service);
 /* Zuul sends a request through Ribbon unless its route has a URL. */
 bool spring_uses_ribbon(const struct compose_service *service, const char *target);
 
-/* compose/backends.c: follows the addresses in a service's settings, and adds the databases and
- * other backends that run outside the deployment files. */
+/* Follows the addresses in a service's settings, and adds the databases and other backends that
+ * run outside the deployment files. Defined in compose/backends.c. */
 void compose_backends_find(struct compose *compose, struct compose_service *service);
 void compose_upstreams_find(struct compose *compose, struct compose_service *nginx);
 

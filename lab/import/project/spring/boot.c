@@ -1,4 +1,7 @@
-/* Knows which versions of Spring Boot read which keys, and reports the others. */
+/*
+ * Lists which versions of Spring Boot read which keys, and reports the keys that have no effect in
+ * an app's version.
+ */
 #include "lab/import/project/spring/boot.h"
 
 #include <strings.h>
@@ -120,8 +123,8 @@ static const struct key_range {
     {"feign.client.", "spring.cloud.openfeign.client.", 0, 299},
     {"spring.cloud.openfeign.client.", "feign.client.", 300, ANY_LATER}};
 
-/* Returns the first row by which this version does not read the key, or NULL.  If the version is
- * unknown, only a key that Spring Boot 3 has dropped is in doubt. */
+/* Returns the first row that excludes the key for this version, or NULL. If the version is
+ * unknown, only keys that Spring Boot 3 has dropped are excluded. */
 static const struct key_range *excluding_range_find(const char *name, uint32_t version)
 {
     for (size_t i = 0; i < sizeof key_ranges / sizeof *key_ranges; i++) {

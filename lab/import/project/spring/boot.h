@@ -1,10 +1,13 @@
-/* An app's Spring Boot version, and the settings that this version or the app's code ignores. */
+/*
+ * Finds an app's Spring Boot version, and the settings that this version or the app's code ignores.
+ */
 #ifndef LAB_IMPORT_PROJECT_SPRING_BOOT_H
 #define LAB_IMPORT_PROJECT_SPRING_BOOT_H
 
 #include "lab/import/project/spring/applications.h"
 
-/* boot_version.c: looks in the build files of this folder and of those above it. */
+/* Looks for the version in the build files of this folder and its parents. Defined in
+ * boot_version.c. */
 void boot_version_find(struct compose *compose, struct spring *spring, const char *folder);
 /* Records the version, the configuration that was not read, and obsolete keys. */
 void boot_facts_add(struct compose *compose, const struct compose_service *service);

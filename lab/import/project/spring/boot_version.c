@@ -11,7 +11,7 @@
     "settings.gradle settings.gradle.kts buildSrc/build.gradle buildSrc/build.gradle.kts "         \
     "build-logic/build.gradle build-logic/build.gradle.kts buildSrc/src/main/kotlin/Versions.kt "  \
     "buildSrc/src/main/kotlin/Version.kt buildSrc/src/main/kotlin/Dependencies.kt"
-/* Build files spell the version in many ways, but the letters before the number are few. */
+/* Build files declare the version in many ways, but only a few names can precede the number. */
 #define COORDINATES                                                                                \
     "orgspringframeworkbootversion|springbootgradleplugin|springbootdependencies|"                 \
     "springbootgradlepluginversion|springbootdependenciesversion|"                                 \
@@ -23,7 +23,7 @@
 struct version_search {
     /* The variable to look for, or "" to look for Spring Boot's own names. */
     char wanted[VARIABLE_BYTES];
-    /* The first variable that stands in place of a number after Spring Boot's coordinates. */
+    /* The first variable found in place of a version number after Spring Boot's coordinates. */
     char referenced[VARIABLE_BYTES];
 };
 
@@ -85,7 +85,7 @@ static const char *find_version_in_variable(const char *at, const char *name)
     return parse_major_minor_version(at) != 0 ? at : NULL;
 }
 
-/* Returns where the text has the version, or NULL. */
+/* Returns the position of the version in the text, or NULL. */
 static const char *find_version_in_text(struct version_search *search, const char *text)
 {
     for (const char *at = text; *at; at++) {

@@ -1,4 +1,7 @@
-/* Starts from Spring Boot's defaults, and then applies the app's properties.  See clients.h. */
+/*
+ * Imports the settings of a Spring app's Redis client, JPA, listeners and Kafka producer. It starts
+ * from Spring Boot's defaults and then applies the app's properties.
+ */
 #include "lab/import/project/spring/clients.h"
 
 #include "lab/import/project/spring/boot.h"

@@ -1,11 +1,13 @@
-/* The settings of a Spring app's Redis client, JPA, message listeners and Kafka producer. */
+/*
+ * Imports the settings of a Spring app's Redis client, JPA, message listeners and Kafka producer.
+ */
 #ifndef LAB_IMPORT_PROJECT_SPRING_CLIENTS_H
 #define LAB_IMPORT_PROJECT_SPRING_CLIENTS_H
 
 #include "lab/import/project/spring/runtime.h"
 
-/* Adds the settings of the client with which the service reaches the backend at `place`.  It does
- * nothing if `place` is -1 or the service is no Spring app. */
+/* Adds the settings of the client with which the service reaches the backend at index `place`.
+ * It does nothing if `place` is -1 or the service is not a Spring app. */
 void spring_client_take(struct compose *compose, const struct compose_service *service,
                         struct given *given, int place);
 /* Does the same for each backend of calls=.  With open-in-view, it also reorders `places`. */

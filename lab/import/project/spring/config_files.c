@@ -1,4 +1,7 @@
-/* Follows the rules of Spring Boot's "Externalized Configuration".  See config_files.h. */
+/*
+ * Loads an app's configuration files and follows spring.config.import, according to Spring Boot's
+ * "Externalized Configuration" rules.
+ */
 #include "lab/import/project/spring/config_files.h"
 
 #include "lab/base/files/alloc.h"

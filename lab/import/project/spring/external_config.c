@@ -7,7 +7,7 @@
 
 #define TR(en, ko) tr(compose->import->language, en, ko)
 
-/* Whether this is the shared file, or a file for one of the app's active profiles. */
+/* Returns true if this is the shared file, or a file for one of the app's active profiles. */
 static bool is_served_too(const struct spring *spring, const char *name)
 {
     char profile[64];
@@ -119,7 +119,8 @@ static void ignored_files_find(struct compose *compose, struct spring *spring, c
     free(path);
 }
 
-/* Other teams keep it in a private repository, which they add as a submodule. */
+/* Some teams keep production configuration in a private repository, which they add as a Git
+ * submodule. */
 static void submodules_find(struct compose *compose, struct spring *spring)
 {
     char *path = path_join(compose->import->project->prefix, ".gitmodules"), name[200];
@@ -140,7 +141,7 @@ static void submodules_find(struct compose *compose, struct spring *spring)
     free(path);
 }
 
-/* Yet others let their CI write the file from a secret. */
+/* Some teams have their CI write the configuration file from a secret. */
 static void workflows_find(struct compose *compose, struct spring *spring)
 {
     const struct project *project = compose->import->project;

@@ -1,4 +1,6 @@
-/* Searches a source file for a few class and method names. */
+/*
+ * Detects Spring features by searching a source file for known class, method and annotation names.
+ */
 #include "lab/import/project/spring/features.h"
 
 #include "lab/base/files/alloc.h"
@@ -179,7 +181,8 @@ static bool is_longer_name(const struct source_file *file, const char *at, const
            ascii_is_alnum(at[-1]);
 }
 
-/* MapStruct has a @Mapper too.  Only the imports tell it from MyBatis's, and `file` has none. */
+/* MapStruct has a @Mapper too. Only the imports distinguish it from MyBatis's, and they have
+ * been removed from `file`. */
 static bool is_mapstruct(const struct source_file *file, const char *word)
 {
     char *text = strcmp(word, "@Mapper") == 0 ? project_read(file->path) : NULL;

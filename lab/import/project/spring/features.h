@@ -1,4 +1,7 @@
-/* What the Java and Kotlin sources of a module mention, and under which profiles. */
+/*
+ * Records which Spring features the Java and Kotlin sources of a module mention, and under which
+ * profiles.
+ */
 #ifndef LAB_IMPORT_PROJECT_SPRING_FEATURES_H
 #define LAB_IMPORT_PROJECT_SPRING_FEATURES_H
 
@@ -47,7 +50,7 @@ enum spring_feature {
     FEATURE_REST_CLIENT_BUILT,
     FEATURE_WEB_CLIENT_BUILT,
     FEATURE_OKHTTP_BUILT,
-    FEATURE_HTTP_UNTRACED, /* A class has an HTTP client, but the index has no call of it. */
+    FEATURE_HTTP_UNTRACED, /* A class has an HTTP client, but the index has no call to it. */
     FEATURE_REDIS_UNTRACED,
     FEATURE_REDIS_DATA,       /* Redis holds something other than Spring's cache. */
     FEATURE_LAZY_CONNECTION,  /* A transaction takes its connection only at its first query. */
@@ -79,10 +82,10 @@ struct mentions {
 void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
                    const char *path, FILE *http_lines);
 void mentions_free(struct mentions *mentions);
-/* Whether the first file is better evidence that requests use a feature.  The second may be NULL.
- */
+/* Returns true if the first file is better evidence that requests use a feature. The second may
+ * be NULL. */
 bool spring_is_better_evidence(const char *path, const char *other);
-/* Whether the name or package of a source file suggests that no web request runs it. */
+/* Returns true if the name or package of a source file suggests that no web request runs it. */
 bool spring_is_background(const char *path);
 
 #endif

@@ -13,8 +13,8 @@
 /* Where the timeout of a call comes from. */
 struct origin {
     enum {
-        ORIGIN_NOWHERE, /* The code builds the client and sets none. */
-        ORIGIN_BOOT,    /* Only Spring Boot's properties could set one. */
+        ORIGIN_NOWHERE, /* The code builds the client and sets no timeout. */
+        ORIGIN_BOOT,    /* Only Spring Boot's properties could set a timeout. */
         ORIGIN_FEIGN,   /* Feign's default properties, or else its own default. */
         ORIGIN_OKHTTP,  /* OkHttp's default. */
         ORIGIN_CODE,
@@ -45,7 +45,8 @@ static struct origin feign_origin(const struct compose_service *service, struct 
                       : (struct origin){ORIGIN_FEIGN, place};
 }
 
-/* The code sets one timeout for one client, in this file or, if that is NULL, in the whole app. */
+/* Returns ORIGIN_CODE if the code sets exactly one timeout for one client, and otherwise
+ * ORIGIN_UNKNOWN. It looks in `file`, or in the whole app if that is NULL. */
 static struct origin code_origin(const struct compose_service *service, const char *file,
                                  struct source_line otherwise, bool is_one_client)
 {
@@ -80,7 +81,8 @@ static struct origin origin_of(const struct compose_service *service,
         has_several_files |= first && first->source.file != row->source.file;
         first = first && !(first->is_managed && !row->is_managed) ? first : row;
         hand_built += !row->is_managed;
-        /* The type of a hand-built builder is no sign of Spring Boot's. */
+        /* A builder type in a file that builds its client by hand does not show that Spring Boot
+         * injects it. */
         is_managed |=
             row->is_managed && (first->is_managed || first->source.file != row->source.file);
         if (row->has_timeout || (any_timeout.file && (row->has_factory || row->is_managed)))
@@ -115,7 +117,8 @@ static bool is_blocking(const struct source_call *call)
     return call->timing <= TIMING_IN_CATCH;
 }
 
-/* The call that matters most blocks a request without a timeout, and a payment most of all. */
+/* Ranks a call by importance. A call that blocks a request without a timeout ranks highest,
+ * especially if it is a payment. */
 static unsigned weight_of(const struct compose *compose, const struct compose_service *service,
                           const struct source_call *call)
 {
@@ -250,7 +253,7 @@ static uint64_t gateway_timeout_take(struct compose *compose, const struct compo
     return is_ribbon ? 0 : no_timeout_take(compose, target, (struct origin){ORIGIN_BOOT, source});
 }
 
-/* Without a call in the index, the declarations have to tell which client the app uses. */
+/* If the index has no call, the declarations determine which client the app uses. */
 static enum http_client declared_client(const struct compose_service *service)
 {
     for (enum http_client client = HTTP_REST_TEMPLATE; client <= HTTP_OKHTTP; client++)

@@ -1,13 +1,17 @@
-/* Follows the java launcher's order of options, and HotSpot's rule for the default heap. */
+/*
+ * Collects a container's JVM options in the order that the java launcher applies them, and derives
+ * the heap size, using HotSpot's rule for the default.
+ */
 #include "lab/import/project/spring/jvm.h"
 
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/world.h"
 
-#define TR(en, ko)         tr(compose->import->language, en, ko)
-#define MIB                (UINT64_C(1) << 20)
-#define JVM_MIN_BYTES      (192 * MIB) /* A lower limit leaves no room for a JVM's own 92 MiB. */
-#define DEFAULT_HEAP_BYTES (126 * MIB) /* HotSpot's MaxHeapSize before it looks at the memory. */
+#define TR(en, ko)    tr(compose->import->language, en, ko)
+#define MIB           (UINT64_C(1) << 20)
+#define JVM_MIN_BYTES (192 * MIB) /* A lower limit leaves no room for a JVM's own 92 MiB. */
+/* HotSpot's MaxHeapSize before it is adjusted to the available memory. */
+#define DEFAULT_HEAP_BYTES (126 * MIB)
 #define BLANKS             " \t\r\n\"'"
 
 /* Returns what follows the program `java` in a command, or NULL. */

@@ -1,4 +1,4 @@
-/* Reads SocketOptions and ClusterTopologyRefreshOptions.  See lettuce.h. */
+/* Reads Lettuce's SocketOptions and ClusterTopologyRefreshOptions from an app's code. */
 #include "lab/import/project/spring/lettuce.h"
 
 #include <stdlib.h>
@@ -22,7 +22,7 @@ static void cite_boot_version_default(struct compose *compose,
         ->basis = BASIS_DEFAULT;
 }
 
-/* Turns a literal such as `3)` or `Duration.ofSeconds(15))` into a value of the lab. */
+/* Converts a Java literal such as `3)` or `Duration.ofSeconds(15))` to a parameter value. */
 static bool parse_java_literal(const char *argument, struct text *value)
 {
     static const char *const units[][2] = {
@@ -43,7 +43,7 @@ static bool parse_java_literal(const char *argument, struct text *value)
     return false;
 }
 
-/* Gives the argument of the first call of `setter` in `code` to the parameter. */
+/* Sets the parameter to the argument of the first call to `setter` in `code`. */
 static void import_setter_argument(struct compose *compose, struct given *given, const char *code,
                                    struct source_line source, const char *setter,
                                    const char *parameter)

@@ -1,4 +1,6 @@
-/* Lettuce's options, from the defaults of the app's Spring Boot version, its properties and code.
+/*
+ * Imports Lettuce's options from the defaults of the app's Spring Boot version, its properties and
+ * its code.
  */
 #ifndef LAB_IMPORT_PROJECT_SPRING_LETTUCE_H
 #define LAB_IMPORT_PROJECT_SPRING_LETTUCE_H
@@ -7,7 +9,7 @@
 
 void lettuce_import_keepalive(struct compose *compose, const struct compose_service *service,
                               struct given *given);
-/* Adds the default of adaptive refresh, and what the code sets in its place. */
+/* Applies the default for adaptive topology refresh, and any value that the code sets instead. */
 void lettuce_import_adaptive_refresh(struct compose *compose, const struct compose_service *service,
                                      struct given *given);
 

@@ -1,4 +1,4 @@
-/* Matches services with the modules that they run. */
+/* Matches deployed services with the Spring modules that they run. */
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/spring/applications.h"
 
@@ -221,7 +221,7 @@ static void contexts_scan(struct compose *compose)
     variables_free(&scanned);
 }
 
-/* If each service has a module called `api`, the folder above it tells them apart. */
+/* If several services have a module called `api`, the parent folder's name distinguishes them. */
 static void unique_name(const struct spring_modules *modules, const struct spring_module *module,
                         struct text *to)
 {

@@ -14,7 +14,8 @@ bool spring_is_config_name(const char *name)
            (fnmatch("*.y*ml", name, 0) == 0 || fnmatch("*.properties", name, 0) == 0);
 }
 
-/* Overwrites the comments and imports of a build file with blanks, so that its lines stay. */
+/* Overwrites the comments and imports of a build file with spaces, which preserves its line
+ * numbers. */
 static void comments_blank(char *text)
 {
     bool in_block = false;
@@ -174,8 +175,9 @@ static void module_add(struct spring_modules *modules, uint32_t first, size_t fo
     module->folder[folder_bytes - 1] = '/';
 }
 
-/* A library can have a class such as JobApplication, so the code decides where it can.  If no class
- * has such a name, the project follows no convention, and each configuration file marks an app. */
+/* Decides which modules are apps. A library can have a class such as JobApplication, so code
+ * that starts Spring is the better evidence. If no app has a class with such a name, each
+ * configuration file marks an app. */
 static void apps_choose(struct spring_modules *modules)
 {
     struct spring_module *end = modules->rows + modules->count;

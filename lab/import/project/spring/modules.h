@@ -1,4 +1,4 @@
-/* The Gradle and Maven modules of a project, and the apps that they form. */
+/* Represents the Gradle and Maven modules of a project, and the apps that they form. */
 #ifndef LAB_IMPORT_PROJECT_SPRING_MODULES_H
 #define LAB_IMPORT_PROJECT_SPRING_MODULES_H
 
@@ -7,10 +7,11 @@
 
 struct spring_module {
     char *folder;          /* Empty, or ending with a slash. */
-    char name[64];         /* The folder's last part. */
+    char name[64];         /* The last component of the folder's path. */
     uint32_t first, count; /* Its files among the project's paths. */
-    char *build;           /* Its build file and what outer ones add, without comments, or "". */
-    char *http_lines;      /* The lines in which its HTTP clients name a URL or a service. */
+    /* Its build file plus the blocks that parent build files add, without comments, or "". */
+    char *build;
+    char *http_lines; /* The lines in which its HTTP clients name a URL or a service. */
     struct mentions mentions;
     const char *config; /* Its first application.yml or the like, or NULL. */
     bool is_app, has_main_name, starts_spring, has_sources, is_deployed;
@@ -24,12 +25,13 @@ struct spring_modules {
     bool is_cut; /* The project has more modules than were read. */
 };
 
-/* A module and those that it depends on, with their findings combined. */
+/* A module and the modules that it depends on, with their findings combined. */
 struct spring_app {
-    const struct spring_module **modules; /* The app's own is the first. */
+    const struct spring_module **modules; /* The app's own module comes first. */
     uint32_t count;
-    struct mentions mentions; /* Those of the active profiles, whose strings the modules own. */
-    struct source_line features[FEATURES]; /* The best mention of each. */
+    /* The mentions under the active profiles. The modules own their strings. */
+    struct mentions mentions;
+    struct source_line features[FEATURES]; /* The best mention of each feature. */
     bool has_sources;
 };
 
@@ -40,7 +42,7 @@ void spring_app_collect(struct spring_app *app, const struct spring_modules *mod
                         const struct spring_module *own);
 /* Selects the mentions and features, once the app's profiles are known. */
 void spring_app_activate(struct spring_app *app, const struct properties *properties);
-/* Whether one of the app's build files has one of the words "a|b". */
+/* Returns true if one of the app's build files has one of the words "a|b". */
 bool spring_app_depends_on(const struct spring_app *app, const char *words);
 bool spring_is_config_name(const char *name);
 

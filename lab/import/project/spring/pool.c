@@ -1,4 +1,7 @@
-/* Spring Boot's pool properties reach only the DataSource that Spring Boot builds. */
+/*
+ * Imports a Spring app's connection pool settings. Spring Boot's pool properties apply only to the
+ * DataSource that Spring Boot builds, so a DataSource that the app builds is handled separately.
+ */
 #include "lab/import/project/spring/pool.h"
 
 #include "lab/import/project/spring/boot.h"

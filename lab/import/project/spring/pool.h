@@ -1,4 +1,4 @@
-/* The settings of a Spring app's connection pool. */
+/* Imports the settings of a Spring app's connection pool. */
 #ifndef LAB_IMPORT_PROJECT_SPRING_POOL_H
 #define LAB_IMPORT_PROJECT_SPRING_POOL_H
 

@@ -12,7 +12,7 @@
 
 #define NAME_MAX_BYTES 256
 #define NESTING_MAX    32U
-#define LOOKUPS_MAX    64U /* Placeholders can refer to each other without end. */
+#define LOOKUPS_MAX    64U /* Placeholders can refer to each other in a cycle. */
 
 static void key_of(const char *name, size_t bytes, char key[NAME_MAX_BYTES])
 {
@@ -131,7 +131,8 @@ static void yaml_flatten(struct yaml_walk *walk, yaml_value value, size_t used)
                        items.used > 0 ? list : scalar_of(yaml_text(yaml, value), &items), source);
 }
 
-/* Maven and Gradle replace @name@ during the build.  YAML reserves the sign, so it becomes text. */
+/* Maven and Gradle replace @name@ during the build. YAML reserves the @ character, so it is
+ * replaced with $ to make the value parse as text. */
 static char *without_build_tokens(const char *text)
 {
     char *copy = xstrdup(text);
@@ -266,7 +267,8 @@ bool properties_is_active(const struct properties *properties,
            (!condition || expression_holds(&condition, properties->profiles, 0));
 }
 
-/* The winner of each key comes first: the highest rank, and then the one that was loaded last. */
+/* Sorts by key, with the effective property first: the highest rank, and then the one that was
+ * loaded last. */
 static int by_key_and_rank(const void *a, const void *b)
 {
     const struct property *x = *(const struct property *const *)a,
@@ -326,7 +328,7 @@ void properties_activate(struct properties *properties, const char *profiles)
     char all[PROFILES_BYTES] = "", value[PROPERTY_VALUE_BYTES];
     text_add(&TEXT_CLEARED(properties->profiles), profiles);
     properties_select(properties);
-    /* Unlike other lists, the includes of all sources add up. */
+    /* Unlike other lists, the includes of all sources accumulate. */
     for (uint32_t i = properties->count; i-- > 0;) {
         const struct property *row = &properties->rows[i];
         if (import_has_word(row->key, "springprofilesinclude") &&

@@ -12,7 +12,7 @@
 
 /* A higher rank overrides a lower one.  A profile's file outranks all files without a profile. */
 enum property_rank {
-    /* In each of these three places, a .properties file ranks one higher than a YAML file. */
+    /* In each of these three locations, a .properties file ranks one higher than a YAML file. */
     RANK_OTHER_FOLDER = 0,
     RANK_CLASSPATH = 2,
     RANK_CONFIG_FOLDER = 4,
@@ -27,30 +27,31 @@ enum property_rank {
 
 struct property {
     char *key;  /* Lower case, with letters and digits only, so that all spellings are equal. */
-    char *name; /* As it is written. */
+    char *name; /* The name as written. */
     char *value;
     struct source_line source;
     uint32_t document;
-    uint32_t rank, root; /* Those of its document, under the current profiles. */
+    uint32_t rank, root; /* Copied from its document, under the current profiles. */
 };
 
 struct property_document {
     char *file_profile; /* The P of application-P.yml, or "". */
     char *condition;    /* spring.config.activate.on-profile, or NULL. */
     uint32_t rank;
-    uint32_t root; /* The document whose imports have led to it, or else its own index. */
+    uint32_t root; /* The document whose imports led to this one, or else its own index. */
 };
 
 struct properties {
     struct property *rows;
     struct property_document *documents;
-    const struct property **active; /* The winner for each key, sorted by key. */
+    const struct property **active; /* The effective property for each key, sorted by key. */
     uint32_t count, document_count, active_count;
-    char profiles[PROFILES_BYTES]; /* The active ones, with their groups and includes. */
+    char profiles[PROFILES_BYTES]; /* The active profiles, with their groups and includes. */
 };
 
-/* Adds a .yml or .properties text.  `name` is its file name, and `start` is the place of its first
- * line, whose path must outlive the properties.  Invalid YAML is reported with import_wrong. */
+/* Adds a .yml or .properties text. `name` is its file name, and `start` is the location of its
+ * first line, whose path must outlive the properties. Invalid YAML is reported with
+ * import_wrong. */
 void properties_load(struct properties *properties, struct import *import, const char *name,
                      struct source_line start, const char *text, enum property_rank rank);
 /* Starts a document, to which properties_add then adds. */
@@ -64,19 +65,19 @@ void properties_activate(struct properties *properties, const char *profiles);
 void properties_select(struct properties *properties);
 bool properties_is_active(const struct properties *properties,
                           const struct property_document *document);
-/* Whether a condition such as that of @Profile holds.  An empty one always does. */
+/* Returns true if a condition such as that of @Profile holds. An empty condition always holds. */
 bool properties_condition_holds(const struct properties *properties, const char *condition);
 /* Ranks the documents from `first` on just above the document that imports them. */
 void properties_nest(struct properties *properties, uint32_t first, uint32_t importer);
-/* Whether any file or document is specific to this profile. */
+/* Returns true if any file or document is specific to this profile. */
 bool properties_have_profile(const struct properties *properties, const char *profile);
 /* Looks up an active property in any spelling, or returns NULL. */
 const struct property *properties_find(const struct properties *properties, const char *name);
 /* Looks up one of Spring Boot's pool settings under a prefix of the app's own. */
 const struct property *properties_find_pool_setting(const struct properties *properties,
                                                     const char *prefix, const char *name);
-/* Resolves its placeholders and returns `value`.  One that has no value stays in the text, and a
- * NULL property gives "". */
+/* Resolves the property's placeholders into `value` and returns it. An unresolved placeholder
+ * becomes "${}", and a NULL property gives "". */
 const char *properties_value(const struct properties *properties, const struct property *property,
                              char value[PROPERTY_VALUE_BYTES]);
 void properties_free(struct properties *properties);

@@ -1,4 +1,7 @@
-/* Redisson's reads from replicas, and its retries, which make a call outlast its timeout. */
+/*
+ * Imports Redisson's replica reads, and its retries, which make a call take longer than its
+ * timeout.
+ */
 #ifndef LAB_IMPORT_PROJECT_SPRING_REDISSON_H
 #define LAB_IMPORT_PROJECT_SPRING_REDISSON_H
 

@@ -1,4 +1,7 @@
-/* A server's own settings: its threads and its connection pool. */
+/*
+ * Imports a server's own settings, such as its threads, its connection pool and its shutdown
+ * behavior.
+ */
 #include "lab/import/project/spring/runtime.h"
 
 #include "lab/import/project/compose/app_server.h"
@@ -14,7 +17,7 @@ enum needs { ALWAYS, WITH_CACHE };
 static const struct {
     const char *name, *parameter;
     enum needs needs;
-    bool is_duration; /* It takes Spring's units. */
+    bool is_duration; /* It accepts Spring's duration units. */
 } spring_settings[] = {
     {"server.tomcat.max-threads", "maxThreads", ALWAYS, false},
     {"server.tomcat.threads.max", "maxThreads", ALWAYS, false},

@@ -1,4 +1,4 @@
-/* The settings that a server's framework or runtime gives it. */
+/* Imports the settings that a server's framework or runtime gives it. */
 #ifndef LAB_IMPORT_COMPOSE_RUNTIME_H
 #define LAB_IMPORT_COMPOSE_RUNTIME_H
 
@@ -14,13 +14,13 @@
     "starter-web'|starter-web\"|starter-web<|starter-web:|starter.web)|starter.web\n|webmvc"
 
 struct runtime_needs {
-    const struct compose_service *database; /* The first that it calls, or NULL. */
+    const struct compose_service *database; /* The first database that it calls, or NULL. */
     bool has_cache;
 };
 
 void runtime_take(struct compose *compose, const struct compose_service *service,
                   struct given *given, const struct runtime_needs *needs);
-/* Gives a Spring property's value to a parameter, or notes why it is unusable. */
+/* Sets a parameter from a Spring property's value, or notes why the value is unusable. */
 void runtime_setting_take(struct compose *compose, const struct compose_service *service,
                           struct given *given, const struct property *property,
                           const char *parameter, bool is_duration);

@@ -1,3 +1,6 @@
+/*
+ * Finds the timeouts of an app's calls in its properties, its code or its Redis client's defaults.
+ */
 #include "lab/import/project/spring/timeouts.h"
 
 #include "lab/import/project/source/evidence.h"

@@ -1,10 +1,10 @@
-/* The timeouts of an app's calls to Redis and to HTTP services. */
+/* Finds the timeouts of an app's calls to Redis and to HTTP services. */
 #ifndef LAB_IMPORT_PROJECT_SPRING_TIMEOUTS_H
 #define LAB_IMPORT_PROJECT_SPRING_TIMEOUTS_H
 
 #include "lab/import/project/spring/runtime.h"
 
-/* Returns the timeout of its calls to `used`, or 0 if the files do not tell. */
+/* Returns the timeout of the service's calls to `used`, or 0 if the files do not show it. */
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,
                             const struct compose_service *used);
 /* Returns the timeout of the first of these properties that has one, or 0. */

@@ -1,4 +1,6 @@
-/* Editing the code in Fix.  The editor shows the selected row's code, and each edit becomes a row.
+/*
+ * Implements code editing in a lesson's Fix step. The editor shows the selected row's code, and
+ * each edit becomes a new row.
  */
 #include <string.h>
 
@@ -56,7 +58,8 @@ static bool run_edit(struct model *model, const struct plan *plan)
     return true;
 }
 
-/* Returns to the code before the last edit, which is the longest row that this one continues. */
+/* Returns to the code before the last edit by selecting the longest row whose commands are a
+ * prefix of this row's. */
 static void undo_edit(struct model *model)
 {
     struct fix *fix = fix_of(model);

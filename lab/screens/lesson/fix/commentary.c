@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-#define FEW_CASES 3 /* So many scenarios can be named in a sentence. */
+#define FEW_CASES 3 /* The most scenarios that can be named in one sentence. */
 
 struct subject {
     const struct model *model;
@@ -35,7 +35,7 @@ static void add_error(struct text *to, const struct subject *subject)
 {
     char message[LINE_BYTES] = "";
     error_add(&TEXT(message), &subject->trial->error, subject->model->language);
-    /* The advice after the semicolon is meant for whoever typed the command. */
+    /* The advice after the semicolon is meant for a user who typed the command. */
     text_printf(to, "%.*s.", (int)strcspn(message, ";"), message);
 }
 
@@ -189,7 +189,7 @@ static void add_spofs(struct text *to, const struct subject *subject)
                 subject->trial->spofs);
 }
 
-/* Says why the figures of a run cannot be trusted, if that is so. */
+/* Explains why the results of a run cannot be trusted, if that is the case. */
 static void add_caveat(struct text *to, const struct subject *subject)
 {
     enum language language = subject->model->language;

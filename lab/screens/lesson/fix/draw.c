@@ -13,7 +13,7 @@
 #define LONG_TABLE_ROWS    9  /* A longer table scrolls before the picture loses detail. */
 #define MIN_TABLE_ROWS     4
 
-/* The parts from top to bottom. */
+/* The sections of the screen, from top to bottom. */
 enum fix_part {
     FIX_TOP_GAP,
     FIX_GOAL,
@@ -34,7 +34,8 @@ enum fix_part {
 
 /* --- The picture ------------------------------------------------------------------------------ */
 
-/* A row that has not run, or cannot run, shows "No change". */
+/* Returns the trial to draw: the selected row, or "No change" if that row has not run or cannot
+ * run. */
 static const struct trial *pictured_trial(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
@@ -89,7 +90,8 @@ static struct stage *baseline_of(const struct stage *stage)
     return compares ? &baseline : NULL;
 }
 
-/* The picture has the same rows for every option, so that the table below it does not move. */
+/* Returns the picture's height, which is the same for every option so that the table below it
+ * does not move. */
 static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas, int columns)
 {
     static struct stage other;
@@ -111,8 +113,8 @@ static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas,
     return rows;
 }
 
-/* A tap on the picture opens the editor, because a phone has no `e`.  A listing's border scrolls.
- */
+/* A tap on the picture opens the editor, because a phone has no `e` key. The bottom border of a
+ * code listing is left out of that target, because it scrolls the listing. */
 static void fix_picture_draw(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     int rows = picture_draw_compared(stage, baseline_of(stage), 0, canvas, area);
@@ -136,11 +138,12 @@ static void case_name_draw(const struct stage *stage, struct canvas *canvas, str
 struct verdict_text {
     const char *badge; /* NULL if the row has no verdict. */
     enum style fill;
-    const char *real; /* The `real` line if it stands here, or else "". */
+    const char *real; /* The `real` line if the table has no column for it, or else "". */
     char sentence[2048];
 };
 
-/* The selected row names an option, and typed commands if they fit. */
+/* Returns whether the row's label already shows the whole change: a single option, or typed
+ * commands that fit into the column. */
 static bool row_names_its_changes(const struct model *model, const struct change *change,
                                   const struct table_layout *layout)
 {
@@ -180,8 +183,9 @@ static void verdict_take(struct verdict_text *verdict, const struct model *model
                     fix_change_list(model, &trial->change).text);
 }
 
-/* A phone starts the sentence below the badge, and a `real` line that is too long as well.
- * Returns the rows that the verdict needs, and only measures it unless it is `visible`. */
+/* Returns the number of rows that the verdict needs, and draws it if `visible` is set. On a
+ * phone, the sentence starts below the badge, and so does a `real` line that is too long to fit
+ * beside it. */
 static int verdict_draw(struct canvas *canvas, struct rect area, const struct verdict_text *verdict,
                         bool visible)
 {
@@ -205,7 +209,8 @@ static int verdict_draw(struct canvas *canvas, struct rect area, const struct ve
     return ui_max(1, row - area.row);
 }
 
-/* The table must not move with the selection, so the verdict has the rows of the longest one. */
+/* Returns the height of the tallest verdict, so that the table does not move when the selection
+ * changes. */
 static int verdict_rows(const struct model *model, struct canvas *canvas, int columns,
                         const struct table_layout *layout)
 {
@@ -249,7 +254,7 @@ static struct label button_label(const struct model *model, bool phone)
     struct next_move move = fix_next_move(model);
     struct label label = {""};
     struct text text = TEXT(label.text);
-    if (move.kind == MOVE_RUN && phone) /* Its rows have no numbers. */
+    if (move.kind == MOVE_RUN && phone) /* The table has no row numbers on a phone. */
         text_add(&text, move.row == fix->selected
                             ? tr(language, "Try this option", "이 대응책 실행")
                             : tr(language, "Try the next option", "다음 대응책 실행"));
@@ -267,7 +272,7 @@ static struct label button_label(const struct model *model, bool phone)
     return label;
 }
 
-/* A phone's button is at the bottom, and that of a small terminal shares the key line. */
+/* On a phone, the button is at the bottom. In a small terminal, it shares the key line. */
 static void fix_button_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct label label = button_label(model, canvas->phone);
@@ -307,8 +312,9 @@ static void rows_wanted(int rows[FIX_PARTS], struct stage *stage, const struct c
     rows[FIX_BUTTON] = roomy ? TAP_ROWS : 0;
 }
 
-/* Takes rows from the parts in this order until all fit, and then returns what a part that went as
- * a whole has freed beyond that. */
+/* Shrinks the sections in the order of `cuts` until all of them fit. Row gaps are cut all at
+ * once, which can free more rows than needed, so any surplus then goes to the sections in
+ * `refills`. */
 static void rows_fit(int rows[FIX_PARTS], int available, bool is_code, bool phone)
 {
     int wanted[FIX_PARTS];
@@ -346,7 +352,7 @@ static void rows_fit(int rows[FIX_PARTS], int available, bool is_code, bool phon
             ui_min(wanted[refills[i]], rows[refills[i]] + ui_max(0, available - sum_of_rows(rows)));
 }
 
-/* Returns the area from the top of one part to the bottom of another. */
+/* Returns the area from the top of section `first` to the bottom of section `last`. */
 static struct rect span_of(const struct rect areas[FIX_PARTS], enum fix_part first,
                            enum fix_part last)
 {
@@ -357,7 +363,7 @@ static struct rect span_of(const struct rect areas[FIX_PARTS], enum fix_part fir
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
-/* The editor takes the picture's place.  Only a large screen has room for the table below it. */
+/* The editor replaces the picture. Only a large screen has room for the table below it. */
 static void fix_editor_draw(const struct model *model, struct canvas *canvas, struct rect area,
                             const struct table_layout *layout)
 {
@@ -375,7 +381,8 @@ static void fix_editor_draw(const struct model *model, struct canvas *canvas, st
                   (struct rect){area.row + 2, area.column, area.rows - 2, area.columns}, layout, 1);
 }
 
-/* The hints take the picture's place.  Returns false if they need that of the table too. */
+/* The hints replace the picture. Returns false if they are so long that they also cover the
+ * table. */
 static bool hints_draw(const struct model *model, struct canvas *canvas,
                        const struct rect areas[FIX_PARTS])
 {

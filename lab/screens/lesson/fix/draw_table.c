@@ -3,12 +3,14 @@
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/table.h"
 
-#define OPTION_COLUMNS     28 /* The authors' budget, which keeps the columns alike in all lessons. */
+/* The label width that lesson authors may use. It keeps the columns alike in all lessons. */
+#define OPTION_COLUMNS     28
 #define MIN_OPTION_COLUMNS 20
 #define COST_COLUMNS       20
 #define FIGURE_COLUMNS     5
 #define BAR_COLUMNS        10
-#define BAR_FILL_PERCENT   80 /* The larger of "No change" and the goal fills this much. */
+/* The larger of the "No change" value and the goal fills this much of the bar. */
+#define BAR_FILL_PERCENT 80
 
 /* --- Cells ------------------------------------------------------------------------------------ */
 
@@ -24,7 +26,8 @@ static int failing_goal(const struct fix_table *table, const struct trial *trial
 static int cost_column(const struct fix_table *table, const struct trial *trial)
 {
     int failing = failing_goal(table, trial, 1);
-    /* Too few successes only repeat that the option has failed, and would read as its cost. */
+    /* If the first goal fails, a missed minimum (too few successes) only repeats that failure,
+     * so it is not shown as the option's cost. */
     if (failing >= 0 && failing_goal(table, trial, 0) == 0 &&
         table->columns[failing].goal.op == OP_GREATER_EQUAL)
         return -1;
@@ -34,7 +37,8 @@ static int cost_column(const struct fix_table *table, const struct trial *trial)
     return failing;
 }
 
-/* Returns a column's value, red if it misses its goal, and after its heading if it is `named`. */
+/* Formats a column's value, in red if it misses its goal. If `named` is set, the column's
+ * heading precedes the value. */
 static struct label figure_of(const struct model *model, const struct trial *trial, int index,
                               bool named)
 {
@@ -79,7 +83,7 @@ static const char *mark_of(const struct fix *fix, uint32_t index)
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* The widths of the columns; 0 for one that is left out. */
+/* The widths of the columns. An omitted column has a width of 0. */
 struct table_widths {
     int option, real, bar, figure, heading, cost;
 };
@@ -90,7 +94,7 @@ static struct table_widths widths_of(const struct model *model)
     struct table_widths widths = {.bar = BAR_COLUMNS, .figure = FIGURE_COLUMNS};
     if (table->column_count)
         widths.heading = ui_width(fix_heading(model, &table->columns[0]).text);
-    /* A cost has its room before any row has run, so that the columns rarely move. */
+    /* Reserve space for the cost before any row has run, so that the columns rarely move. */
     for (uint32_t i = 1; i < table->column_count; i++)
         widths.cost = ui_max(widths.cost, ui_width(fix_heading(model, &table->columns[i]).text) +
                                               1 + FIGURE_COLUMNS);
@@ -117,7 +121,8 @@ static int spare_columns(const struct table_widths *widths, int columns)
            goal_columns(widths) - (widths->cost ? widths->cost + 3 : 0);
 }
 
-/* A table that is too wide loses its `real` column, then its bar, and then the ends of labels. */
+/* If the table is too wide, the layout drops the `real` column, then the bar, and then truncates
+ * the labels. */
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
                                      int columns)
 {
@@ -198,7 +203,8 @@ static enum style option_style(const struct fix *fix, uint32_t index)
     return index == 0 || (fix->combining && !is_option) ? STYLE_MUTED : STYLE_TEXT;
 }
 
-/* A phone's row has one figure, which loses its heading before the label loses its end. */
+/* On a phone, a row shows one figure. If space is short, the figure's heading is dropped before
+ * the label is truncated. */
 static void phone_row_draw(const struct model *model, struct canvas *canvas, struct rect line,
                            const struct table_layout *layout, uint32_t index)
 {
@@ -286,7 +292,8 @@ void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect
         else
             table_row_draw(model, canvas, line, layout, (uint32_t)i);
     }
-    /* The padding of the selected row would erase the targets of its neighbors. */
+    /* Register the click targets last, because the selected row's padding would erase those of
+     * its neighbors. */
     for (int i = 0; !fix->code && i < visible; i++)
         canvas_spot(canvas, area.row + i * pitch - (pitch - 1) / 2, area.column, pitch,
                     area.columns, spot_row(first + i - selected));

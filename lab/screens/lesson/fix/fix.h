@@ -1,4 +1,4 @@
-/* The Fix step: its state, its texts and its drawing. */
+/* Declares the state, texts and drawing functions of a lesson's Fix step. */
 #ifndef LAB_SCREENS_LESSON_FIX_FIX_H
 #define LAB_SCREENS_LESSON_FIX_FIX_H
 
@@ -11,21 +11,24 @@
 #include "lab/tui/ui/controls.h"
 #include "sim/engine/hash.h"
 
-#define FIX_NUMBERED     9 /* Only so many options have a digit. */
+#define FIX_NUMBERED     9 /* The maximum number of options that have a digit key. */
 #define FIX_STORED_BYTES (CHANGES_MAX * (LINE_BYTES + 4))
 
 struct fix {
-    struct fix_table *table; /* NULL until Fix opens, and again when its system is closed. */
-    uint64_t lesson_hash;    /* Of the files from which the table was built. */
+    /* NULL until the Fix step opens, and again after its system is closed. */
+    struct fix_table *table;
+    uint64_t lesson_hash; /* The hash of the lesson files from which the table was built. */
     uint32_t selected;
     bool combining;
-    bool was_offered; /* Enter chose the selected row, and the learner did not. */
+    /* The selected row was chosen by pressing Enter, not picked by the learner. */
+    bool was_offered;
     struct change combination;
     uint32_t hints_shown;
-    bool hint_open;              /* The hints are shown in place of the picture. */
-    struct key key_after_replay; /* The replay presses it at its end, if it has a letter. */
+    bool hint_open; /* The hints are shown in place of the picture. */
+    /* A key to press when the replay ends. It is unset if its letter is 0. */
+    struct key key_after_replay;
     uint64_t since_draw_ns;
-    struct session *code;  /* The selected row at 0 s, while its code is being edited. */
+    struct session *code;  /* The selected row's session at 0 s, while its code is being edited. */
     uint64_t plain_end_ns; /* When the replay of --plain ended, or TIME_NEVER before that. */
 };
 
@@ -55,14 +58,14 @@ struct next_move {
 };
 struct next_move fix_next_move(const struct model *model);
 
-/* Selects the row with this change, which is added if it is new, and runs it. */
+/* Selects and runs the row with this change, adding the row first if it is new. */
 void fix_run_change(struct model *model, const struct change *change);
 
 /* --- Typed changes (own_change.c) ------------------------------------------------------------- */
 
 void fix_type_change(struct model *model);
 void fix_edit_selected(struct model *model);
-/* The listener's `guards` and `takes`, for commands that reach the usual prompt. */
+/* The listener's `guards` and `takes` callbacks, for commands that reach the normal prompt. */
 bool fix_refuses_command(struct model *model, const char *line);
 bool fix_takes_command(struct model *model, const char *line);
 
@@ -71,12 +74,13 @@ bool fix_takes_command(struct model *model, const char *line);
 bool fix_has_code(const struct model *model);
 void fix_open_code(struct model *model);
 void fix_close_code(struct model *model);
-/* Fills in the row that Enter would add, and returns false if there is none. */
+/* Fills in the change of the row that Enter would add. Returns false if there is none. */
 bool fix_pending_edit(const struct model *model, struct change *change);
-/* Appends typed commands as they are, and edits briefly: "Your edit: unlock after commit". */
+/* Appends typed commands verbatim, and code edits as a summary: "Your edit: unlock after
+ * commit". */
 void fix_add_own_label(struct text *to, const char *own, enum language language);
 
-/* Edits have numbers as options do. */
+/* Returns the number of numbered rows. Code edits are numbered like options. */
 static inline uint32_t fix_numbered_rows(const struct model *model)
 {
     const struct fix *fix = fix_of(model);
@@ -90,12 +94,14 @@ static inline uint32_t fix_numbered_rows(const struct model *model)
 bool fix_is_record(const char *line);
 /* Returns the hash under which a source without a name is stored. */
 uint32_t fix_hash_source(const struct fix_table *table, unsigned source);
-/* Returns the source that has this hash or had it earlier, or -1.  `text` is the English one. */
+/* Returns the source whose current or former hash is `hash`, or -1. `text` must be the English
+ * lesson text. */
 int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_text *text,
                             uint32_t hash);
 /* Appends the commands of flow.changes, which --plain edits, to an empty text. */
 void fix_add_stored_commands(struct text *to, const struct model *model, const char *separator);
-/* Runs those commands as one row, and returns that row.  The model must not work in slices. */
+/* Runs the stored commands as one row and returns that row. The model must not work in time
+ * slices. */
 const struct trial *fix_run_stored_commands(struct model *model);
 /* Builds the table for the open lesson, including the fault that Watch had to inject. */
 struct fix_table *fix_table_open(const struct model *model);
@@ -121,12 +127,13 @@ bool fix_counts_false_alarms(const struct fix_column *column);
 enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement);
 struct label fix_heading(const struct model *model, const struct fix_column *column);
-/* What a goal requires, such as "under 5 ms".  It is empty for a price. */
+/* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
-/* "Circuit breaker", and the short name "option 1" or "1 + 3". */
+/* Return a change's label ("Circuit breaker") and its short name ("option 1" or "1 + 3"). */
 struct label fix_label(const struct model *model, const struct change *change);
 struct label fix_short_name(const struct model *model, const struct change *change);
-/* "Changes: Circuit breaker + set shop queue=5", which spells out what a label abbreviates. */
+/* Lists in full the changes that a label abbreviates: "Changes: Circuit breaker + set shop
+ * queue=5". */
 struct label fix_change_list(const struct model *model, const struct change *change);
 /* The `real` line of an option or of "No change", or else "". */
 const char *fix_real(const struct model *model, const struct change *change);
@@ -135,10 +142,10 @@ int64_t fix_amount(const struct fix_column *column, const struct measurement *me
 int64_t fix_goal_amount(const struct fix_column *column, const struct measurement *measurement);
 struct label fix_capitals(const char *text);
 
-/* Appends the sentence that stands beside a row's verdict.  A change of the learner's that passes
- * has none, and an option has its `why` even before it has run. */
+/* Appends the sentence shown beside a row's verdict. A learner's own change has no sentence if
+ * it passes. An option shows its `why` text even before it has run. */
 void fix_add_reason(struct text *to, const struct model *model, const struct trial *trial);
-/* The longer form for --plain, which has no table with the figures. */
+/* Appends the longer explanation for --plain, which has no table to show the figures. */
 void fix_commentary(struct text *to, const struct model *model, const struct fix_table *table,
                     const struct trial *trial);
 /* Appends each goal's scenarios with their results, if there are more than a few. */
@@ -153,7 +160,7 @@ void fix_copy_markdown(struct model *model);
 
 void fix_add_goal(struct text *to, const struct model *model);
 const char *fix_hint(const struct model *model, uint32_t index); /* NULL after the last one. */
-/* Appends the sentences after the goal, the hints that were asked for, and what `h` does next. */
+/* Appends the sentences that follow the goal, the hints revealed so far, and what `h` does next. */
 void fix_add_hints(struct text *to, const struct model *model);
 /* Draws text that PgUp and PgDn scroll if it is too long. */
 void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
@@ -162,11 +169,11 @@ void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct
 /* --- Drawing (draw.c, draw_table.c) ----------------------------------------------------------- */
 
 void fix_draw(const struct model *model, struct canvas *canvas);
-/* The first other goal that a row misses, in red, or else its first price: "p99 1 ms". */
+/* Formats the first secondary goal that a row misses, in red, or else its first cost: "p99 1
+ * ms". */
 struct label fix_cost(const struct model *model, const struct trial *trial);
 
-/* Where the columns start or end, counted from the table's left edge; 0 for one that is left out.
- */
+/* Where the columns start or end, counted from the table's left edge. An omitted column has 0. */
 struct table_layout {
     int option, option_end, real, bar, figure_end, cost;
 };

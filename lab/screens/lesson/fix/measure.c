@@ -1,4 +1,4 @@
-/* Reads the goals and prices of the Fix table from a session. */
+/* Measures the goals and costs of the Fix table in a session. */
 #include "lab/course/lesson/run.h"
 #include "lab/output/report/spof.h"
 #include "lab/screens/lesson/fix/table.h"

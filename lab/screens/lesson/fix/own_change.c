@@ -1,4 +1,7 @@
-/* The field in which the learner types a change, which then becomes a row of the Fix table. */
+/*
+ * Implements the input field in which the learner types a change, which then becomes a row of the
+ * Fix table.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,7 +18,7 @@ void fix_type_change(struct model *model)
     model->asking = &change_field;
 }
 
-/* Commands that do not fit into the field can still be read. */
+/* Shows commands that are too long for the input field in a read-only overlay. */
 static void show_commands(struct model *model, const char *commands)
 {
     char command[COMMAND_BYTES];
@@ -52,7 +55,8 @@ static void explain_no_change(struct model *model)
            "아무것도 바꾸지 않는 명령입니다. 실행을 살펴보려면 v와 : 키를 차례로 누르세요."));
 }
 
-/* Says what is wrong with a typed change and where, and returns false in that case. */
+/* Returns whether a typed change is valid. If it is not, sets the error message and its
+ * position. */
 static bool validate(struct model *model, const struct change *change, const char *line)
 {
     char command[COMMAND_BYTES] = "";
@@ -71,8 +75,8 @@ static bool validate(struct model *model, const struct change *change, const cha
     return true;
 }
 
-/* Adds typed commands as a row, or to the combination.  If it returns false, the message says why.
- */
+/* Runs typed commands as a row, together with the current combination if there is one. On
+ * failure, sets the error message and returns false. */
 static bool try_typed(struct model *model, const char *line)
 {
     struct change change =
@@ -102,7 +106,7 @@ static void submit_field(struct model *model)
         try_typed(model, line);
         return;
     }
-    /* The usual prompt knows the rest: `quit`, redis-cli, and what to say about a typing error. */
+    /* The normal prompt handles all other input: `quit`, redis-cli commands and typing errors. */
     model->asking = FIELD_COMMAND;
     prompt_commit(model);
     if (model->asking == FIELD_COMMAND)
@@ -114,7 +118,8 @@ static bool is_table_open(const struct model *model)
     return model->screen == &vary_screen && !flow_of(model)->plain;
 }
 
-/* The lesson's own system stands at 0 s behind the table, so its answers would mislead. */
+/* Rejects read-only commands while the table is open. The lesson's own system is paused at 0 s
+ * then, so their output would be misleading. */
 bool fix_refuses_command(struct model *model, const char *line)
 {
     struct command command;

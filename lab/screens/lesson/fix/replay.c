@@ -59,7 +59,8 @@ static void set_pace(struct model *model)
     slow_pace(&model->drive, &pace, session_now(model->session));
 }
 
-/* The picture has room for two cases.  Of more, it shows the one that the table shows. */
+/* The picture has room for two cases. If there are more, it focuses on the case that the table
+ * shows. */
 static void focus_on_shown_case(struct model *model)
 {
     const struct trial *trial = fix_selected(model);
@@ -148,7 +149,8 @@ static const char *caption_of(struct stage *stage)
     return caption;
 }
 
-/* The table's numbers belong to the end of the run, so they appear only when the clock is there. */
+/* The table's numbers are measured at the end of the run, so they appear only when the replay
+ * reaches the end. */
 static const char *card_text(struct stage *stage)
 {
     const struct model *model = stage->model;

@@ -9,13 +9,14 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/steps/screen.h"
 
-#define PAGE_STEP 10 /* What PgUp and PgDn pass to `step`. */
+#define PAGE_STEP 10 /* The amount that PgUp and PgDn pass to `step`. */
 
 /* --- Running rows ----------------------------------------------------------------------------- */
 
 static void select_row(struct model *model, uint32_t row)
 {
-    if (row != fix_of(model)->selected) /* Nobody would see the rest of its play. */
+    /* The rest of the old row's playback would not be visible. */
+    if (row != fix_of(model)->selected)
         fix_selected(model)->plays = false;
     fix_of(model)->selected = row;
     fix_of(model)->was_offered = false;
@@ -23,7 +24,7 @@ static void select_row(struct model *model, uint32_t row)
     model->scroll = 0;
 }
 
-/* Without an event loop there are no frames in which to work. */
+/* Without an event loop there are no frames to spread the work over, so it all runs at once. */
 static void work_unless_sliced(struct model *model)
 {
     while (!model->slices && table_work(fix_of(model)->table))
@@ -62,7 +63,8 @@ struct next_move fix_next_move(const struct model *model)
         return (struct next_move){.kind = MOVE_RUN_COMBINATION};
     if (selected->state == TRIAL_UNTRIED)
         return (struct next_move){MOVE_RUN, fix->selected};
-    /* A passing option may be the first, so a learner who only presses Enter sees them all. */
+    /* The first option may pass. Enter keeps offering the other options, so that a learner who
+     * only presses Enter sees them all. */
     if (selected->state == TRIAL_PASSED && !fix->was_offered)
         return (struct next_move){.kind = MOVE_CONTINUE};
     if (trial_is_active(selected) && fix->selected > 0)
@@ -158,7 +160,8 @@ static bool press_digit(struct model *model, const struct key *key)
     return true;
 }
 
-/* The solution comes only from the open hints, so that a stray key never reveals it. */
+/* The solution runs only when the hints are already open and exhausted, so that a stray key
+ * never reveals it. */
 static void press_hint(struct model *model)
 {
     struct fix *fix = fix_of(model);
@@ -248,7 +251,8 @@ static const char *digit_words(const struct model *model, uint32_t scroll_most)
     return is_combining(model) ? tr(model->language, "add or remove", "넣기/빼기") : NULL;
 }
 
-/* The key line names exactly the digits that have an option, so each count has its own row. */
+/* The key line shows exactly the digits that have an option, so each option count needs its own
+ * table entry. */
 #define HAS_OPTIONS(count)                                                                         \
     static bool has_##count##_options(const struct model *model)                                   \
     {                                                                                              \
@@ -357,7 +361,7 @@ static void open_step(struct model *model, uint64_t which)
     work_unless_sliced(model);
 }
 
-/* --plain lists the options from these rows. */
+/* Fills in the rows from which --plain lists the options. */
 static unsigned plain_options(const struct model *model, struct panel_row rows[PANEL_MAX])
 {
     struct lesson_option option;

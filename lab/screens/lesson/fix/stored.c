@@ -1,11 +1,13 @@
 /*
- * Keeps the tried rows in the attempt's stored lines, and the learner's own fix beyond the attempt.
+ * Saves the tried rows of the Fix table with the current attempt, and the learner's own fix for
+ * later attempts.
  *
- * A stored line is a command, and all of them apply together, as --plain and earlier releases
- * expect.  Tried rows are therefore stored as comments, such as "# tried =aof,@2a+@3b" or
- * "# tried 0 set shop queue=5".  An author may change or reorder the options, so an option is
- * stored by its name.  Without one, and in releases up to 0.10.0, it is a hash of its commands.
- * Only the changes are stored, because running them again gives the same results.
+ * Each stored line is a command, and all of them apply together, as --plain and earlier releases
+ * expect. Tried rows are therefore stored as comments, such as "# tried =aof,@2a+@3b" or "# tried 0
+ * set shop queue=5". An author may change or reorder the options, so an option is stored by its
+ * name. An option without a name is stored as a hash of its commands, as all options were in
+ * releases up to 0.10.0. Only the changes are stored, because running them again gives the same
+ * results.
  */
 #include <assert.h>
 #include <stdlib.h>
@@ -100,14 +102,14 @@ void fix_save_rows(struct model *model)
             break;
         }
         text_add(&line, spec);
-        if (change->own[0]) /* Its commands take the rest of the line. */
+        if (change->own[0]) /* Typed commands take the rest of the line. */
             line.at = NULL;
     }
     flow->change_count = kept;
     save_step(model);
 }
 
-/* Only the latest of the fixes that passed, and of those that did not yet, is ever read back. */
+/* Only the latest fix that passed and the latest fix that has not passed yet are ever read back. */
 static void save_own_fix(struct model *model, const struct trial *trial)
 {
     struct saved_result result = {.started_ms = flow_of(model)->attempt.started_ms,
@@ -143,7 +145,8 @@ static void restore(struct fix_table *table, const struct change *change)
     if (row <= 0)
         return;
     table_queue(table, (uint32_t)row, false);
-    table->trials[row].saved_as = TRIAL_PASSED; /* It must not displace a later fix. */
+    /* Mark the row as saved, so that it does not overwrite a later fix. */
+    table->trials[row].saved_as = TRIAL_PASSED;
 }
 
 static bool append_typed_commands(struct change *change, const char *commands)
@@ -153,9 +156,10 @@ static bool append_typed_commands(struct change *change, const char *commands)
     return !own.cut;
 }
 
-/* Options apply in the lesson's order, and a later one may override an earlier one.  A record has
- * them in the order in which they applied, so those that have moved up since then become typed
- * commands, which apply last.  Returns false if these are too long. */
+/* Options apply in the lesson's order, and a later option may override an earlier one. A record
+ * lists them in the order in which they originally applied. An option that has since moved up in
+ * the lesson therefore becomes typed commands, which apply last. Returns false if the typed
+ * commands become too long. */
 static bool append_source(const struct fix_table *table, unsigned source, struct change *change)
 {
     if (source < FIX_MAX_OPTIONS && (change->own[0] || change->sources > SOURCE_BIT(source)))
@@ -174,8 +178,9 @@ int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_t
     return option < FIX_MAX_OPTIONS ? option : -1;
 }
 
-/* Reads one source of a record and advances *record.  Returns false if the lesson no longer has
- * it.  Version 0.7.0 wrote option numbers, which do not say what the option was then. */
+/* Reads one source of a record and advances *record. Returns false if the lesson no longer has
+ * that source. Version 0.7.0 wrote option numbers, which are rejected because they do not
+ * identify the option. */
 static bool read_source(const struct model *model, const char **record, struct change *change)
 {
     const struct fix_table *table = fix_of(model)->table;
@@ -197,7 +202,8 @@ static bool read_source(const struct model *model, const char **record, struct c
     return source >= 0 && table->sources[source] && append_source(table, (unsigned)source, change);
 }
 
-/* A row is dropped if any of its options is gone, because the rest would be a different fix. */
+/* A row is dropped if any of its options no longer exists, because the rest would be a different
+ * fix. */
 static void restore_record(const struct model *model, const char *record)
 {
     struct change change = {0};

@@ -9,8 +9,7 @@
 #include "lab/session/language/script.h"
 #include "lab/session/runner/runner.h"
 
-/* Appends the commands of a line in their canonical spelling, so that equal changes compare equal.
- */
+/* Appends the commands of a line in canonical form, so that equivalent changes compare equal. */
 static void append_commands(char **joined, const char *line)
 {
     char written[COMMAND_BYTES], canonical[COMMAND_BYTES];
@@ -50,7 +49,7 @@ int change_option(const struct change *change)
 
 /* --- Columns ---------------------------------------------------------------------------------- */
 
-/* `goal` is NULL for a price, which is left out if another column already shows its metric. */
+/* `goal` is NULL for a cost column, which is omitted if another column already shows its metric. */
 static void add_column(struct fix_table *table, uint32_t block, const struct metric_name *metric,
                        const struct lesson_goal *goal)
 {

@@ -1,9 +1,9 @@
 /*
  * The comparison table of the Fix step, without any drawing.
  *
- * Each row is a trial: the lesson's scenario, run from 0 s in a session of its own with the row's
- * commands.  The columns are the lesson's goals and prices.  The table copies what it needs from
- * the lesson, so it holds no pointers into it.
+ * Each row is a trial: the lesson's scenario, run from 0 s in its own session with the row's
+ * commands. The columns are the lesson's goals and costs (its `price` lines). The table copies what
+ * it needs from the lesson, so it holds no pointers into the lesson.
  */
 #ifndef LAB_SCREENS_LESSON_FIX_TABLE_H
 #define LAB_SCREENS_LESSON_FIX_TABLE_H
@@ -32,22 +32,23 @@ struct change {
 };
 
 struct fix_column {
-    uint32_t block; /* The index of its goal or price among the blocks of Vary. */
+    uint32_t block; /* The index of its goal or cost among the blocks of Vary. */
     struct metric_name metric;
-    char *condition;  /* As it is written; NULL for a price. */
-    struct goal goal; /* The parts of the condition. */
+    char *condition;  /* The goal's source text, or NULL for a cost. */
+    struct goal goal; /* The parsed condition. */
 };
 
 struct measurement {
     enum {
         MEASURED_NOTHING,
         MEASURED,
-        MEASURED_AT_LEAST, /* It is a downtime that had not ended when the run did. */
-        MEASURED_LATER     /* It is a loss, and the store that could tell is down. */
+        MEASURED_AT_LEAST, /* A downtime that was still going on when the run ended. */
+        MEASURED_LATER     /* Data loss is unknown, because the data store is still down. */
     } state;
     bool met;
-    struct value value;        /* Of the variant that is furthest from the goal. */
-    uint8_t variants, failing; /* One bit for each variant that the goal applies to, or fails in. */
+    struct value value; /* The value in the variant that is furthest from the goal. */
+    /* Bit masks of the variants that the goal applies to, and of those in which it fails. */
+    uint8_t variants, failing;
 };
 
 enum trial_state {
@@ -62,21 +63,23 @@ enum trial_state {
 struct trial {
     struct change change;
     enum trial_state state;
-    enum trial_state saved_as; /* How an own fix was last stored: as queued, or as passed. */
+    /* The state in which the learner's fix was last saved: queued or passed. */
+    enum trial_state saved_as;
     uint64_t now_ns;
     bool plays;         /* The run is paced, so that the learner sees the fault in the picture. */
-    uint64_t played_ns; /* The wall time for which it has played. */
+    uint64_t played_ns; /* The wall-clock time for which the run has played. */
     struct measurement measurements[FIX_MAX_COLUMNS];
     struct recording recordings[VARIANTS_MAX];
     uint32_t variant_count;
-    uint32_t shown;     /* The first variant that misses a goal, or else the worst one. */
-    struct error error; /* Why it was refused or its scenario broke; `id` is NULL otherwise. */
-    bool still_down;    /* A store never came back, so its losses are unknown. */
-    bool searching;     /* The run is over, and each component is being removed in turn. */
+    uint32_t shown; /* The first variant that misses a goal, or else the worst one. */
+    /* Why the change was rejected or its scenario failed. Otherwise, `id` is NULL. */
+    struct error error;
+    bool still_down; /* A data store never came back, so its data loss is unknown. */
+    bool searching;  /* The run is over, and each component is being removed in turn. */
     uint32_t searched, search_total;
     char spofs[256];
     struct value places[FIX_MAX_PLACES];
-    uint32_t known_places; /* One bit for each. */
+    uint32_t known_places; /* One bit for each entry of `places` that has a value. */
 };
 
 struct fix_table {
@@ -91,9 +94,9 @@ struct fix_table {
      * each variant, and the other rows wait for it. */
     uint64_t moment_ns;
     uint64_t fault_ns;      /* When the scenario's first fault happens, or 0. */
-    bool ends_on_condition; /* A `run until` ends it, so a downtime is meant up to then. */
+    bool ends_on_condition; /* The run ends with `run until`, so downtime counts only up to then. */
     unsigned records;       /* What the picture needs, such as RECORDS_WIRE. */
-    char places[FIX_MAX_PLACES][FIX_NAME_BYTES]; /* The {places} of `why` and `miss` lines. */
+    char places[FIX_MAX_PLACES][FIX_NAME_BYTES]; /* The {placeholders} in `why` and `miss` lines. */
     uint32_t place_count;
     /* "No change" comes first, then option i at index i, then the added rows. */
     struct trial trials[1 + FIX_MAX_OPTIONS + FIX_MAX_ADDED];
@@ -106,12 +109,13 @@ struct fix_table {
 /* `fault` may be "".  No row is queued yet. */
 struct fix_table *table_open(const struct lesson *lesson, const char *fault);
 void table_close(struct fix_table *table);
-/* Defines SOURCE_STORED or SOURCE_SOLUTION, and returns the change that has these commands: a set
- * of options if there is one, or else that source. */
+/* Defines the commands of SOURCE_STORED or SOURCE_SOLUTION. Returns the set of options that has
+ * exactly these commands if there is one, or else a change with that source. */
 struct change table_define(struct fix_table *table, unsigned source, const char *commands);
 struct change table_solution(struct fix_table *table, const struct lesson_text *text);
-/* Returns the index of the row with this change, which is added if it is new.  In a full table it
- * replaces the oldest added row, but while a row is running the result is -1. */
+/* Returns the index of the row with this change, adding the row if it is new. If the table is
+ * full, the new row replaces the oldest added row, or the function returns -1 while any row is
+ * running. */
 int fix_table_row(struct fix_table *table, const struct change *change);
 /* Removes the added rows that use this source.  No row may be running. */
 void table_drop_rows(struct fix_table *table, unsigned source);
@@ -139,7 +143,8 @@ void table_pass_time(struct fix_table *table, uint64_t elapsed_ns);
 /* Does a few milliseconds of work, and returns false if no row can advance now. */
 bool table_work(struct fix_table *table);
 bool table_is_busy(const struct fix_table *table);
-/* Returns false if a command of the change would be refused, and copies that command. */
+/* Returns false if a command of the change would be rejected, and copies that command to
+ * `command`. */
 bool table_accepts(const struct fix_table *table, const struct change *change, struct error *error,
                    struct text command);
 /* Returns the scenario at 0 s with the change applied, or NULL.  The caller closes it. */
@@ -151,11 +156,11 @@ uint32_t table_shown_variant(const struct fix_table *table, const struct trial *
 
 /* --- Measuring (measure.c) -------------------------------------------------------------------- */
 
-/* Takes the time and the variants of a session that is built or running, and makes it track the
- * peaks that the columns need. */
+/* Copies the time and the variant names from a session that is built or running, and makes the
+ * session track the peaks that the columns need. */
 void trial_follow(struct trial *trial, const struct fix_table *table, struct session *session);
-/* Returns false if waiting for a dead store would only add to a downtime that has already failed
- * its goal, so that the cell would disagree with the picture. */
+/* Returns false if waiting for a dead data store would only lengthen a downtime that has already
+ * failed its goal, which would make the cell disagree with the picture. */
 bool table_needs_recovery(const struct fix_table *table, struct session *session);
 /* Measures a session that has ended, and sets the state to passed or failed. */
 void trial_judge(struct trial *trial, const struct fix_table *table, struct session *session);

@@ -1,4 +1,4 @@
-/* The task of the Fix step: its goal sentence, and the facts and hints behind `h`. */
+/* Formats the task of the Fix step: its goal sentence, and the facts and hints that `h` shows. */
 #include <string.h>
 
 #include "lab/screens/lesson/fix/fix.h"

@@ -1,4 +1,4 @@
-/* The short texts of the Fix table: values, headings, limits and labels. */
+/* Formats the short texts of the Fix table: values, headings, limits and labels. */
 #include <string.h>
 
 #include "lab/screens/lesson/fix/fix.h"

@@ -8,10 +8,11 @@
 #include "lab/output/report/spof.h"
 #include "lab/screens/lesson/fix/table.h"
 
-#define WORKERS          4
-#define PLAY_NS          (3 * SECOND_NS)  /* The wall time in which a row plays its fault. */
-#define LEAD_IN_NS       SECOND_NS        /* It starts to play this long before the fault. */
-#define RECOVERY_NS      (10 * SECOND_NS) /* How long a store may take to come back afterwards. */
+#define WORKERS    4
+#define PLAY_NS    (3 * SECOND_NS) /* The wall-clock time over which a row plays its fault. */
+#define LEAD_IN_NS SECOND_NS       /* Playback starts this long before the fault. */
+/* How long a data store may take to come back after the script ends. */
+#define RECOVERY_NS      (10 * SECOND_NS)
 #define RECOVERY_STEP_NS (10 * MS_NS)
 
 struct worker {
@@ -183,8 +184,8 @@ static bool has_stopped(const struct session *session)
     return session_state(session) == SESSION_FAILED || session_state(session) == SESSION_OVER;
 }
 
-/* Advances towards the next frame of a row that plays, or towards the author's worst moment.
- * Returns false if the script has no such stop left. */
+/* Advances toward the next frame of a playing row, or toward the worst moment that the author
+ * set. Returns false if the script has no such stop left. */
 static bool run_to_stop(struct worker *worker, uint64_t max_events)
 {
     const struct fix_table *table = worker->table;
@@ -224,7 +225,8 @@ static bool run_script(struct worker *worker, uint64_t max_events)
     return true;
 }
 
-/* A change can slow a restart down, and losses are known only when the store answers again. */
+/* A change can slow down a restart, and data loss is known only when the data store responds
+ * again. Returns true when there is nothing more to wait for. */
 static bool await_recovery(struct worker *worker, uint64_t max_events)
 {
     struct session *session = worker->run.session;
@@ -317,7 +319,8 @@ void table_queue(struct fix_table *table, uint32_t row, bool plays)
     trial->plays = plays;
 }
 
-/* The play begins when the row has reached its lead-in, and it never waits for a slow machine. */
+/* Playback begins when the row has reached its lead-in. It follows the wall clock, even if a
+ * slow machine cannot keep up. */
 void table_pass_time(struct fix_table *table, uint64_t elapsed_ns)
 {
     for (uint32_t i = 0; i < table->trial_count; i++) {

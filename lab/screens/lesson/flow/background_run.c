@@ -1,4 +1,4 @@
-/* A run beside the one that is shown.  See background_run.h. */
+/* Runs a hidden session to its end as a long task. See background_run.h. */
 #include "lab/screens/lesson/flow/background_run.h"
 
 #include <stdlib.h>
@@ -11,7 +11,7 @@ struct background_run {
     struct session *session;
     uint64_t end_ns;
     bool searches;
-    struct session_search *search; /* after its end */
+    struct session_search *search; /* The SPOF search, which starts after the run ends. */
     background_run_then *then;
 };
 

@@ -1,16 +1,18 @@
-/* A run beside the one that is shown, gone through to its end as long work. */
+/* Runs a second, hidden session to its end as a long task, beside the session on the screen. */
 #ifndef LAB_SCREENS_LESSON_FLOW_BACKGROUND_RUN_H
 #define LAB_SCREENS_LESSON_FLOW_BACKGROUND_RUN_H
 
 #include "lab/app/model/model.h"
 
-/* Gets the session in the state in which it ended; NULL: there was none, or Esc stopped it. */
+/* Receives the session in its final state, or NULL if there was none or Esc stopped the run. */
 typedef void background_run_then(struct model *model, struct session *session);
 
-/* Takes a session that is built, and closes it after `then`.  `metric`: that will be read; spof.*
- * is searched for, too.  Both may be NULL. */
+/* Takes ownership of a built session, runs it, calls `then` and closes it. `metric` names the
+ * metric that the caller will read; a spof.* metric also starts the search for single points of
+ * failure. `session` and `metric` may be NULL. */
 void background_run_run(struct model *model, struct session *session, const char *metric,
                         background_run_then *then);
-bool background_run_has_ended(const struct session *session); /* and no line failed */
+/* Returns whether the session exists and is neither failed nor over. */
+bool background_run_has_ended(const struct session *session);
 
 #endif

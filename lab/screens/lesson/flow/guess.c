@@ -1,4 +1,7 @@
-/* The questions of a lesson: what they hide, and how guesses are read, submitted and judged. */
+/*
+ * Handles the questions of a lesson: which metrics they hide, and how guesses are parsed, submitted
+ * and judged.
+ */
 #include "lab/screens/lesson/flow/flow.h"
 
 #include <string.h>
@@ -60,7 +63,8 @@ bool flow_open_question(const struct model *model)
 
 /* --- Hiding the answer ------------------------------------------------------------------------ */
 
-/* A later act that plays the same script would have its answer shown by this one. */
+/* Returns whether the question belongs to a later act that plays the same script, so that the
+ * current run would reveal its answer. */
 static bool shares_this_run(const struct model *model, const struct question *question)
 {
     const struct lesson_text *text = flow_text(model);
@@ -90,8 +94,9 @@ static uint64_t preview_end(const struct model *model)
     return (end_ns == TIME_NEVER ? PREVIEW_WITHOUT_EVENT_NS : end_ns) - 1;
 }
 
-/* The facts describe the system after its setup, which the events before the preview's end are.
- * Rates cover a second, and a long wait for the fault is a warm-up too. */
+/* The lesson's facts describe the system after its setup, which consists of the events before
+ * the preview's end. The preview starts one second after them, because rates are measured over a
+ * second. A long wait for the fault also counts as warm-up. */
 uint64_t flow_preview_start(const struct model *model)
 {
     const struct schedule *schedule = &flow_of(model)->schedule;
@@ -187,7 +192,7 @@ bool flow_guess_words(const struct model *model, uint32_t index, const char *wor
     return true;
 }
 
-/* It gives no example, because any number may be the answer to some question. */
+/* The text gives no example, because any number may be the answer to some question. */
 const char *flow_guess_format(const struct model *model, const struct question *question)
 {
     enum language language = model->language;
@@ -289,7 +294,8 @@ const char *flow_verdict_name(enum verdict verdict, enum language language)
     return names[verdict].in[language];
 }
 
-/* A `miss` of a map applies to whoever marked its component, or with `-` to whoever did not. */
+/* In a map question, a `miss` applies if the guess marked its component. With a leading `-`, it
+ * applies if the guess did not. */
 static bool miss_applies(const struct model *model, uint32_t index, int64_t number,
                          const struct belief *miss)
 {

@@ -151,7 +151,7 @@ static void open_lesson(struct model *model, uint64_t index)
     flow_open(model, (uint32_t)index);
 }
 
-/* This is only the way in and the owner of the state. Each step has a screen of its own. */
+/* This screen is only the entry point and the owner of the state. Each step has its own screen. */
 const struct screen lesson_screen = {.name = "lesson",
                                      .bytes = sizeof(struct lessons_state),
                                      .open = open_lesson,

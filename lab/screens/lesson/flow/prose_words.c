@@ -1,4 +1,7 @@
-/* A lesson's prose: numbers of the run filled in, strong words and code kept apart. */
+/*
+ * Formats a lesson's prose: fills its placeholders with numbers from the run, and marks bold text
+ * and code.
+ */
 #include "lab/screens/lesson/flow/prose_words.h"
 
 #include <string.h>
@@ -9,7 +12,7 @@
 
 struct filler {
     const struct model *model;
-    bool live; /* Places get the current values, even if the run has ended. */
+    bool live; /* Placeholders get the current values, even if the run has ended. */
 };
 
 static const struct look *look_of(const struct filler *filler)
@@ -19,7 +22,7 @@ static const struct look *look_of(const struct filler *filler)
     return at_end ? &ended_of(filler->model)->look : &filler->model->look;
 }
 
-/* Returns the world of the metric's variant, or else the one that is looked at. */
+/* Returns the world of the metric's variant, or else the world that is currently shown. */
 static const struct world *world_of(const struct model *model, const struct metric_name *name)
 {
     for (uint32_t i = 0; name->variants[0] && i < session_variants(model->session); i++) {
@@ -30,7 +33,8 @@ static const struct world *world_of(const struct model *model, const struct metr
     return model_world(model);
 }
 
-/* In a sentence: a list has spaces, and Korean writes its seconds out. */
+/* Appends a value as it is written in a sentence: commas in a list are followed by spaces, and
+ * Korean spells out the unit for seconds. */
 static void add_told(struct text *to, const struct model *model, const struct value *value)
 {
     char words[96];
@@ -66,7 +70,7 @@ static const struct code_fact *pictured_fact(const struct model *model,
     return NULL;
 }
 
-/* Fills a place with the measured value of a metric, or with the value of a parameter. */
+/* Fills a placeholder with the measured value of a metric, or with the value of a parameter. */
 static bool fill(void *user, const char *metric, struct text *to)
 {
     const struct filler *filler = user;
@@ -93,7 +97,7 @@ static bool fill(void *user, const char *metric, struct text *to)
     }
     const struct world *world = world_of(model, &name);
     uint32_t id = component_find(world, name.owner);
-    /* A parameter's name may contain dots, so it is all that follows. */
+    /* A parameter's name may contain dots, so the key is everything after the component's name. */
     const char *key = name.path + strlen(name.owner) + 1;
     int row = id ? parameter_find(component_kind(world, id), key) : -1;
     /* A failed lookup searches all metrics for a similar name, which is too slow for a frame. */
@@ -111,7 +115,7 @@ static bool fill(void *user, const char *metric, struct text *to)
     value = (struct value){.unit = parameter->unit,
                            .number = (int64_t)parameter_get(world, id, (unsigned)row)};
     if (parameter->unit == UNIT_DURATION || parameter->unit == UNIT_SIZE)
-        add_told(to, model, &value); /* 1 s, 4 GB: as prose is written */
+        add_told(to, model, &value); /* Prose uses the forms "1 s" and "4 GB". */
     else
         parameter_add(to, world, parameter, (uint64_t)value.number);
     return true;
@@ -125,7 +129,8 @@ void prose_format_with(struct text *to, const char *words, lesson_fill *fill_pla
     bool in_code = false;
     text_add(to, "");
     lesson_prose(to, words, fill_place, user);
-    /* A backtick is text if it has no partner, or is inside code that the parser has marked. */
+    /* A backtick is literal text if it is unpaired, or is inside code that the parser has
+     * marked. */
     for (char *at = to->at + start; at < to->at + to->used; at++) {
         if (*at == '\x03' || *at == '\x04') {
             in_code = *at == '\x03';

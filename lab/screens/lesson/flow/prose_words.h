@@ -1,6 +1,4 @@
-/*
- * A lesson's prose, with the numbers of the run filled in.
- */
+/* Formats a lesson's prose, filling its placeholders with the numbers from the run. */
 #ifndef LAB_SCREENS_LESSON_FLOW_PROSE_WORDS_H
 #define LAB_SCREENS_LESSON_FLOW_PROSE_WORDS_H
 
@@ -9,14 +7,15 @@
 
 #define PROSE_BYTES 4096
 
-/* Appends prose with its marks, for the widgets. After the watched run has ended, {places} get
- * the values at its end, except in prose_format_live(). */
+/* Appends prose with style marks, for the widgets. After the watched run has ended,
+ * {placeholders} get the values at its end, except in prose_format_live(). */
 void prose_format(struct text *to, const struct model *model, const char *words);
 void prose_format_live(struct text *to, const struct model *model, const char *words);
-/* The same with the caller's own values for the places. */
+/* Like prose_format(), but the caller supplies the values of the placeholders. */
 void prose_format_with(struct text *to, const char *words, lesson_fill *fill_place, void *user);
-/* Appends the text of a `miss`, with its marks, as a sentence that addresses the reader. */
+/* Appends the text of a `miss`, with style marks, as a sentence that addresses the reader. */
 void prose_add_miss(struct text *to, const struct model *model, const char *miss);
-void prose_add(struct text *to, const struct model *model, const char *words); /* Without marks. */
+/* Appends prose without style marks. */
+void prose_add(struct text *to, const struct model *model, const char *words);
 
 #endif

@@ -9,7 +9,7 @@
 #include "lab/session/language/script.h"
 
 #define SEED_COUNT 100000u
-#define FIRST_SEED 1001u /* Lessons use the seeds below it. */
+#define FIRST_SEED 1001u /* Lessons use the seeds below this value. */
 #define DAY_MS     UINT64_C(86400000)
 
 static uint64_t wall_ms(const struct model *model)
@@ -38,7 +38,8 @@ bool lesson_review_open(struct model *model, uint32_t lesson_index)
     return flow_active(model);
 }
 
-/* Replaces the script's `seed` line, or puts one before it. */
+/* Returns a copy of the script with its `seed` line replaced, or with one prepended if it has
+ * none. */
 static char *with_seed(const char *script, uint64_t seed)
 {
     size_t bytes = strlen(script) + 32;

@@ -1,4 +1,4 @@
-/* Follows a lesson's script to its end on behalf of the clock, for Watch and for Fix. */
+/* Runs a lesson's script to its end as the clock advances, for the Watch and Fix steps. */
 #include "lab/screens/lesson/flow/run.h"
 
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "lab/app/clock/slow.h"
 #include "lab/course/lesson/run.h"
 
-/* A script without `run` ends so long after its fault. */
+/* A script without `run` ends this long after its fault. */
 #define GRACE_NS (10 * SECOND_NS)
 
 void flow_rewind(struct model *model)
@@ -60,9 +60,9 @@ bool flow_redo(struct model *model, const char *line, struct error *error)
     return done;
 }
 
-/* --- What the clock asks ---------------------------------------------------------------------- */
+/* --- Callbacks for the clock ------------------------------------------------------------------ */
 
-/* The clock goes in small steps only while the exact end of a run is still to be found. */
+/* The clock advances in small steps only while the exact end of a run is still unknown. */
 enum guided_run run_state(const struct model *model)
 {
     const struct script *script = &flow_of(model)->script;

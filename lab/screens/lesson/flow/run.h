@@ -1,4 +1,7 @@
-/* The parts of run.c that only the flow itself uses. The members of struct guide describe them. */
+/*
+ * Declares the functions of run.c that only the flow uses. They are documented as members of struct
+ * guide.
+ */
 #ifndef LAB_SCREENS_LESSON_FLOW_RUN_H
 #define LAB_SCREENS_LESSON_FLOW_RUN_H
 

@@ -37,7 +37,7 @@ unsigned flow_suggestions(const struct flow *flow, enum language language, enum 
     return count;
 }
 
-/* Returns whether the components that a command names exist in the open system. */
+/* Returns whether the command names at least one component of the open system. */
 static bool applies_here(const struct model *model, const char *line)
 {
     struct command command;

@@ -1,4 +1,4 @@
-/* The acts of a lesson: which part of each step is shown, and whose script is open. */
+/* Tracks the acts of a lesson: which part of each step is shown, and which script is open. */
 #include "lab/screens/lesson/flow/flow.h"
 
 #include <stdlib.h>

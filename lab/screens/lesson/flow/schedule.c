@@ -1,4 +1,4 @@
-/* The events that a lesson's script schedules, and their default names. */
+/* Reads the events that a lesson's script schedules, and formats their default labels. */
 #include "lab/screens/lesson/flow/schedule.h"
 
 #include <string.h>
@@ -15,7 +15,8 @@ static const char *verb_name_of(const struct scheduled_event *event)
     return promotes ? "promote" : event->verb;
 }
 
-/* The words of a fault would misname the command that ends it, such as `burn app-1 0%`. */
+/* Returns the event's labels, or NULL. A command that ends a fault, such as `burn app-1 0%`,
+ * must not get the labels of that fault. */
 static const struct verb_words *words_of(const struct scheduled_event *event)
 {
     const struct verb *verb = verb_find(event->verb);
@@ -100,7 +101,8 @@ static void insert_event(struct schedule *schedule, const struct scheduled_event
     *slot = *event;
 }
 
-/* The end of a `run until` is often the answer, so the plan only leaves some room for it. */
+/* The end of a `run until` is often the answer to a question, so the planned length only leaves
+ * some room for it. */
 static uint64_t planned_length(struct schedule *schedule, const char *script)
 {
     uint64_t total_ns = 0;

@@ -1,4 +1,4 @@
-/* The events that a lesson's script schedules, and their default names. */
+/* Lists the events that a lesson's script schedules, and gives them default labels. */
 #ifndef LAB_SCREENS_LESSON_FLOW_SCHEDULE_H
 #define LAB_SCREENS_LESSON_FLOW_SCHEDULE_H
 
@@ -33,13 +33,14 @@ void schedule_read(struct schedule *schedule, struct session *session,
 struct scheduled_event event_of_command(const struct command *command, uint64_t time_ns);
 
 enum event_kind event_kind(const struct scheduled_event *event);
-/* These append "Power cut" and "redis-1 lost power". */
+/* Append the event's label ("Power cut") and its description in the past tense ("redis-1 lost
+ * power"). */
 void event_label_add(struct text *to, const struct scheduled_event *event, enum language language);
 void event_past_add(struct text *to, const struct scheduled_event *event, enum language language);
 const char *event_button(const struct scheduled_event *event, enum language language);
 
-/* Finds the period in which a fault lasts around the time `fault_ns`. Returns false if no fault
- * has happened by then. The end is TIME_NEVER if nothing recovers from it. */
+/* Finds the period of the fault that is in effect at `fault_ns`. Returns false if no fault has
+ * happened by then. The end is TIME_NEVER if the script has no recovery from the fault. */
 bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_t *start_ns,
                      uint64_t *end_ns);
 

@@ -21,7 +21,7 @@ static bool go_to_stop_with_term(struct model *model, const char *term, enum lan
     return false;
 }
 
-/* Why would give its question's answer away, so the question comes first. */
+/* The Why step would reveal the answer to its question, so the question comes first. */
 static bool go_to_question_with_term(struct model *model, const char *term, enum language language)
 {
     const struct lesson_text *text = &flow_of(model)->lesson->text[language];

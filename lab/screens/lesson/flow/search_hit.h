@@ -1,9 +1,10 @@
-/* The way into a lesson from the search results. */
+/* Declares the screen that opens a lesson from the search results. */
 #ifndef LAB_SCREENS_LESSON_FLOW_SEARCH_HIT_H
 #define LAB_SCREENS_LESSON_FLOW_SEARCH_HIT_H
 
 #include "lab/app/model/screens.h"
 
-extern const struct screen lesson_hit_screen; /* Its `open` takes the lesson's index on home. */
+/* Its `open` takes the lesson's index in the home list. */
+extern const struct screen lesson_hit_screen;
 
 #endif

@@ -58,7 +58,7 @@ static const char *label_of(const struct model *model, const char *name)
     return NULL;
 }
 
-/* Whether the facts, the question or one of its choices mentions the name of a case. */
+/* Returns whether the facts, the question or one of its choices mentions the name of a case. */
 static bool mentions(const struct model *model, const struct question *question, const char *name)
 {
     enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_PREDICT;

@@ -1,4 +1,7 @@
-/* The state of the open lesson or review. Fix, Why and meetings keep their own. */
+/*
+ * The state of the open lesson or review. The Fix step, the Why step and meetings keep their own
+ * state.
+ */
 #ifndef LAB_SCREENS_LESSON_FLOW_STATE_H
 #define LAB_SCREENS_LESSON_FLOW_STATE_H
 
@@ -26,7 +29,7 @@ struct guess {
 
 struct page_header;
 
-/* How a meeting takes part in the flow. Every member may be NULL. */
+/* The hooks through which a meeting takes part in the flow. Every member may be NULL. */
 struct flow_group {
     void (*joined)(struct model *model); /* Sets flow.people, flow.names and flow.act. */
     /* Loads this meeting's attempt into flow.attempt, and returns false if it is a new one.
@@ -38,7 +41,7 @@ struct flow_group {
     void (*run_ended)(struct model *model); /* The clock is still at the end of the run. */
     void (*after_why)(struct model *model); /* Replaces the step after Why. */
     void (*header)(const struct model *model, struct page_header *header);
-    const char *next_label[LANGUAGES]; /* The button that leads on from Why. */
+    const char *next_label[LANGUAGES]; /* The label of the button that continues from Why. */
 };
 
 struct run_hooks {
@@ -62,13 +65,13 @@ struct flow {
     struct lesson *lesson; /* Owned by the home list. NULL if no lesson is open. */
     enum flow_mode mode;
     const struct flow_group *group; /* NULL outside a meeting. */
-    bool plain;                     /* --plain leads: no preview, and runs stay at their end. */
+    bool plain; /* In --plain mode there is no preview, and runs stay at their end. */
     enum lesson_step step, furthest;
     enum lesson_step resumed;     /* The step of the stored attempt; STEP_BRIEF for a new one. */
-    bool completed;               /* At work was reached, so the attempt is closed. */
-    bool is_past_tradeoffs;       /* At work has gone on from its trade-off table. */
-    char try_command[LINE_BYTES]; /* In --plain, the command that has left Explore for Try. */
-    bool explore_is_broken;       /* Its experiment cannot be read, so it starts at Guess. */
+    bool completed;               /* The At work step was reached, so the attempt is closed. */
+    bool is_past_tradeoffs;       /* The At work step has moved past its trade-off table. */
+    char try_command[LINE_BYTES]; /* In --plain, the command that switched from Explore to Try. */
+    bool explore_is_broken; /* The experiment cannot be read, so the lesson starts at Guess. */
     uint32_t act;
     uint32_t played; /* One bit for each act that a meeting has played already. */
 
@@ -81,7 +84,7 @@ struct flow {
     char fault[LINE_BYTES]; /* The command to inject at fault_ns; "" if the script has it. */
     struct script script;
 
-    uint32_t question; /* The one that is being asked. */
+    uint32_t question; /* The index of the question that is being asked. */
     uint32_t person, people;
     char names[PEOPLE_MAX][SAVED_NAME_BYTES];
     struct guess guesses[QUESTIONS_MAX][PEOPLE_MAX];
@@ -95,7 +98,7 @@ struct flow {
     bool ended; /* This act's run has reached its end, at end_ns. */
     uint64_t end_ns, worst_ns;
     bool then_why;  /* Why opens as soon as the run has ended. */
-    bool then_play; /* The clock goes on when a seek has arrived. */
+    bool then_play; /* The clock resumes when the current seek is complete. */
     struct value counted[QUESTIONS_MAX];
     bool counted_known[QUESTIONS_MAX];
     int64_t scales[QUESTIONS_MAX]; /* For questions without `scale=`; 0 until it is known. */
@@ -104,13 +107,13 @@ struct flow {
         uint32_t index; /* In lesson_text.reviews. */
         uint64_t seed;
         bool saved;
-        uint32_t days; /* Until the next review; 0 if there is none. */
+        uint32_t days; /* The days until the next review, or 0 if there is none. */
     } review;
 
     /* Fix keeps its commands here, because they are stored with the attempt (save_step). */
     char changes[CHANGES_MAX][LINE_BYTES];
     uint32_t change_count;
-    struct saved_attempt attempt; /* As it was last stored. */
+    struct saved_attempt attempt; /* The attempt as it was last stored. */
 };
 
 struct named_figure {
@@ -128,10 +131,12 @@ struct whole {
 struct ended {
     struct look look;
     struct whole wholes[QUESTIONS_MAX];
-    struct named_figure named[NAMED_MAX]; /* The {places} that the snapshot does not have. */
+    /* Values for the {placeholders} that the snapshot does not have. */
+    struct named_figure named[NAMED_MAX];
     uint32_t named_count;
     struct collision_view collisions;
-    struct collision_view explained;  /* It stays at the pair that the callouts describe. */
+    /* This view stays at the pair of requests that the callouts describe. */
+    struct collision_view explained;
     char life[LANGUAGES][LIFE_BYTES]; /* A short trace of one lost write; "" if none was lost. */
 };
 

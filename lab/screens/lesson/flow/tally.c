@@ -1,4 +1,7 @@
-/* The large number that runs towards the guesses. By default it is the answer's metric. */
+/*
+ * Computes the large counter that runs toward the guesses during Watch. By default, it shows the
+ * answer's metric.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/picture.h"

@@ -1,4 +1,7 @@
-/* Watch: the act's run, its answers, its worst moment, and moving the clock within it. */
+/*
+ * Implements the Watch step: runs the act, measures its answers, finds its worst moment, and moves
+ * the clock within the run.
+ */
 #include "lab/screens/lesson/flow/flow.h"
 
 #include <string.h>
@@ -229,7 +232,7 @@ void flow_seek(struct model *model, uint64_t time_ns)
     }
 }
 
-/* After the slow part it hurries on, so that the result is back within a few seconds. */
+/* Playback speeds up after the slow part, so that the result reappears within a few seconds. */
 void flow_replay_fault(struct model *model)
 {
     const struct flow *flow = flow_of(model);

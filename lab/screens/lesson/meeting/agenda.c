@@ -1,4 +1,4 @@
-/* Planning a meeting: who takes part, and which lessons they play. */
+/* Plans a meeting: its participants and the lessons that they play. */
 #include "lab/screens/lesson/meeting/agenda.h"
 
 #include <string.h>
@@ -354,7 +354,8 @@ static const struct action keys[] = {{.also = planning_keys, .here = is_planning
 
 static const struct action offers[] = {
     {"g", IN_HELP, {"Study group", "스터디 모임"}, .call = open_agenda, .on = SHOWS_LESSONS},
-    /* The released key `n` still works, except where it partitions the network. */
+    /* Earlier releases used `n`, so it still works, except on screens where it partitions the
+     * network. */
     {"N",
      IF_ROOM,
      {"take a note", "메모"},
@@ -377,7 +378,7 @@ static const struct action offers[] = {
      .on = SHOWS_WORK,
      .group = KEYS_MEETING,
      .here = meeting_can_end_early},
-    /* This key was released too. It is not listed, because a browser keeps it for itself. */
+    /* Earlier releases used this key too. It is not listed, because browsers reserve it. */
     {"Ctrl-N", UNLISTED, .call = note_open, .on = SHOWS_WORK, .here = meeting_is_unfinished},
     {"y",
      IN_HELP,

@@ -12,7 +12,7 @@ extern const struct screen names_field, question_field, act_picker, chapter_pick
 uint32_t agenda_position(const struct agenda *agenda, const char *id);
 /* Adds a lesson with its default act. The plan must have room for it. */
 void agenda_append(struct agenda *plan, const struct lesson *lesson);
-/* Puts the selected lesson on the plan with this act, or says why it cannot. */
+/* Puts the selected lesson on the plan with this act, or shows a message if the plan is full. */
 void agenda_plan_selected(struct model *model, uint32_t act);
 /* Returns the act that the meeting asks of a lesson, or would ask if the lesson were added. */
 uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson);
@@ -22,7 +22,8 @@ uint32_t agenda_proposal(const struct model *model, const struct chapter *chapte
                          uint32_t lessons[USUAL_LESSONS]);
 /* Replaces the planned lessons with the proposal for this index into book.chapters. */
 void agenda_plan_chapter(struct model *model, uint32_t chapter);
-bool agenda_has_summary(const struct model *model); /* Of the last meeting. */
+/* Returns whether the last meeting has a summary. */
+bool agenda_has_summary(const struct model *model);
 void scenario_picker_draw(const struct model *model, struct canvas *canvas);
 void chapter_picker_draw(const struct model *model, struct canvas *canvas);
 void agenda_draw(const struct model *model, struct canvas *canvas);

@@ -1,4 +1,4 @@
-/* Draws the card with the people and the agenda, above home's list of lessons. */
+/* Draws the card with the participants and the agenda, above the home screen's list of lessons. */
 #include "lab/screens/lesson/meeting/agenda.h"
 
 #include <stdio.h>
@@ -15,7 +15,7 @@ static const struct agenda *shown_agenda(const struct model *model)
     return meeting->started_ms ? &meeting->agenda : &meeting->plan;
 }
 
-/* Takes two rows. */
+/* The list of names takes two rows. */
 static void draw_people(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct agenda *agenda = shown_agenda(model);
@@ -81,7 +81,7 @@ static const char *headline_of(const struct model *model, const struct lesson *l
     return to[0] && !text.cut ? to : NULL;
 }
 
-/* Takes a row for each lesson, and on a large screen a second one for its question. */
+/* Each lesson takes one row, and on a large screen a second row for its question. */
 static void draw_lessons(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct agenda *agenda = shown_agenda(model);
@@ -146,7 +146,8 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
     ui_button(canvas, row, ui_button(canvas, row, column, &go) + 2, &other);
 }
 
-/* A phone has a row for it above the buttons, and other screens use the card's lower border. */
+/* A phone shows this key in a row above the buttons, and other screens in the card's lower
+ * border. */
 static void draw_chapter_key(const struct model *model, struct canvas *canvas, struct rect inside)
 {
     int row = inside.row + inside.rows - (canvas->phone ? 3 : 0);

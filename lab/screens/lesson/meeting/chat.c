@@ -21,7 +21,7 @@ static void explain_paste(struct model *model)
                   "채팅창의 마지막 몇 줄을 복사한 뒤 여기서 Ctrl-V(Cmd-V)를 누르세요."));
 }
 
-/* A paste is not a key. This row puts it on the key line, and answers a click there. */
+/* A paste is not a key event. This entry lists it on the key line and handles a click there. */
 const struct action paste_keys[] = {
     {"Ctrl-V", ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = explain_paste}, {0}};
 
@@ -127,7 +127,8 @@ static enum chat_match find_guess(const struct model *model, struct chat_said *s
     bool revises = rounds_in_second(model) && said->person >= 0;
     const char *rest = said->text;
     char text[FIELD_BYTES + CHAT_TEXT_BYTES + 2];
-    if (result_line_next(&rest, &(struct result_line){0})) /* It was refused, and then picked. */
+    /* This result line was rejected, and the user then picked it manually. */
+    if (result_line_next(&rest, &(struct result_line){0}))
         return CHAT_NO_MATCH;
     if (rounds_in_second(model) && chat_keeps_guess(said->text)) {
         if (revises)
@@ -203,7 +204,7 @@ static bool read_takeaway(const struct model *model, struct chat_said *said)
     return true;
 }
 
-/* A later message never silently replaces a sentence, unless it says so. */
+/* A later message is appended to the sentence, unless it is worded as a correction. */
 static bool continues_takeaway(const struct model *model, const char *text)
 {
     (void)model;
@@ -231,7 +232,7 @@ const struct chat_reader takeaways_reader = {
     .heading = {{"", ""}},
     .button = {{"Use these takeaways", "한 줄 정리 가져오기"}}};
 
-/* --- Names: everybody who wrote anything takes part ------------------------------------------- */
+/* --- Names: everyone who wrote a message is a participant ------------------------------------- */
 
 static bool read_name(const struct model *model, struct chat_said *said)
 {

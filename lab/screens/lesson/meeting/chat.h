@@ -1,4 +1,4 @@
-/* What a meeting reads from a pasted chat. */
+/* Declares the readers with which a meeting parses a pasted chat. */
 #ifndef LAB_SCREENS_LESSON_MEETING_CHAT_H
 #define LAB_SCREENS_LESSON_MEETING_CHAT_H
 
@@ -16,7 +16,8 @@ bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct
 
 /* Shows the first takeaway that is still missing, if any (takeaway.c). */
 void takeaways_pasted(struct model *model);
-void takeaway_keep_draft(struct model *model);   /* Stores the open field if it has changed. */
-void discussion_keep_draft(struct model *model); /* Likewise (discussion_screen.c). */
+void takeaway_keep_draft(struct model *model); /* Stores the open field if it has changed. */
+/* Does the same for a discussion (discussion_screen.c). */
+void discussion_keep_draft(struct model *model);
 
 #endif

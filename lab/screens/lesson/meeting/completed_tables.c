@@ -1,4 +1,4 @@
-/* Notes each table that Explore completes during a meeting. */
+/* Records each table that Explore completes during a meeting. */
 #include <assert.h>
 #include <string.h>
 
@@ -49,7 +49,8 @@ void meeting_record_comparison(struct model *model)
     if (!meeting_is_on(model) || !explore_is_shown(model) ||
         explore_get_state(model)->host->is_after_questions)
         return;
-    /* The trade-off table sums the tour up, so only the group's own comparisons are added to it. */
+    /* The trade-off table already summarizes the tour, so only the group's own comparisons are
+     * added to it. */
     if (meeting_of(model)->outlines[flow_lesson_index(model)].has_table &&
         model->screen != &what_if_screen)
         return;

@@ -1,4 +1,4 @@
-/* A topic ends with its trade-off table, which is kept for the summary. */
+/* Shows the trade-off table that ends a meeting's topic, and keeps it for the summary. */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/screens/lesson/meeting/pending_tables.h"

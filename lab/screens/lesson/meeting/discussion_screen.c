@@ -1,4 +1,7 @@
-/* A question that no lesson answers: the group discusses it, and may write its conclusion down. */
+/*
+ * Shows a question that no lesson answers, so that the group can discuss it and write down a
+ * conclusion.
+ */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"

@@ -1,4 +1,4 @@
-/* The Guess screen of a meeting: its keys, and what it tells the group to do. */
+/* Implements the Guess screen of a meeting: its keys and its instructions to the group. */
 #include "lab/screens/lesson/meeting/rounds.h"
 
 #include <stdio.h>

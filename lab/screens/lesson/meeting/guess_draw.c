@@ -12,13 +12,14 @@
 
 struct fields {
     int per_row, columns; /* The columns include the gap to the next field. */
-    int rows;             /* Of one field. */
-    int top;              /* Their first row in the control. */
+    int rows;             /* The height of one field. */
+    int top;              /* The first row of the fields within the card's control. */
     bool names_above;     /* A name inside the field would leave no room for large digits. */
     struct card list; /* Its control is the list of choices above the fields, if there is one. */
 };
 
-/* A choice is shown as its number, and marked components as theirs. */
+/* Returns the text of a person's field. A choice and marked components are shown as their
+ * numbers. */
 static const char *field_text(struct stage *stage, uint32_t person)
 {
     const struct model *model = stage->model;
@@ -107,7 +108,8 @@ static void add_fields(const struct model *model, const struct canvas *canvas, s
     card->user = fields;
 }
 
-/* The instruction takes the row that a question's last sentence would have to itself. */
+/* Moves the question's last sentence onto the previous line if it fits, to free a row for the
+ * instruction. */
 static const char *on_one_line(struct stage *stage, const char *text, int columns)
 {
     const char *newline = ui_width(text) < columns ? strchr(text, '\n') : NULL;

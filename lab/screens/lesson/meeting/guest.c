@@ -1,5 +1,7 @@
-/* A guest gives a name, guesses, and gets a line for the chat. No question is ever submitted to the
- * flow here, so no answer is shown. */
+/*
+ * Implements the guest screens, where a guest enters a name, guesses, and gets a line for the chat.
+ * No question is ever submitted to the flow here, so no answer is shown.
+ */
 #include "lab/screens/lesson/meeting/guest.h"
 
 #include <stdio.h>
@@ -105,7 +107,8 @@ static void make_line(struct model *model)
     else
         text_add(&TEXT(line.cells[2]), rounds_field(model)->text);
     guest->copied = false;
-    /* People read the beginning. The lab looks for the rest, so older versions read it too. */
+    /* The beginning of the line is for human readers. The lab searches for the rest, so older
+     * versions can parse the line too. */
     struct text text = TEXT(guest->line);
     if (flow_question(model)->form == QUESTION_CHOICE)
         text_printf(&text, "(%s) ", line.cells[2]);
@@ -185,7 +188,8 @@ static bool has_line(const struct model *model)
     return guest_of(model)->line[0];
 }
 
-/* Enter copies a new line before it leads on, so that nobody moves on without it. */
+/* Enter copies a new line before it continues, so that the guest cannot move on without the
+ * line. */
 static bool must_copy(const struct model *model)
 {
     return has_line(model) && !guest_of(model)->copied;

@@ -1,4 +1,7 @@
-/* A meeting's link: a guest guesses in their own lab, and sends one line to the chat. */
+/*
+ * Implements the guest's side of a meeting link: the guest guesses in their own lab and sends one
+ * line to the chat.
+ */
 #ifndef LAB_SCREENS_LESSON_MEETING_GUEST_H
 #define LAB_SCREENS_LESSON_MEETING_GUEST_H
 
@@ -12,8 +15,8 @@ bool invited_open(struct model *model, const char *lessons);
 bool invited_address_add(struct text *to, const struct model *model);
 /* Asks the open question in that round, and keeps the guess and the line for the chat. */
 void invited_switch_round(struct model *model, uint32_t round);
-/* Returns to a lesson of the link and a question in it, both from 1, if the guest's name is known.
- */
+/* Returns to a lesson of the link and a question in it, both numbered from 1, if the guest's
+ * name is known. */
 void invited_resume(struct model *model, uint32_t part, uint32_t question, uint32_t round);
 /* Stores what the guest is typing if it has changed. */
 void invited_keep_draft(struct model *model);

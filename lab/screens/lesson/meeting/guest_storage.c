@@ -1,4 +1,4 @@
-/* A guest has no attempt, so the answers are stored as results. See guest_storage.h. */
+/* Stores a guest's answers as results, because a guest has no attempt. See guest_storage.h. */
 #include "lab/screens/lesson/meeting/guest_storage.h"
 
 #include "lab/screens/lesson/meeting/meeting.h"

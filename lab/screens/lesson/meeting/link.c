@@ -1,4 +1,4 @@
-/* The host's side of a meeting's link: it shows the link, and checks the guests' lines. */
+/* Implements the host's side of a meeting link: shows the link and validates the guests' lines. */
 #include "lab/screens/lesson/meeting/chat.h"
 
 #include <stdio.h>
@@ -33,7 +33,8 @@ void meeting_share_link(struct model *model)
                     address);
 }
 
-/* A guest may use the other language, and so its unit: "4만 건". */
+/* A guest may use the other language, so the guess may end in that language's unit, which is
+ * removed. */
 static void copy_guess(const struct model *model, const char *words, struct chat_line *line)
 {
     const struct flow *flow = flow_of(model);
@@ -41,7 +42,8 @@ static void copy_guess(const struct model *model, const char *words, struct chat
     const char *unit = other->questions[flow->question].unit;
     int64_t number;
     size_t bytes = strlen(words);
-    /* The letter cannot be mistaken for a choice whose text is a number. */
+    /* Convert the choice's number to a letter, which cannot be mistaken for a choice whose text
+     * is a number. */
     if (flow_question(model)->form == QUESTION_CHOICE && bytes == 1 && words[0] >= '1' &&
         words[0] <= '9') {
         snprintf(line->text, sizeof line->text, "%c", words[0] - '1' + 'a');

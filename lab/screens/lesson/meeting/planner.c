@@ -1,4 +1,4 @@
-/* Matches questions to lessons, and takes a typed question. See planner.h. */
+/* Matches questions to lessons, and adds a typed question to the plan. See planner.h. */
 #include "lab/screens/lesson/meeting/planner.h"
 
 #include <string.h>

@@ -9,7 +9,7 @@
 struct planner_match {
     uint32_t lesson;             /* Its index in home's list, or PLANNER_NO_LESSON. */
     char answer[ACT_NAME_BYTES]; /* The question of the lesson's experiment that fits, or "". */
-    bool is_not_simulated;       /* It names a subject that the lab knows that it lacks. */
+    bool is_not_simulated; /* The question names a subject that is known not to be simulated. */
 };
 
 /* Finds the lesson that search ranks first, if the question is about it. */

@@ -1,5 +1,7 @@
-/* Turns the questions that are pasted into the planner into its agenda. A paste without questions
- * names the people instead. */
+/*
+ * Turns the questions that are pasted into the planner into its agenda. A paste without questions
+ * is read as the participants' names instead.
+ */
 #include <string.h>
 
 #include "lab/base/paste/questions.h"
@@ -63,7 +65,7 @@ static bool has_pasted_questions(const struct model *model)
     return questions > 1 && questions == chat->count;
 }
 
-/* Whoever asked need not attend, and the "Q1" of "Q1: ..." is nobody. */
+/* The author of a question need not attend, and the "Q1" of "Q1: ..." is not a person. */
 static bool drop_writer_of_question(const struct model *model, struct chat_line *line,
                                     struct text *why)
 {

@@ -44,7 +44,8 @@ static bool fill_measured(void *model, const char *name, struct text *to)
     return true;
 }
 
-/* The notes may be written in either language later, when the measurements are gone. */
+/* Records the recap in both languages, because the notes may be written in either language
+ * later, when the measurements are no longer available. */
 static void take_recaps(struct model *model, struct lesson_record *lesson)
 {
     const enum language shown = model->language;

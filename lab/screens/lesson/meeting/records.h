@@ -1,4 +1,4 @@
-/* What each lesson of a meeting came to, and the summary that shows it. */
+/* Records the results of each lesson in a meeting, for the meeting's summary. */
 #ifndef LAB_SCREENS_LESSON_MEETING_RECORDS_H
 #define LAB_SCREENS_LESSON_MEETING_RECORDS_H
 
@@ -27,13 +27,14 @@ void record_add_value(struct text *to, const struct model *model,
                       const struct question_record *record, int64_t number);
 /* Returns whether the guesses can be judged, which needs the answer and the tolerance. */
 bool record_is_judged(const struct model *model, const struct question_record *record);
-uint32_t record_right(const struct model *model, const struct question_record *record); /* Bits. */
+/* Returns one bit for each person who guessed right. */
+uint32_t record_right(const struct model *model, const struct question_record *record);
 /* Appends "B and C were right". */
 void record_add_verdict(struct text *to, const struct model *model,
                         const struct question_record *record);
 
 /* The following are in summary.c and summary_draw.c. */
-/* Appends a question, which has its `code` and **bold** still as Markdown. */
+/* Appends a question whose `code` and **bold** spans are still written as Markdown. */
 void question_add_styled(struct text *to, const char *words);
 bool summary_leave_replay(struct model *model);
 void summary_draw(const struct model *model, struct canvas *canvas);

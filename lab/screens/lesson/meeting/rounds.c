@@ -1,4 +1,4 @@
-/* The two rounds of a group's guesses. */
+/* Implements the two rounds in which a group enters its guesses. See rounds.h. */
 #include "lab/screens/lesson/meeting/rounds.h"
 
 #include <string.h>
@@ -182,7 +182,7 @@ static bool accept_focused(struct model *model)
     if (!guess->field.used)
         guess->field = first_guess(model, person)->field;
     if (guess->field.used && !rounds_read(model, person, &number))
-        return flow_lock_guess(model, person); /* It fails, and says how to write a guess. */
+        return flow_lock_guess(model, person); /* This call fails and shows the expected format. */
     store_draft(model, person);
     return true;
 }

@@ -10,7 +10,7 @@
 bool rounds_in_second(const struct model *model);
 bool rounds_are_over(const struct model *model); /* The group has come back from Watch. */
 struct guess *rounds_guess(const struct model *model, uint32_t person);
-struct field *rounds_field(struct model *model); /* The focused person's. */
+struct field *rounds_field(struct model *model); /* Returns the field of the focused person. */
 /* Returns false if the person's field is empty or cannot be read as a guess. */
 bool rounds_read(const struct model *model, uint32_t person, int64_t *number);
 /* Returns whether the first guesses are further apart than the question's tolerance. */
@@ -22,11 +22,12 @@ void rounds_open(struct model *model); /* Begins or resumes the current question
 void rounds_type(struct model *model, struct field *field, const struct key *key);
 void rounds_focus(struct model *model, int by);
 void rounds_enter(struct model *model);
-/* Sets a pasted guess, which must be readable. rounds_pasted() follows the last one. */
+/* Sets a pasted guess, which must be valid. Call rounds_pasted() after the last guess. */
 void rounds_paste(struct model *model, uint32_t person, const char *words);
 void rounds_pasted(struct model *model);
 void rounds_keep(struct model *model); /* Stores the focused field before the screen is left. */
-void rounds_keep_draft(struct model *model); /* Stores it as a draft if it has changed. */
+/* Stores the focused field as a draft if it has changed. */
+void rounds_keep_draft(struct model *model);
 
 extern const struct action guess_entry_keys[], field_global_keys[]; /* In guess.c. */
 
@@ -34,6 +35,7 @@ extern const struct action guess_entry_keys[], field_global_keys[]; /* In guess.
  * NULL button is the one that starts the run. */
 void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
                       const char *button);
-bool group_guess_compares(const struct model *model); /* For struct screen: it always does. */
+/* The `compares` callback of struct screen. It always returns true. */
+bool group_guess_compares(const struct model *model);
 
 #endif

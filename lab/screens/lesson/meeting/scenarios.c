@@ -56,7 +56,7 @@ uint32_t act_default(const struct lesson *lesson)
     return act == NO_ACT ? 0 : act;
 }
 
-/* Returns the act that a link of any version meant, or NO_ACT if it is gone. */
+/* Returns the act that a link from any version refers to, or NO_ACT if it no longer exists. */
 static uint32_t find_linked_act(const struct lesson *lesson, const char *name)
 {
     for (size_t i = 0; !name[0] && i < sizeof released_acts / sizeof *released_acts; i++)

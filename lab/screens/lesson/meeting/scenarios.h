@@ -1,4 +1,4 @@
-/* Which act of a lesson a meeting plays, and how links and stored plans name it. */
+/* Selects the act of a lesson that a meeting plays, and names it in links and stored plans. */
 #ifndef LAB_SCREENS_LESSON_MEETING_SCENARIOS_H
 #define LAB_SCREENS_LESSON_MEETING_SCENARIOS_H
 
@@ -8,15 +8,15 @@
 
 /* Returns the act that the lesson proposes with `meeting:`, or else its first one. */
 uint32_t act_default(const struct lesson *lesson);
-/* Returns the act of this name. An empty name stands for the act that version 0.7.0 played, and
- * one that the lesson no longer has for the default. */
+/* Returns the act with this name. An empty name selects the act that version 0.7.0 played. A
+ * name that the lesson no longer has selects the default act. */
 uint32_t act_find(const struct lesson *lesson, const char *name);
 /* Returns a name for act_find(), which is empty if the lesson has only one act. */
 const char *act_name(const struct lesson *lesson, uint32_t act);
 bool act_is_retired(const struct lesson *lesson, const char *name);
 /* Returns the act's first question, or NULL. */
 const struct question *act_first_question(const struct lesson_text *text, uint32_t act);
-/* Returns the last sentence of that question, which is the one that asks. */
+/* Returns the sentence of that question that actually asks it, which is normally the last. */
 const char *act_headline(const struct lesson_text *text, uint32_t act);
 
 /* Appends the lessons from `first` on: "01-plug:restart,03-log". */

@@ -1,4 +1,4 @@
-/* Moves a meeting between the model and the progress file. */
+/* Saves a meeting to the progress file and loads it back. */
 #include "lab/screens/lesson/meeting/storage.h"
 
 #include <stdio.h>
@@ -41,7 +41,8 @@ static struct saved_result make_format_key(uint64_t meeting_ms)
         .topic = "meeting-format", .subject = "steps", .started_ms = meeting_ms, .name = "format"};
 }
 
-/* Stores what the agenda's own record has no room for. The plan has a `meeting_ms` of 0. */
+/* Stores the fields that the agenda's own record has no room for. The plan has a `meeting_ms` of
+ * 0. */
 static void store_details(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
 {
     uint64_t now_ms = wall_ms(model);
@@ -73,7 +74,8 @@ static void load_details(struct model *model, struct agenda *agenda, uint64_t me
     agenda->has_tours = agenda->lesson_count && strcmp(format, SHORT_FORMAT) != 0;
 }
 
-/* Only the start and the end write this record, so a second lab cannot reopen a finished one. */
+/* Only the start and the end of a meeting write this record, so a second lab process cannot
+ * reopen a finished meeting. */
 void store_start(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);

@@ -1,5 +1,7 @@
-/* Writes a meeting to the progress file as it goes on, and reads it back at the next start.
- * Without a progress file these functions do nothing, and the meeting goes on. */
+/*
+ * Writes a meeting to the progress file while it runs, and reads it back at the next start. Without
+ * a progress file these functions do nothing, and the meeting continues.
+ */
 #ifndef LAB_SCREENS_LESSON_MEETING_STORAGE_H
 #define LAB_SCREENS_LESSON_MEETING_STORAGE_H
 
@@ -7,9 +9,11 @@
 
 void store_start(struct model *model);
 void store_agenda(struct model *model);
-void store_plan(struct model *model); /* The next meeting, whose link may have been sent. */
+/* Stores the plan of the next meeting, whose link may already have been sent. */
+void store_plan(struct model *model);
 void store_recaps(struct model *model);
-void store_comparison(struct model *model, uint32_t index); /* Of the current lesson. */
+/* Stores a comparison of the current lesson. */
+void store_comparison(struct model *model, uint32_t index);
 void store_conclusions(struct model *model, uint32_t position, const struct saved_attempt *attempt);
 void store_discussions(struct model *model);
 void store_finish(struct model *model);
@@ -20,8 +24,8 @@ bool store_note(struct model *model, const char *words);
 void store_run(struct model *model);
 /* A stored guess is final, so a guess is a draft while it can still be changed. */
 void store_draft(struct model *model, uint32_t person);
-/* These run while the user types. They leave a failure to the next store to report, because the
- * next key would clear the message. */
+/* These run while the user types. They do not report a failure, because the next key would clear
+ * the message, so the next regular store reports it instead. */
 void store_draft_quietly(struct model *model, uint32_t person);
 void store_takeaway_quietly(struct model *model, uint32_t person);
 
@@ -29,7 +33,8 @@ void load_unfinished(struct model *model);
 /* Loads the last meeting as if it were at its last moment. Returns false if there is none. */
 bool load_finished(struct model *model);
 void load_plan(struct model *model);
-void load_history(struct model *model); /* The last meeting's people, and the lessons played. */
+/* Loads the last meeting's participants and the lessons played so far. */
+void load_history(struct model *model);
 /* Loads this meeting's attempt of the open lesson. Returns false if there is none yet. */
 bool load_attempt(struct model *model);
 /* Finds this meeting's attempt of a lesson. */

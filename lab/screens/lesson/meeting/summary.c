@@ -1,4 +1,4 @@
-/* The keys of a meeting's summary: saving it, copying it, and replaying a question. */
+/* Handles the keys of a meeting's summary: saving it, copying it, and replaying a question. */
 #include "lab/screens/lesson/meeting/records.h"
 
 #include <errno.h>
@@ -106,7 +106,7 @@ static void save(struct model *model)
     }
 }
 
-/* A choice has its number, as on the screen. */
+/* A choice is prefixed with its number, as on the screen. */
 static void add_answer(struct text *to, const struct model *model,
                        const struct question_record *record, int64_t number)
 {
@@ -207,7 +207,8 @@ static void copy(struct model *model)
 
 /* --- Replay: Watch and Why again with the group's guesses. Nothing is stored. ----------------- */
 
-/* A meeting of an older version names no act, but its questions tell which one was played. */
+/* A meeting from an older version names no act, but its questions identify the act that was
+ * played. */
 static void replay_joined(struct model *model)
 {
     const struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];

@@ -66,7 +66,7 @@ static bool draw_bar(const struct model *model, struct canvas *canvas, struct re
     return ui_guess_bar(canvas, area.row, area.column, area.columns, &bar) && !revised;
 }
 
-/* The answer in large digits, and the bar beside or below it. Returns the number of rows. */
+/* Draws the answer in large digits, and the bar beside or below it. Returns the number of rows. */
 static int draw_number(const struct model *model, struct canvas *canvas, struct rect area,
                        const struct question_record *record, const struct question *question,
                        bool *shows_guesses)
@@ -75,7 +75,8 @@ static int draw_number(const struct model *model, struct canvas *canvas, struct 
     const char *label =
         question->label ? question->label : word_unit(model->language, question->unit);
     int column = area.column + ui_digits_width(GROUPED((uint64_t)answer)) + 2;
-    /* Half of a large digit could be misread, so a number at the fold is left out. */
+    /* Half of a large digit could be misread, so a number that is partly scrolled out of view is
+     * omitted. */
     if (area.row >= 0 && area.row + UI_DIGIT_ROWS <= canvas->rows)
         ui_digits(canvas, area.row, area.column, record->style, GROUPED((uint64_t)answer));
     int number_end = ui_max(area.column + NUMBER_COLUMNS, column + 12);
@@ -92,7 +93,8 @@ static int draw_number(const struct model *model, struct canvas *canvas, struct 
     return beside ? 3 : 6;
 }
 
-/* Lists the guesses. A bar has no room for first guesses, and none for close labels. */
+/* Lists the guesses, because the bar cannot show first guesses or labels that are too close
+ * together. */
 static void add_guesses(struct text *to, const struct model *model,
                         const struct question_record *record, const char *separator)
 {

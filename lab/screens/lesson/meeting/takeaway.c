@@ -1,4 +1,4 @@
-/* Takeaway, the last step of a meeting: everybody writes one sentence. */
+/* Implements Takeaway, the last step of a meeting, in which everyone writes one sentence. */
 #include "lab/screens/lesson/meeting/chat.h"
 
 #include <stdio.h>
@@ -14,7 +14,8 @@
 
 static const struct screen takeaway_field;
 
-/* Returns flow.people if nobody from `person` on is missing. */
+/* Returns the first person from `person` on who has no takeaway, or flow.people if there is
+ * none. */
 static uint32_t next_missing(const struct model *model, uint32_t person)
 {
     while (person < flow_of(model)->people && meeting_of(model)->takeaways[person][0])
@@ -22,7 +23,7 @@ static uint32_t next_missing(const struct model *model, uint32_t person)
     return person;
 }
 
-/* A person beyond the last one closes the field. */
+/* Opens the person's field. An index beyond the last person closes the field. */
 static void edit(struct model *model, uint32_t person)
 {
     model->asking = person < flow_of(model)->people ? &takeaway_field : FIELD_NONE;

@@ -1,5 +1,7 @@
-/* After Watch, the host opens Explore with nothing hidden, to settle a "what if". The lesson's run
- * stays as it is meanwhile, because Explore has runs of its own. */
+/*
+ * Lets the host open Explore after Watch, with nothing hidden, to answer a "what if" question. The
+ * lesson's run is not affected, because Explore has its own runs.
+ */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/explore.h"
 #include "lab/screens/lesson/meeting/meeting.h"
@@ -11,7 +13,7 @@ bool meeting_offers_what_if(const struct model *model)
            flow_of(model)->step >= STEP_WATCH && !explore_is_shown(model);
 }
 
-/* It opens where the tour ended, because the group knows that table. */
+/* Explore opens where the tour ended, because the group knows that table. */
 void meeting_open_what_if(struct model *model)
 {
     static const struct explore_host host = {.open_sandbox = flow_open_sandbox};

@@ -1,7 +1,7 @@
 /*
- * Fix in --plain.  The learner edits a list of changes, an empty line runs it as a row of the Fix
- * table, and a second empty line goes on.  The lesson's own system replays that row, so that its
- * events are printed and commands can inspect the result.
+ * Implements the Fix step in --plain. The learner edits a list of changes, an empty line runs it as
+ * a row of the Fix table, and a second empty line continues to the next step. The lesson's own
+ * system replays that row, so that its events are printed and commands can inspect the result.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,7 +15,7 @@
 #include "sim/engine/ascii.h"
 
 #define OPTION_WORD "option"
-#define AT_START    "00:00.0  " /* The prompt echoes a command at 0 s after this. */
+#define AT_START    "00:00.0  " /* The prompt prints this prefix when it echoes a command at 0 s. */
 
 static bool has_run(const struct model *model)
 {
@@ -30,7 +30,7 @@ static void remove_change(struct flow *flow, uint32_t index)
             (--flow->change_count - index) * sizeof *flow->changes);
 }
 
-/* Removes the last typed command or option, or else returns false. */
+/* Removes the last typed command or option. Returns false if there is none. */
 static bool remove_last_change(struct flow *flow)
 {
     for (uint32_t i = flow->change_count; i-- > 0;)
@@ -41,7 +41,7 @@ static bool remove_last_change(struct flow *flow)
     return false;
 }
 
-/* The records of tried rows give way to commands. */
+/* If the list is full, records of tried rows are removed to make room for the command. */
 static bool append_change(struct model *model, const char *command)
 {
     struct flow *flow = flow_of(model);
@@ -76,7 +76,8 @@ static void note_end(struct model *model)
     fix_of(model)->plain_end_ns = session_now(model->session);
 }
 
-/* After a run, a command is a change for the next one, unless it only asks a component. */
+/* After a run, a command becomes a change for the next run, except for an admin command
+ * (`tell`). */
 static void record_change(struct model *model, const char *line)
 {
     if (!session_would_change(line) || (has_run(model) && line_is_command(line, "tell")))
@@ -94,7 +95,8 @@ static void record_change(struct model *model, const char *line)
     save_step(model);
 }
 
-/* Returns to 0 s with all changes applied.  The result has an `id` if one is refused there. */
+/* Returns to 0 s with all changes applied. The returned error has an `id` if a change is
+ * rejected. */
 static struct error restart(struct model *model)
 {
     static const struct run_hooks hooks = {.ended = note_end, .changed = record_change};
@@ -148,7 +150,8 @@ static void print_result(const struct model *model, const struct trial *row)
     }
 }
 
-/* The list of options has lab commands, so the settings that they stand for come before it. */
+/* The list of options shows lab commands, so the real settings that they represent are printed
+ * first. */
 static void print_real_lines(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;

@@ -1,4 +1,7 @@
-/* The Try step, which only --plain has: any command may run, except the fault of a question. */
+/*
+ * Implements the Try step, which only --plain has. Any command may run, except the fault of a
+ * question.
+ */
 #include "lab/screens/lesson/plain/lines.h"
 
 #include <stdio.h>
@@ -10,7 +13,7 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/language/script.h"
 
-/* After a fault of the learner's own, the lesson's fault stays away for this long. */
+/* After the learner injects a fault, the lesson's own fault must not occur for this long. */
 #define OWN_FAULT_NS (10 * SECOND_NS)
 
 /* Typing a question's fault opens this field, which ends plain_commands() and asks the question. */
@@ -115,7 +118,7 @@ static void print_situation(const struct model *model, bool guessing)
         plain_print_goals(model);
 }
 
-/* `b` asks for the situation again, except where it is the letter of a choice. */
+/* `b` prints the situation again, except where it is the letter of a choice. */
 static bool answers_line(struct model *model, const char *line, bool letters)
 {
     bool guessing =

@@ -1,4 +1,7 @@
-/* The user's own values in --plain: offered after an explanation, and read at any later prompt. */
+/*
+ * Lets the user try their own values in --plain. They are offered after an explanation, and
+ * accepted at any later prompt.
+ */
 #include <stdio.h>
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include "lab/screens/lesson/steps/screen.h"
 
 #define BAR_ROWS        3
-#define SIDE_COLUMN     36 /* Whatever stands beside the control begins here at the earliest. */
+#define SIDE_COLUMN     36 /* The leftmost column for anything that is drawn beside the control. */
 #define MIN_BAR_COLUMNS 30
 
 /* Each row is relative to the top of the card, and -1 if that part is left out. */
@@ -62,7 +62,7 @@ static int buttons_width(const struct canvas *canvas, const struct card *card)
     return card->buttons[1].label ? width + 2 + ui_button_width(canvas, &card->buttons[1]) : width;
 }
 
-/* A compact card has no blank rows, and keeps its bar only where that takes no row. */
+/* A compact card has no blank rows, and keeps its bar only if the bar needs no extra row. */
 static struct card_layout lay_out(const struct canvas *canvas, const struct card *card,
                                   bool compact)
 {
@@ -201,7 +201,7 @@ static void draw_page(struct stage *stage, struct canvas *canvas, struct card *c
     draw_tag(canvas, area, card, layout.rows);
 }
 
-/* The header and the buttons stay, and everything between them scrolls. */
+/* The header and the buttons are fixed, and everything between them scrolls. */
 static void draw_phone(struct stage *stage, struct canvas *canvas, struct card *card)
 {
     const struct model *model = stage->model;

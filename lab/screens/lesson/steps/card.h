@@ -37,23 +37,25 @@ struct card {
     struct ui_button buttons[2]; /* A button without a label is left out. */
 };
 
-/* Both leave out a line whose text is NULL or empty. */
+/* Both functions skip a line whose text is NULL or empty. */
 void card_add_line(struct card *card, struct card_line line);
 void card_add_text(struct card *card, const char *text);
-/* Draws the whole screen. Lines that do not fit into the card continue the scrolling caption. */
+/* Draws the whole screen. Lines that do not fit into the card are appended to the scrolling
+ * caption. */
 void card_draw(struct stage *stage, struct canvas *canvas, struct card *card);
 /* Scrolls a phone to the card, which is at the end of its page. */
 void card_reveal(struct model *model);
 
 /* --- The parts of a question (question.c) ----------------------------------------------------- */
 
-/* Returns the question with its last sentence in bold, on a line of its own if that is free. */
+/* Returns the question with its last sentence in bold, on a separate line if that needs no extra
+ * row. */
 const char *question_text(struct stage *stage, uint32_t index, int columns);
 const char *question_tolerance(struct stage *stage, uint32_t index);  /* "10%", "2 s", or NULL. */
-const char *question_unit(const struct model *model, uint32_t index); /* "orders", "건" */
+const char *question_unit(const struct model *model, uint32_t index); /* For example, "orders". */
 const char *question_value(struct stage *stage, uint32_t index, int64_t number);
-/* The result's clock is at the worst moment, where the count may not be complete yet. Returns the
- * words that say so, or NULL if `now` is the answer. */
+/* The result screen shows the worst moment, at which the count may not be final yet. Returns a
+ * note that says so, or NULL if `now` already equals the answer. */
 const char *question_final_note(const struct model *model, uint32_t index, const struct tally *now);
 /* Prepares the card of the current question on Guess: the facts, the question, an open hint, a
  * group's bar and the button. The caller adds a field for a number. */

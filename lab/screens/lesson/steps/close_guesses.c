@@ -1,4 +1,4 @@
-/* Merges the markers of guesses that a bar cannot tell apart. */
+/* Merges the markers of guesses that are too close together on a bar. */
 #include "lab/screens/lesson/steps/close_guesses.h"
 
 #include <string.h>

@@ -17,11 +17,11 @@
 #define CAPTION_ROWS     2
 #define MIN_PICTURE_ROWS 3
 #define MAX_PICTURE_ROWS 10
-#define LARGE_CARD_ROWS  10 /* The content of a card whose border and margins make it 14 rows. */
+#define LARGE_CARD_ROWS  10 /* With its border and margins, such a card is 14 rows high. */
 #define CARD_PADDING     3
 #define PHONE_CUTS       12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
 
-/* The parts from top to bottom. */
+/* The sections of the screen, from top to bottom. */
 enum part_index {
     CAPTION,
     CAPTION_GAP,
@@ -123,13 +123,14 @@ static void want_rows(int rows[PART_COUNT], struct stage *stage, const struct ca
     rows[STATUS] = has_status ? status_bar_line_rows(canvas, case_count(stage)) : 0;
 }
 
-/* Takes rows from the parts in this order until all fit: decoration, then the picture's detail,
- * then the caption, which scrolls. The question and its controls are the last to give way. */
+/* Shrinks the sections in this order until all of them fit: decoration, then the picture's
+ * detail, then the caption, which scrolls. The question and its controls shrink last. */
 static void fit_rows(int rows[PART_COUNT], int available, const struct stage *stage,
                      const struct canvas *canvas, const struct frame *frame)
 {
     int picture = MIN_PICTURE_ROWS + (stage->sides > 1);
-    int whole = stage->picture->rows ? rows[PICTURE] : 0; /* Code loses lines, not detail. */
+    /* A code listing would lose lines, not just detail. */
+    int whole = stage->picture->rows ? rows[PICTURE] : 0;
     int wanted[PART_COUNT];
     memcpy(wanted, rows, sizeof wanted);
     bool optional = frame->optional_caption && canvas->phone;
@@ -165,7 +166,7 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
     rows[CAPTION_GAP] = rows[CAPTION] ? rows[CAPTION_GAP] : 0;
     if (total_rows(rows) > available)
         return;
-    /* A part that went as a whole may have freed more than was needed. */
+    /* Cutting a whole section may have freed more rows than needed. */
     static const enum part_index refills[] = {CAPTION, TIMELINE_GAP, PICTURE, CAPTION_GAP};
     for (size_t i = 0; i < sizeof refills / sizeof *refills; i++) {
         enum part_index part = refills[i], owner = part == CAPTION_GAP ? CAPTION : part;
@@ -214,7 +215,7 @@ static const char *balanced(struct stage *stage, const char *caption, int column
     return best;
 }
 
-/* A caption that scrolls gives its last row to the notice that there is more. */
+/* A caption that scrolls uses its last row for the "read more" notice. */
 static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect area,
                          const char *caption)
 {

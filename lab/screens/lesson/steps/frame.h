@@ -13,9 +13,9 @@ struct frame {
     const char *caption;   /* Styled text. It scrolls by model->scroll if it must. */
     bool optional_caption; /* A phone shows it only if rows are left over. */
     bool scrolls; /* A phone scrolls the frame instead of shortening its caption or picture. */
-    const char *title, *tag; /* Of the card's border, which only a large screen has. */
+    const char *title, *tag; /* Shown in the card's border, which only a large screen has. */
     bool passive;            /* No input is expected, so the border and the buttons are grey. */
-    int card_rows, min_card_rows;  /* Of the card's content. */
+    int card_rows, min_card_rows;  /* The preferred and minimum height of the card's content. */
     const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
     bool has_timeline;             /* This is set by frame_draw. */
 };
@@ -23,13 +23,13 @@ struct frame {
 /* Draws everything but the card's content, and returns the area for that. It has at least
  * min_card_rows rows, unless that exceeds frame_max_card_rows(). */
 struct rect frame_draw(struct stage *stage, struct canvas *canvas, struct frame *frame);
-/* The rows by which a phone is too short for the frame above its buttons. */
+/* Returns the number of rows of the frame that do not fit above a phone's buttons. */
 int frame_hidden_rows(struct stage *stage, const struct canvas *canvas, const struct frame *frame);
 void frame_scroll(struct model *model, int by); /* PgDn and PgUp. */
 int frame_card_columns(const struct canvas *canvas);
 int frame_max_card_rows(const struct canvas *canvas);
 
-/* Return lesson prose with its {places} filled in. The strings last as long as the stage. */
+/* Return lesson prose with its {placeholders} filled in. The strings last as long as the stage. */
 const char *frame_prose(struct stage *stage, const char *words);
 const char *frame_facts(struct stage *stage); /* The caption of Guess. */
 

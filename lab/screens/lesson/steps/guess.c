@@ -1,4 +1,4 @@
-/* Guess: the facts, the healthy system, and the question. */
+/* Implements the Guess step, which shows the facts, the healthy system and the question. */
 #include <string.h>
 
 #include "lab/app/input/keys.h"
@@ -200,7 +200,8 @@ static bool has_list(const struct model *model)
     return asks_choice(model) || asks_map(model);
 }
 
-/* An empty field skips the guess. Somebody who was just added and typed nothing leaves again. */
+/* An empty field skips the guess. A person who was just added and typed nothing is removed
+ * again. */
 static void submit(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -254,7 +255,7 @@ static unsigned row_count(const struct model *model)
                            : choice_count(model);
 }
 
-/* A key's label is constant, so there is one row for each length of the list. */
+/* A key's label is constant, so each length of the list needs its own table entry. */
 #define HAS_ROWS(name, min, max)                                                                   \
     static bool name(const struct model *model)                                                    \
     {                                                                                              \
@@ -359,5 +360,5 @@ static void open_review(struct model *model, uint64_t index)
     lesson_review_open(model, (uint32_t)index);
 }
 
-/* This is only the way in. A review is shown by the screens of Guess and Watch. */
+/* This screen is only the entry point. A review is shown by the screens of Guess and Watch. */
 const struct screen review_screen = {.name = "review", .open = open_review};

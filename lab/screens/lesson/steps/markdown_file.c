@@ -1,4 +1,4 @@
-/* Finds a free name for a page of Markdown, and reports how saving it went. */
+/* Finds an unused file name for a Markdown page, and reports whether saving it succeeded. */
 #include "lab/screens/lesson/steps/markdown_file.h"
 
 #include <string.h>

@@ -7,8 +7,8 @@
 
 #define MARKDOWN_NAME_BYTES 96
 
-/* Opens STEM.md, or STEM-2.md and so on if that exists, because no file is ever overwritten.
- * Returns NULL with the error. */
+/* Opens STEM.md, or STEM-2.md and so on if that exists, because no file is ever overwritten. On
+ * failure, sets the error and returns NULL. */
 struct output_file *markdown_open(const char *stem, char name[MARKDOWN_NAME_BYTES],
                                   struct error *error);
 

@@ -76,7 +76,8 @@ static int add_faults(const struct schedule *schedule, const struct look *look,
     return count;
 }
 
-/* Joins a period to the last span if that has the same style and ended at most a second before. */
+/* Merges a period into the last span if that span has the same style and ended at most a second
+ * earlier. Otherwise appends it. Returns the new count. */
 static int add_period(struct ui_span spans[TIMELINE_SPANS], int count, struct ui_span period)
 {
     struct ui_span *last = count ? &spans[count - 1] : NULL;
@@ -88,8 +89,8 @@ static int add_period(struct ui_span spans[TIMELINE_SPANS], int count, struct ui
     return count;
 }
 
-/* A sample covers the time since the previous one, but an event in that time is where its trouble
- * began. `sample` must not be the first of its history. */
+/* A sample covers the time since the previous sample. If an event other than a recovery falls
+ * into that time, the period starts at the event. `sample` must not be the first of its history. */
 static uint64_t period_start(const struct schedule *schedule, const struct system_status *sample)
 {
     for (uint32_t i = 0; i < schedule->count; i++) {

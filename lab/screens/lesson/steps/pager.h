@@ -1,28 +1,29 @@
-/* Pages of text and drawings, for the Why step. */
+/* Lays out text and drawings over several pages, for the Why step. */
 #ifndef LAB_SCREENS_LESSON_STEPS_PAGER_H
 #define LAB_SCREENS_LESSON_STEPS_PAGER_H
 
 #include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/text.h"
 
-/* Lays blocks out over pages, and draws those of one page. */
+/* Places blocks on pages, and draws only the blocks of one page. */
 struct pager {
     struct stage *stage;
     struct canvas *canvas;
     struct rect area;
-    int shown;     /* the page that is drawn, or -1 to count the pages */
-    int page, row; /* where the next block goes */
+    int shown;     /* The page to draw, or -1 to only count the pages. */
+    int page, row; /* The position of the next block. */
 };
 
 struct paragraph_style {
     enum style style;
-    const char *prefix; /* before the first line, or before each if `repeats` */
+    const char *prefix; /* Drawn before the first line, or before every line if `repeats` is set. */
     bool repeats;
-    bool close; /* No blank line goes before it. */
+    bool close; /* Omit the blank line before the paragraph. */
 };
 
 void pager_break(struct pager *pager);
-/* Takes rows after a gap, on a new page if necessary.  Returns whether they are to be drawn. */
+/* Reserves rows after a gap, on a new page if necessary. Returns whether they are on the page
+ * that is being drawn. */
 bool pager_place(struct pager *pager, int gap, int rows, struct rect *area);
 int pager_text_rows(const struct pager *pager, int indent, const char *text);
 /* A paragraph is split only if it is longer than a page. */

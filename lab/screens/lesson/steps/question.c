@@ -1,4 +1,4 @@
-/* The parts of a card that show a question: its text, its bar and its list of choices. */
+/* Builds the parts of a card that show a question: its text, its bar and its list of choices. */
 #include "lab/screens/lesson/steps/card.h"
 
 #include <stdlib.h>
@@ -18,7 +18,7 @@ const char *question_text(struct stage *stage, uint32_t index, int columns)
 {
     char text[PROSE_BYTES];
     prose_format_live(&TEXT(text), stage->model, flow_question_at(stage->model, index)->words);
-    /* The sentence that asks is the last one with a question mark, and a remark may follow it. */
+    /* The actual question is the last sentence with a question mark, and a remark may follow it. */
     const char *mark = strrchr(text, '?'), *asks = text;
     for (size_t length; (length = lesson_sentence_length(asks)) > 0 && asks[length] &&
                         (!mark || asks + length <= mark);)
@@ -42,7 +42,7 @@ const char *question_unit(const struct model *model, uint32_t index)
                                   : word_counted(model->language, unit, 2);
 }
 
-/* Returns the unit as it follows a number: " orders", "건", "%". */
+/* Returns the unit as it follows a number, such as " orders" or "%". Korean units have no space. */
 static const char *unit_suffix(struct stage *stage, uint32_t index)
 {
     const char *unit = question_unit(stage->model, index);

@@ -60,7 +60,7 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
                                  .tab_count = count,
                                  .current = current,
                                  .steps = true};
-    /* Explore is dense, so a small screen names only the present step. */
+    /* Explore is dense, so a small screen names only the current step. */
     if (flow->step < STEP_PREDICT && flow_has_explore_step(model) && !canvas->large) {
         text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
         /* On a phone, a long title needs the whole row. */

@@ -1,4 +1,4 @@
-/* What the screens of a lesson's steps share. */
+/* Declarations shared by the screens of a lesson's steps. */
 #ifndef LAB_SCREENS_LESSON_STEPS_SCREEN_H
 #define LAB_SCREENS_LESSON_STEPS_SCREEN_H
 
@@ -17,14 +17,16 @@ struct rect lesson_phone_row(const struct canvas *canvas);
 /* The main button fills the row, except for a second one that has a label and room. */
 void lesson_phone_buttons(struct canvas *canvas, struct rect row, struct ui_button first,
                           struct ui_button second);
-const char *lesson_next_label(const struct model *model); /* The button that leads on from Why. */
+/* Returns the label of the button that continues from Why. */
+const char *lesson_next_label(const struct model *model);
 
 extern const struct action lesson_keys[];   /* [ ] P Esc */
 extern const struct action explore_keys[];  /* s i l m, once the answer is shown. */
 extern const struct action playback_keys[]; /* ← → + -, for a screen with `seek`. */
 extern const struct action hint_keys[];     /* h, for the current question. */
 
-/* --plain plays every step from the layer above, which is reached through the table of screens. */
+/* The --plain version of every step is implemented in a higher layer, so it is reached through
+ * the table of screens. */
 static inline enum plain_way step_plain(struct model *model)
 {
     return screen_named(model, "try")->lines(model);

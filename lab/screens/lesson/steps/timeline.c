@@ -1,4 +1,6 @@
-/* The timeline of a lesson's run, and the caption that says what is happening on it. */
+/*
+ * Draws the timeline of a lesson's run, and builds the caption that describes the current moment.
+ */
 #include "lab/screens/lesson/steps/frame.h"
 
 #include <string.h>
@@ -42,7 +44,8 @@ static int add_authored_events(const struct model *model,
     return count;
 }
 
-/* Where compared cases have different faults at one instant, the current question names it. */
+/* If the compared cases have different faults at the same instant, the event is labelled with
+ * the current question's fault. */
 static int list_events(struct stage *stage, struct labelled_event events[SCHEDULE_EVENTS])
 {
     const struct model *model = stage->model;
@@ -185,7 +188,8 @@ static const char *past_headline(struct stage *stage, const struct labelled_even
                                    : stage_print(stage, "%s %s ago.", what, age);
 }
 
-/* It announces the next event until the question's fault, and then reports the latest one. */
+/* The headline announces the next event until the question's fault occurs, and then reports the
+ * latest event. */
 static const char *default_headline(struct stage *stage)
 {
     struct labelled_event events[SCHEDULE_EVENTS];

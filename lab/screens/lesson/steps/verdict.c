@@ -1,4 +1,4 @@
-/* The lines of the result that judge the guesses. */
+/* Builds the lines of the result card that judge the guesses. */
 #include "lab/screens/lesson/steps/verdict.h"
 
 #include <string.h>
@@ -50,7 +50,8 @@ static const char *answer_sentence(struct stage *stage, uint32_t index)
     return stage_print(stage, tr(model->language, "The answer is \"%s\".", "정답 \"%s\""), answer);
 }
 
-/* It does not repeat what a list shows, or in a narrow card what the large number does. */
+/* The sentence does not repeat what a list of choices shows or, in a narrow card, what the large
+ * number shows. */
 static const char *own_sentence(struct stage *stage, uint32_t index, enum verdict verdict,
                                 const struct card *card)
 {
@@ -92,7 +93,7 @@ static const char *own_sentence(struct stage *stage, uint32_t index, enum verdic
         guess, tolerance);
 }
 
-/* `prefix` tells two questions of one act apart. */
+/* `prefix` distinguishes two questions of the same act. */
 static void judge_one_person(struct stage *stage, uint32_t index, const char *prefix,
                              struct card *card)
 {
@@ -143,7 +144,8 @@ static const char *right_sentence(struct stage *stage, uint32_t index, unsigned 
                        sentence, names_of(stage, convinced));
 }
 
-/* People with the same verdict and the same misconception share a line. The right ones lead. */
+/* People with the same verdict and the same misconception share a line. The correct guesses come
+ * first. */
 static void judge_group(struct stage *stage, uint32_t index, const char *prefix, struct card *card)
 {
     const struct model *model = stage->model;
@@ -177,7 +179,8 @@ static void judge_group(struct stage *stage, uint32_t index, const char *prefix,
     }
 }
 
-/* The result does not repeat the questions, so a question about one case takes its name. */
+/* The result does not repeat the questions, so a question about one case is labelled with that
+ * case's name. */
 static const char *question_prefix(struct stage *stage, uint32_t index)
 {
     for (unsigned side = 0; stage->sides > 1 && side < stage->sides; side++)

@@ -1,4 +1,4 @@
-/* The lines of the result that judge the guesses. */
+/* Builds the lines of the result card that judge the guesses. */
 #ifndef LAB_SCREENS_LESSON_STEPS_VERDICT_H
 #define LAB_SCREENS_LESSON_STEPS_VERDICT_H
 
@@ -6,7 +6,8 @@
 
 /* Adds the verdicts on every question of the current act, whose run has ended. */
 void verdict_lines(struct stage *stage, int columns, struct card *card);
-/* Returns "within 10% counts as right", or NULL if the verdict says so or nobody has guessed. */
+/* Returns "within 10% counts as right", or NULL if the verdict already states the tolerance or
+ * nobody has guessed. */
 const char *verdict_tolerance(struct stage *stage, uint32_t index);
 /* Returns the number of questions that the current run answers. */
 uint32_t verdict_count(const struct model *model);

@@ -1,4 +1,4 @@
-/* Watch: the run with its counter, and then the result. */
+/* Implements the Watch screen, which shows the run with its counter, and then the result. */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -111,7 +111,8 @@ static int digits_width(const struct canvas *canvas, const struct counter *count
     return width ? width + 2 + 2 * canvas->large : 0;
 }
 
-/* The label comes first, as it has the unit. The note and the case take the rows that it leaves. */
+/* The label has priority, because it contains the unit. The note and the case name use the
+ * remaining rows. */
 static void draw_counter(struct stage *stage, struct canvas *canvas, struct rect area,
                          const void *user)
 {
@@ -264,7 +265,7 @@ static void take_running(struct stage *stage, const struct canvas *canvas, uint3
                                         question_value(stage, index, guess->number)));
 }
 
-/* Two verdicts state their answers, so a small screen does without the counter beside them. */
+/* Two verdicts already state their answers, so a small screen omits the counter. */
 static bool verdicts_fill_card(const struct model *model, const struct canvas *canvas)
 {
     return flow_of(model)->ended && verdict_count(model) > 1 && canvas->rows < 30 &&
@@ -342,7 +343,8 @@ static void seek_next_event(struct model *model)
     flow_seek(model, next < schedule->count ? schedule->events[next].time_ns : TIME_NEVER);
 }
 
-/* The table of speeds continues from the lesson's pace, not from where it was before. */
+/* Steps through the table of speeds starting from the lesson's current pace, not from the
+ * previously selected speed. */
 static void change_speed(struct model *model, int by)
 {
     struct drive *drive = &model->drive;

@@ -7,7 +7,7 @@
 #include "lab/screens/lesson/steps/why_values.h"
 
 #define MIN_PAGE_ROWS    7
-#define ROOMY_PHONE_ROWS 32 /* From here on, a blank row follows the header. */
+#define ROOMY_PHONE_ROWS 32 /* At this height or more, a blank row follows the header. */
 #define COLLISION_PAGE   1  /* The detail starts with the full collision. */
 
 static bool has_collisions(const struct model *model)
@@ -18,7 +18,7 @@ static bool has_collisions(const struct model *model)
 /* --- Buttons ---------------------------------------------------------------------------------- */
 
 struct why_buttons {
-    struct ui_button next, more, example; /* One that is not offered has no label. */
+    struct ui_button next, more, example; /* A button that is not offered has no label. */
 };
 
 static struct why_buttons buttons_of(struct stage *stage, const struct canvas *canvas, int page,

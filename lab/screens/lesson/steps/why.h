@@ -8,10 +8,10 @@
 
 #define WHY_ALL_CASES 3U /* One bit for each side of the stage. */
 
-/* What the first page shows.  A part with 0 rows is not on it. */
+/* The contents of the first page. A section with 0 rows is omitted. */
 struct why_page {
     struct stage *stage;
-    uint32_t part; /* Of Explain. */
+    uint32_t part; /* The part of the Explain step to show. */
     struct lesson_callout lines[LESSON_CALLOUTS];
     struct picture_callout callouts[LESSON_CALLOUTS];
     int callout_count;
@@ -34,7 +34,7 @@ struct rect why_header(const struct model *model, struct canvas *canvas);
 /* Fills the stage and plans the first page for this area. */
 void why_page_plan(struct why_page *page, struct stage *stage, const struct model *model,
                    const struct canvas *canvas, struct rect area);
-/* Returns the row after the last one that it used. */
+/* Draws the first page, and returns the row below the last row used. */
 int why_page_draw(const struct why_page *page, struct canvas *canvas, struct rect area);
 
 /* --- why_detail.c ----------------------------------------------------------------------------- */

@@ -11,14 +11,15 @@
 #include "lab/screens/lesson/steps/frame.h"
 
 #define MIN_SAMPLES 8
-#define LEAD_NS     (5 * SECOND_NS) /* A chart with a limit starts so long before the first event. */
+/* A chart with a limit starts this long before the first event. */
+#define LEAD_NS (5 * SECOND_NS)
 
 static bool is_at_risk(const struct chart *chart)
 {
     return chart->metric.flags & METRIC_AT_RISK;
 }
 
-/* How well a watched metric explains the answer, in a lesson without a `chart` line. */
+/* Scores how well a watched metric explains the answer, for a lesson without a `chart` line. */
 static int relevance(const struct question *question, const struct chart *chart)
 {
     const struct metric_name *asked = &question->metric;
@@ -33,7 +34,7 @@ static int relevance(const struct question *question, const struct chart *chart)
     return 0;
 }
 
-/* An author who gives other parts a chart has left this one without on purpose. */
+/* If the author gave any part a chart, a part without one is assumed to omit it on purpose. */
 static bool names_any_chart(const struct lesson_text *text)
 {
     for (uint32_t part = 0; part < text->part_count[STEP_EXPLAIN]; part++)
@@ -119,8 +120,8 @@ static void samples_take(const struct chart *chart, int64_t max, int64_t *values
     }
 }
 
-/* A store that is down keeps reporting what it had at risk, but those writes are already lost.
- * Returns whether they were lost at the fault itself. */
+/* A data store that is down keeps reporting the writes it had at risk, but those writes are
+ * already lost, so this zeroes them. Returns whether they were lost at the fault itself. */
 static bool clear_lost(const struct chart *chart, uint64_t fault_ns, int64_t lost, int64_t *values)
 {
     uint32_t first = look_sample_at(chart, fault_ns + 1);
@@ -141,7 +142,8 @@ static bool is_low_worse(const struct chart *chart)
     return chart->metric.sense == SENSE_BENEFIT;
 }
 
-/* Whether the fault itself lost the writes that the chart shows at risk, and no later event. */
+/* Returns whether the fault itself, and not a later event, lost the writes that the chart shows
+ * at risk. */
 static bool fault_caused_loss(const struct stage *stage, const struct chart *chart, unsigned side)
 {
     const struct look *look = stage->looks[side];
@@ -152,8 +154,8 @@ static bool fault_caused_loss(const struct stage *stage, const struct chart *cha
            100 * history->samples[after].values[STATUS_LOST] >= 99 * lost;
 }
 
-/* The window is the time before the fault in which the lost writes were acknowledged. It is
- * interpolated between samples, so one under a second is left out. */
+/* The data-loss window is the time before the fault in which the lost writes were acknowledged.
+ * It is interpolated between samples, so a window under a second is omitted. */
 static const char *loss_window(struct stage *stage, const struct chart *chart, unsigned side,
                                struct ui_span *window)
 {
@@ -231,7 +233,8 @@ static void case_chart_take(struct case_chart *to, struct stage *stage, const st
                                   .language = to->format.language};
 }
 
-/* Keeps the time from shortly before the first event on.  Writes at risk end with their loss. */
+/* Crops the chart to start shortly before the first event. A chart of writes at risk ends when
+ * they are lost. */
 static void narrow_to_events(struct case_chart *to)
 {
     struct ui_chart *chart = &to->chart;
@@ -266,7 +269,7 @@ static void draw_plain_chart(struct stage *stage, struct case_chart *taken, unsi
     ui_chart(canvas, area, chart);
 }
 
-/* The halves are those of the picture. */
+/* The two halves match those of the picture. */
 static struct rect case_area(const struct canvas *canvas, struct rect area, unsigned side)
 {
     const int columns = (area.columns - (canvas->large ? 4 : 2)) / 2;
@@ -281,7 +284,7 @@ void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area
     const char *heading = heading_of(stage, line, first);
     const bool is_pair = stage->sides > 1 && cases == WHY_ALL_CASES;
     int64_t max = 1, limit = 0;
-    /* Half of a phone has no room for the labels that stand inside a chart with a limit. */
+    /* Half of a phone's width has no room for the labels inside a chart with a limit. */
     const bool has_limit = line && lesson_chart_limit(line, (enum unit)first->unit, &limit) &&
                            !(is_pair && canvas->phone) && area.rows > UI_LIMIT_CHART_MIN_ROWS;
     for (unsigned side = 0; side < stage->sides; side++) {

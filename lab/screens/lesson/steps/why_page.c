@@ -9,7 +9,7 @@
 
 enum {
     LARGE_CAUSE_ROWS =
-        3, /* With its gap, so that the picture stays where the other steps have it. */
+        3, /* Includes the gap, so that the picture is at the same row as in the other steps. */
     MIN_CHART_ROWS = 8,
     MAX_CHART_ROWS = 11,
     CONCEPT_INDENT = 2
@@ -25,7 +25,8 @@ static const char *filled_sentence(struct stage *stage, struct sentence sentence
     return stage_print(stage, "%s", filled);
 }
 
-/* The stage has the first two cases, so a callout may need another one in their place. */
+/* The stage holds the first two cases, so one of them may have to be replaced by the case that a
+ * callout names. */
 static unsigned show_case(struct stage *stage, const char *name, unsigned taken)
 {
     struct session *session = stage->model->session;
@@ -119,7 +120,7 @@ static struct collision_summary summary_of(const struct why_page *page)
     return (struct collision_summary){page->collision, page->callouts, page->callout_count};
 }
 
-/* Gives the picture the rows that the text leaves, and returns whether it fits there. */
+/* Gives the picture the rows that the text does not use, and returns whether it fits there. */
 static bool fit_picture(struct why_page *page, const struct canvas *canvas, int end)
 {
     const struct collision_summary summary = summary_of(page);
@@ -162,7 +163,7 @@ void why_page_plan(struct why_page *page, struct stage *stage, const struct mode
                                 canvas->large ? LARGE_CAUSE_ROWS : 0);
     page->sentence_rows = block_rows(area.columns, page->sentence);
     page->concept_rows = block_rows(area.columns - CONCEPT_INDENT, page->concept);
-    /* The detail has the text too, so the text gives way to the picture. */
+    /* The detail pages repeat the text, so the text is dropped to make room for the picture. */
     if (!fit_picture(page, canvas, end) && page->sentence_rows)
         page->sentence_rows = 0;
     if (page->spare_rows < 0 && !fit_picture(page, canvas, end)) {

@@ -1,4 +1,4 @@
-/* The runs with the user's own values, and their results in words. */
+/* Runs the scenario with the user's own values, and formats the results. */
 #include "lab/screens/lesson/steps/why_values.h"
 
 #include <stdio.h>
@@ -89,7 +89,7 @@ static void setting_keep(void *user, const char *component, const char *name, co
     field_set(&setting->field, value);
 }
 
-/* The snapshot has no part for a table or a route, so the row is looked up in the world. */
+/* The snapshot has no entry for a table or a route, so the metric is looked up in the world. */
 static const struct metric *measured_row(struct session *session, const char *name)
 {
     const struct world *world = lesson_world_of(session, &name);
@@ -184,7 +184,7 @@ bool values_run(struct model *model, const char *line)
     return values->total != before;
 }
 
-/* --- results ---------------------------------------------------------------------------------- */
+/* --- Results ---------------------------------------------------------------------------------- */
 
 const char *values_subject(const struct model *model)
 {

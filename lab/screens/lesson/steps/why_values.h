@@ -17,14 +17,14 @@ struct values_run {
 };
 
 struct values {
-    const struct lesson *lesson; /* With `act`, this says what the rest belongs to. */
+    const struct lesson *lesson; /* The lesson and the act that the other members belong to. */
     uint32_t act;
-    struct values_run original; /* the lesson's own values */
+    struct values_run original; /* The run with the lesson's own values. */
     bool original_known;
     const struct metric *measured; /* The row of the metric that the runs measure, or NULL. */
     struct values_run runs[VALUES_RUNS_MAX]; /* The newest is last. */
-    uint32_t count, total;                   /* the runs that are kept, and all that were made */
-    char pending[LINE_BYTES];                /* the line that is running */
+    uint32_t count, total;    /* The number of runs kept, and the number of runs made. */
+    char pending[LINE_BYTES]; /* The line that is running. */
 
     struct values_setting {
         char component[2 * NAME_BYTES], name[NAME_BYTES], original[NAME_BYTES];
@@ -41,15 +41,16 @@ static inline struct values *values_of(const struct model *model)
     return screen_state(model, &values_screen);
 }
 
-/* Whether the current act has an `own` line. */
+/* Returns whether the current act has an `own` line. */
 bool values_offered(const struct model *model);
 /* Reads the lesson's values, unless it has done so for this act.  On failure, the message says why.
  */
 bool values_begin(struct model *model);
-/* Whether values_begin has succeeded in the open lesson, be it in an earlier act. */
+/* Returns whether values_begin() has succeeded in the open lesson, even if in an earlier act. */
 bool values_begun(const struct model *model);
 struct own values_own(const struct model *model);
-/* Runs a line.  Returns false if the message has an error, or if the run continues as long work. */
+/* Runs a line. Returns false after setting an error message, or if the run continues as a long
+ * task. */
 bool values_run(struct model *model, const char *line);
 
 /* Returns the question that the runs answer, or else the description of their metric. */

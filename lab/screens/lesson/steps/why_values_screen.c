@@ -13,7 +13,7 @@
 #define FIELD_COLUMNS 24
 #define METERS_MAX    (1 + PEOPLE_MAX + VALUES_RUNS_MAX)
 
-/* --- drawing ---------------------------------------------------------------------------------- */
+/* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Scrolls so that the selected setting is visible. */
 static void settings_draw(struct stage *stage, struct canvas *canvas, struct rect area)
@@ -94,7 +94,7 @@ static void meters_take(struct meters *meters, struct stage *stage)
     }
 }
 
-/* With too few rows, the lesson's result and the newest runs stay. */
+/* If there are too few rows, only the lesson's result and the newest runs are shown. */
 static void results_draw(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     struct meters meters = {0};
@@ -153,7 +153,7 @@ static void values_draw(const struct model *model, struct canvas *canvas)
                  (struct rect){row + 1, area.column, bottom - row - 1, area.columns});
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
+/* --- Keys ------------------------------------------------------------------------------------- */
 
 static struct field *selected_field(struct model *model)
 {
@@ -254,7 +254,8 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                       .useful = has_several_settings},
                                      {"Up", UNLISTED, {"", ""}, .step = select_setting, .by = -1},
                                      {"Tab", UNLISTED, {"", ""}, .step = select_setting, .by = 1},
-                                     /* This key was released, but a browser keeps it for itself. */
+                                     /* Earlier releases used this key. It is not listed, because
+                                      * browsers reserve it. */
                                      {"Ctrl-R", UNLISTED, .call = press_reset},
                                      {"Ctrl-X",
                                       ON_LINE,

@@ -1,4 +1,7 @@
-/* At work: what to check in one's own service, and the end of the lesson. */
+/*
+ * Declares At work, the last step of a lesson, which lists what learners should check in their own
+ * service.
+ */
 #ifndef LAB_SCREENS_LESSON_STEPS_WORK_H
 #define LAB_SCREENS_LESSON_STEPS_WORK_H
 
@@ -13,7 +16,8 @@ struct work_state {
 
 /* Returns the code block number `index` of the open lesson, or NULL. */
 const struct block *work_block(const struct model *model, uint32_t index);
-const struct annotation *work_term(const struct model *model, uint32_t index); /* Or NULL. */
+/* Returns NULL after the last term. */
+const struct annotation *work_term(const struct model *model, uint32_t index);
 
 /* The following are in work_draw.c. */
 void work_draw(const struct model *model, struct canvas *canvas);

@@ -36,7 +36,7 @@ static void add_prose(struct column *to, int indent, enum style style, const cha
         style, prose);
 }
 
-/* The first sentence of a leading paragraph is the headline. Returns the blocks that were used. */
+/* The first sentence of a leading paragraph is the headline. Returns the number of blocks used. */
 static uint32_t add_caption(struct column *to)
 {
     const struct lesson_text *text = flow_text(to->model);

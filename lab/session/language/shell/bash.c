@@ -1,5 +1,7 @@
-/* What bash does before a program runs: $?, $(pgrep NAME), a for loop; and watch, sleep and the
- * like. */
+/*
+ * Imitates what bash does before a program runs: expanding $? and $(pgrep NAME), and unrolling
+ * `for` loops. Also implements watch, sleep, history and pidof.
+ */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -8,7 +10,7 @@
 
 #define HISTORY_LINES 500
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Word expansion --------------------------------------------------------------------------- */
 
 bool word_append(struct command *words, const char *word, bool quoted)
 {
@@ -21,7 +23,8 @@ bool word_append(struct command *words, const char *word, bool quoted)
     return true;
 }
 
-/* pidof wants the whole name of a program, pgrep a piece of it. */
+/* Appends the PIDs of the matching processes. pidof matches the whole program name, and pgrep a
+ * substring. */
 static void pids_append(struct command *words, const struct job *job, const char *name, bool whole)
 {
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
@@ -64,7 +67,7 @@ bool job_expand(struct job *job)
     return true;
 }
 
-/* --- for -------------------------------------------------------------------------------------- */
+/* --- `for` loops ------------------------------------------------------------------------------ */
 
 static void body_add(struct text *text, const char *body, const char *end, const char *name,
                      const char *value)
@@ -114,7 +117,7 @@ bool loop_unroll(const char *line, struct text *text)
     return false;
 }
 
-/* --- programs --------------------------------------------------------------------------------- */
+/* --- Programs --------------------------------------------------------------------------------- */
 
 void watch_skip(struct job *job)
 {
@@ -143,11 +146,11 @@ void run_sleep(struct job *job)
     } else {
         job_says(job, "", NULL, NULL);
         job->shell->waits_ns =
-            for_ns > SECOND_NS ? for_ns - SECOND_NS : 0; /* each line takes 1 s */
+            for_ns > SECOND_NS ? for_ns - SECOND_NS : 0; /* Each line already takes 1 s. */
     }
 }
 
-/* Shows as many of the last lines as an answer holds. */
+/* Shows as many of the most recent lines as fit in the output buffer. */
 void run_history(struct job *job)
 {
     char lines[32768], number[16];

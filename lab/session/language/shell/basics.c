@@ -1,4 +1,4 @@
-/* The small programs that every machine has: who, where and when. */
+/* Implements the basic programs that every host has, such as whoami, hostname, cd, pwd and date. */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
@@ -9,7 +9,8 @@
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 
-#define FIRST_DAY_S 1767225600 /* the tools begin a world at midnight of January 1, 2026 */
+/* For the tools, every world starts at midnight on January 1, 2026. */
+#define FIRST_DAY_S 1767225600
 
 static void date_add(struct text *text, uint64_t now_ns)
 {
@@ -65,7 +66,8 @@ void directory_name(struct job *job)
         word_append(words, path, false);
 }
 
-/* Of those that take one word. */
+/* Appends the output of `which`, `hostname` or `uname` with one argument. Returns false if that
+ * form is not supported. */
 static bool asked_add(struct text *text, const struct job *job)
 {
     const char *name = job_word(job, 0), *word = job_word(job, 1);

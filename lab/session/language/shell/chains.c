@@ -1,4 +1,4 @@
-/* Commands behind ; && and ||: which one is next. */
+/* Handles command lists joined by ;, && and ||, and decides which command runs next. */
 #include "lab/session/language/shell/internal.h"
 
 #include <string.h>
@@ -8,7 +8,7 @@ static size_t joint_bytes(const char *at)
     return *at == ';' ? 1 : strncmp(at, "&&", 2) == 0 || strncmp(at, "||", 2) == 0 ? 2 : 0;
 }
 
-/* Behind a command and its pipes. */
+/* Returns the end of the first pipeline in the line. */
 static const char *pipeline_end(const char *line)
 {
     struct command words;
@@ -24,7 +24,7 @@ bool chain_keep(struct job *job, const char *rest, bool remote)
     struct text text = TEXT_CLEARED(all);
     if (!job->shell->chains || !joint_bytes(rest))
         return false;
-    while (remote && *rest) { /* each goes there by itself */
+    while (remote && *rest) { /* Wrap each command in its own ssh. */
         const char *at = rest + joint_bytes(rest), *end = pipeline_end(at);
         text_add_bytes(&text, rest, joint_bytes(rest));
         text_printf(&text, " ssh %s \"", job_name(job, job->machine));
@@ -53,7 +53,7 @@ bool shell_next(struct shell *shell, struct text *line)
 
 bool shell_has_failed(const struct shell *shell, const struct text *answer)
 {
-    /* The tools give no exit status: it is read from what they say when they fail. */
+    /* The simulated tools have no exit status, so failure is detected from their output. */
     static const char *const signs[] = {": No such file or directory",
                                         ": Name or service not known",
                                         "curl: (",

@@ -1,4 +1,7 @@
-/* Client programs: which part they reach, or what they print when they reach none. */
+/*
+ * Implements client programs such as redis-cli, psql and mysql. Finds the component that they
+ * connect to, or prints their connection errors.
+ */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
@@ -12,13 +15,15 @@
 #include "sim/net/way.h"
 #include "sim/reachability.h"
 
-#define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2): tcp_syn_retries 6 */
+#define TIMED_OUT_NS (127 * SECOND_NS) /* The timeout of connect(2) with tcp_syn_retries=6. */
 
 struct client {
-    const char *kinds; /* that speak its protocol */
+    const char *kinds; /* The component kinds that speak the client's protocol. */
     uint16_t port;
-    const char *unknown, *failed; /* {0}: the host; in `failed` with its port, and {1}: why */
-    const char *address;          /* of the host and the port, for printf */
+    /* Error templates. {0} is the address. {1} is the host in `unknown` and the reason in
+     * `failed`. */
+    const char *unknown, *failed;
+    const char *address; /* printf format for the host and port. */
     const char *example;
 };
 
@@ -44,7 +49,7 @@ static const struct client mysql = {
     "'%s:%u'",
     "mysql -h NAME -e \"SHOW ...\""};
 
-/* The next part of these kinds: on this machine, or with 0 on any. */
+/* Returns the next component of one of these kinds on `machine`, or on any machine if that is 0. */
 static uint32_t part_next(const struct job *job, uint32_t id, const char *kinds, uint32_t machine)
 {
     while ((id = component_next(job->world, id, KIND_NONE)) != 0)
@@ -54,7 +59,8 @@ static uint32_t part_next(const struct job *job, uint32_t id, const char *kinds,
     return id;
 }
 
-/* The only one there is; else the job ends with their names. */
+/* Returns the only matching component. Otherwise ends the job with an error, which lists the
+ * candidates if there are several, and returns 0. */
 static uint32_t part_only(struct job *job, const char *kinds, const char *example)
 {
     char names[600];
@@ -83,7 +89,8 @@ struct reachability job_reach(const struct job *job, uint32_t id)
     return reach;
 }
 
-/* Who listens there.  A part's name is enough; of a machine the port tells which part it is. */
+/* Returns the component that listens at the address. A component's name is sufficient, whereas
+ * on a machine the port selects the component. */
 static uint32_t listener(const struct job *job, const struct client *client, uint32_t named,
                          uint32_t port)
 {
@@ -97,7 +104,8 @@ static uint32_t listener(const struct job *job, const struct client *client, uin
     return id;
 }
 
-/* The part that takes the connection; 0: the job has ended. */
+/* Returns the component that accepts the connection, or ends the job with an error and returns
+ * 0. */
 static uint32_t client_connect(struct job *job, const struct client *client, const char *host,
                                uint32_t port)
 {
@@ -141,7 +149,8 @@ static void session_refuse(struct job *job, const char *example)
         example);
 }
 
-/* --latency, --bigkeys and --scan are the client's own work, so a machine does it. */
+/* --latency, --bigkeys and --scan are implemented by the client, so they run as a tool on a
+ * machine. */
 static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern,
                      uint32_t database)
 {
@@ -156,7 +165,7 @@ static void mode_run(struct job *job, uint32_t id, const char *mode, const char 
     run_probe(job);
 }
 
-/* `tell cache -n 1 GET k` */
+/* Runs a command in another database, as `tell cache -n 1 GET k`. */
 static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t database)
 {
     struct text line = TEXT(job->shell->line);
@@ -168,8 +177,8 @@ static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t d
         job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }
 
-/* `tell` has no connection, so a store lists who asks as a client on its own machine.  A first
- * filter puts the two ends of this connection in that row. */
+/* `tell` has no connection, so Redis lists the caller as a local client. This prepends a filter
+ * that rewrites that row with this connection's addresses. */
 static void asker_place(struct job *job, uint32_t id)
 {
     struct shell *shell = job->shell;
@@ -180,7 +189,7 @@ static void asker_place(struct job *job, uint32_t id)
     if (job->machine)
         text_add_ip(&text, tcp_address(job->world, job->machine));
     else
-        text_add(&text, "10.0.0.254"); /* the desk, as `w` shows it */
+        text_add(&text, "10.0.0.254"); /* the user's workstation, as in `w` */
     text_add(&text, ":50788 laddr=");
     text_add_ip(&text, tcp_address(job->world, component_at(job->world, id)->machine));
     text_add(&text, ":/");
@@ -264,8 +273,9 @@ void run_sql(struct job *job)
     }
 }
 
-/* rabbitmqctl -n rabbit@NAME, kafka-topics --bootstrap-server NAME:9092: the part that is named
- * so.  The option leaves the words.  False: the job has ended. */
+/* Finds the component named by `rabbitmqctl -n rabbit@NAME` or `kafka-topics --bootstrap-server
+ * NAME:9092`, and removes that option from the arguments. Returns false if the job has ended
+ * with an error. */
 static bool node_take(struct job *job, const char *kinds, uint32_t *id)
 {
     for (unsigned i = 1; i < job->words.count; i++) {
@@ -300,7 +310,7 @@ void run_admin(struct job *job)
     bool rabbit = strcmp(program, "rabbitmqctl") == 0;
     const char *kinds = rabbit ? "rabbitmq" : "kafka";
     uint32_t id = 0;
-    if (program[0] == 'j') { /* of a JVM, by the number of its process */
+    if (program[0] == 'j') { /* A JVM tool, which takes a PID. */
         if (!job->machine)
             run_tool(job);
         else if ((id = job_process(job, job_word(job, job->words.count - 1u))) == 0)

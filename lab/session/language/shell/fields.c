@@ -1,4 +1,6 @@
-/* Filters that look into the fields of a line: sort, uniq, cut and awk '{print $N}'. */
+/*
+ * Implements the filters that work on the fields of a line: sort, uniq, cut and awk '{print $N}'.
+ */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -7,7 +9,7 @@
 
 #define FIELD_LAST UINT32_MAX /* $NF */
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing arguments ------------------------------------------------------------------------ */
 
 static bool field_take(struct shell_filter *filter, const char **at)
 {
@@ -20,7 +22,7 @@ static bool field_take(struct shell_filter *filter, const char **at)
     return true;
 }
 
-/* Blanks mean nothing in such a program.  It may begin with NR>N. */
+/* Parses an awk program that prints fields, ignoring spaces. It may begin with NR>N. */
 static bool awk_read(struct shell_filter *awk, const char *program)
 {
     char bare[PATTERN_BYTES], *end = bare;
@@ -85,9 +87,10 @@ bool fields_read(const struct job *job, struct shell_filter *filter)
     return good && (filter->field_count || !(cut || awk));
 }
 
-/* --- filtering -------------------------------------------------------------------------------- */
+/* --- Filtering -------------------------------------------------------------------------------- */
 
-/* Counts from 1; 0 is the whole line.  NULL: it has fewer. */
+/* Finds a field, counting from 1, where 0 is the whole line. Returns NULL if the line has fewer
+ * fields. */
 static const char *field_find(const char *line, char between, uint32_t number, size_t *bytes)
 {
     const char ends[] = {(char)(between ? between : ' '), between ? 0 : '\t', 0}, *last = NULL;
@@ -153,7 +156,7 @@ static int line_order(const void *a, const void *b)
     return order ? order : strcmp(((const struct line *)a)->words, ((const struct line *)b)->words);
 }
 
-/* As in the locale C. */
+/* Sorts as in the C locale. */
 static void sort_add(const struct shell_filter *sort, struct line *lines, size_t count,
                      struct text *text)
 {
@@ -175,7 +178,7 @@ static void sort_add(const struct shell_filter *sort, struct line *lines, size_t
     }
 }
 
-/* Returns how many lines it stands for. */
+/* Appends the first line and returns how many consecutive lines are equal to it. */
 static size_t uniq_add(const struct shell_filter *uniq, const struct line *lines, size_t count,
                        struct text *text)
 {

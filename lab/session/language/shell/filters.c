@@ -1,4 +1,7 @@
-/* What stands behind a `|`: grep, head, tail and wc -l, and those of fields.c. */
+/*
+ * Implements the filters of a pipeline: grep, head, tail and wc -l. The others are in fields.c and
+ * sed.c.
+ */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -7,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define COPIES_MAX 256 /* of a piece of a pattern, as regcomp spells repetitions out */
+#define COPIES_MAX 256 /* Limit on copies of a subpattern, since regcomp expands repetitions. */
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing arguments ------------------------------------------------------------------------ */
 
 static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
 {
@@ -18,7 +21,7 @@ static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
                        (grep->any_case ? REG_ICASE : 0)) == 0;
 }
 
-/* Back references and repetitions in repetitions take time without a bound. */
+/* Rejects back references and large or nested repetitions, which can take unbounded time. */
 bool pattern_is_cheap(const char *pattern)
 {
     unsigned long copies = 1;
@@ -160,7 +163,7 @@ void run_filter(struct job *job)
     job->words.count--;
     if (!filter_read(job))
         return;
-    if (shell->filter_count > behind) { /* it comes before the pipes */
+    if (shell->filter_count > behind) { /* This filter runs before the pipeline. */
         const struct shell_filter first = shell->filters[behind];
         memmove(shell->filters + 1, shell->filters, behind * sizeof first);
         shell->filters[0] = first;
@@ -170,9 +173,9 @@ void run_filter(struct job *job)
     run_tool(job);
 }
 
-/* --- filtering -------------------------------------------------------------------------------- */
+/* --- Filtering -------------------------------------------------------------------------------- */
 
-/* Returns how many match. */
+/* Marks the lines to keep and returns the number of matches. */
 static size_t grep_mark(const struct shell_filter *grep, struct line *lines, size_t count)
 {
     regex_t regex;
@@ -240,7 +243,8 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
     free(copy);
 }
 
-/* The program that was typed reports the missing file, not the cat that stands in for it. */
+/* Makes a missing-file error name the program that the user typed instead of the `cat` that
+ * replaces it. */
 static void reader_name(const struct shell *shell, struct text *text)
 {
     char said[400];
@@ -257,13 +261,13 @@ void shell_filter(const struct shell *shell, struct text *text)
     const char *missing = strstr(text->at, ": No such file or directory");
     if (missing && strcspn(text->at, "\n") + 1 >= text->used) {
         reader_name(shell, text);
-        return; /* that goes to stderr, past the pipes */
+        return; /* This message goes to stderr and bypasses the pipeline. */
     }
     for (uint32_t i = 0; i < shell->filter_count; i++) {
         filter_apply(&shell->filters[i], text);
         if (i > 0 || strcmp(shell->reader, "wc") != 0 || !text->used)
             continue;
-        text->used--; /* wc names its file, the last word of the cat */
+        text->used--; /* wc prints the file name, which is cat's last argument. */
         text_printf(text, "%s\n", strrchr(shell->line, ' '));
     }
 }

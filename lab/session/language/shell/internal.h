@@ -1,16 +1,16 @@
-/* What the files of the shell share. */
+/* Types and functions shared by the files of the simulated shell. */
 #ifndef LAB_SESSION_LANGUAGE_SHELL_INTERNAL_H
 #define LAB_SESSION_LANGUAGE_SHELL_INTERNAL_H
 
 #include "lab/session/language/shell/shell.h"
 #include "sim/reachability.h"
 
-/* A program with its words, and where it runs. */
+/* One invocation of a program, with its arguments and the machine that it runs on. */
 struct job {
     struct shell *shell;
     const struct world *world;
     enum language language;
-    uint32_t machine; /* 0: at the desk */
+    uint32_t machine; /* 0 means the user's workstation. */
     struct command words;
     bool failed_before; /* $? */
 };
@@ -26,38 +26,40 @@ static inline const char *job_name(const struct job *job, uint32_t id)
 
 /* --- words.c ---------------------------------------------------------------------------------- */
 
-/* As sh splits them, up to a `|`, `;` or `&` outside of quotes.  Returns that place or the line's
- * end; NULL: a quote is open, or they are too many. */
+/* Splits words as sh does, up to an unquoted `|`, `;` or `&`. Returns that position or the end
+ * of the line, or NULL if a quote is unclosed or there are too many words. */
 const char *shell_split(struct command *words, const char *line);
 bool word_number(const char *word, uint32_t *number);
 void job_skip(struct job *job, unsigned count);
-/* The value of the option at *at: `-p 1`, `-p1`, `--port 1`, `--port=1`; *at moves to its last
- * word.  NULL: it is another option. */
+/* Returns the value of the option at *at (`-p 1`, `-p1`, `--port 1` or `--port=1`) and advances
+ * *at to its last word. Returns NULL for a different option. */
 const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name);
 
-/* How a job ends.  {0} and {1} in the words stand for `a` and `b`. */
+/* These functions set a job's result. {0} and {1} in the text are replaced by `a` and `b`. */
 void job_says(struct job *job, const char *words, const char *a, const char *b);
 void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b);
 void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b);
-void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from); /* its words from */
+/* Runs `verb` on component `id`, with the job's words starting at `from`. */
+void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from);
 
-/* A part or a machine by its name or address; localhost is the job's machine.  0: none. */
+/* Finds a component or machine by name or address, where localhost is the job's machine. Returns
+ * 0 if there is none. */
 uint32_t job_find(const struct job *job, const char *name);
 
 /* --- filters.c -------------------------------------------------------------------------------- */
 
 bool pattern_is_cheap(const char *pattern);
-bool filter_has_file(const struct job *job); /* grep -i x FILE */
-void run_filter(struct job *job);            /* as cat FILE | grep -i x */
+bool filter_has_file(const struct job *job); /* True for a line such as `grep -i x FILE`. */
+void run_filter(struct job *job);            /* Runs it as `cat FILE | grep -i x`. */
 bool filter_is_known(const char *program);
-bool filter_read(struct job *job); /* false: the job has ended, and says why */
+bool filter_read(struct job *job); /* Returns false if the job has ended with an error. */
 
 /* --- fields.c: sort, uniq, cut, awk ----------------------------------------------------------- */
 
 struct line {
     const char *words;
     bool matches, kept;
-    const char *key; /* of sort; NULL: the number is */
+    const char *key; /* The sort key, or NULL to sort by `number`. */
     double number;
 };
 bool fields_read(const struct job *job, struct shell_filter *filter);
@@ -72,36 +74,40 @@ void sed_add(const struct shell_filter *sed, const struct line *lines, size_t co
 
 /* --- bash.c ----------------------------------------------------------------------------------- */
 
-bool word_append(struct command *words, const char *word, bool quoted); /* false: no room */
-bool job_expand(struct job *job); /* $?, $(pgrep NAME) and *.  False: the job has ended */
-/* `for h in a b; do ping $h; done` as `ping a; ping b`.  False: it is no such loop. */
+/* Returns false if there is no room. */
+bool word_append(struct command *words, const char *word, bool quoted);
+/* Expands $?, $(pgrep NAME) and *. Returns false if the job has ended with an error. */
+bool job_expand(struct job *job);
+/* Rewrites `for h in a b; do ping $h; done` as `ping a; ping b`. Returns false if the line is
+ * not such a loop. */
 bool loop_unroll(const char *line, struct text *text);
-void watch_skip(struct job *job); /* leaves the command that watch repeats */
+void watch_skip(struct job *job); /* Removes `watch` and its options from the command. */
 void run_sleep(struct job *job);
 void run_history(struct job *job);
 void run_pidof(struct job *job);
 
 /* --- paths.c ---------------------------------------------------------------------------------- */
 
-/* Appends the files that a word with a * means.  False: none. */
+/* Appends the files that match a glob pattern. Returns false if there are none. */
 bool glob_append(struct command *words, const struct job *job, const char *word);
 void run_find(struct job *job);
 
 /* --- chains.c --------------------------------------------------------------------------------- */
 
-/* Keeps what begins with ; && or || for later.  `remote`: it is for the job's machine. */
+/* Saves the rest of a command list, which starts with ;, && or ||, for later. With `remote`, the
+ * commands will run on the job's machine. */
 bool chain_keep(struct job *job, const char *rest, bool remote);
 
-/* --- clients.c: programs that talk to a part -------------------------------------------------- */
+/* --- clients.c: programs that connect to a component ------------------------------------------ */
 
-/* From the job's machine, or from the desk. */
+/* Returns whether the component is reachable from the job's machine or the user's workstation. */
 struct reachability job_reach(const struct job *job, uint32_t id);
 void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
-void run_socat(struct job *job); /* the words: what echo sends to HAProxy */
+void run_socat(struct job *job); /* The job's words are the text that echo sends to HAProxy. */
 
-/* --- services.c: programs that start and end processes, and read their logs ------------------- */
+/* --- services.c: programs that start and stop processes and read their logs ------------------- */
 
 void run_systemctl(struct job *job);
 void run_service(struct job *job);
@@ -109,20 +115,23 @@ void run_journalctl(struct job *job);
 void run_kill(struct job *job);
 void run_logs(struct job *job);
 void run_containers(struct job *job);
-/* The running process with this number on the job's machine; 0: none. */
+/* Returns the running process with this PID on the job's machine, or 0. */
 uint32_t job_process(const struct job *job, const char *pid);
 
 /* --- basics.c --------------------------------------------------------------------------------- */
 
 const char *directory_of(const struct job *job);
-void directory_name(struct job *job); /* ls and du without a path mean the one that cd chose */
+/* Gives ls and du the current directory if they have no path. */
+void directory_name(struct job *job);
 bool basic_is_known(const char *program);
-void run_basic(struct job *job); /* on a machine */
+void run_basic(struct job *job); /* The job must have a machine. */
 
 /* --- shell.c ---------------------------------------------------------------------------------- */
 
-void programs_add(struct text *text, enum language language); /* what a machine has */
-void run_probe(struct job *job); /* the same; from the desk, on a machine that answers */
-void run_tool(struct job *job);  /* one of the machine's own */
+/* Appends the list of programs that a machine has. */
+void programs_add(struct text *text, enum language language);
+/* Like run_tool, but from the workstation it picks a machine that responds. */
+void run_probe(struct job *job);
+void run_tool(struct job *job); /* Runs one of the machine's own tools. */
 
 #endif

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-/* Puts Debian's greeting before the answer of `show`, and says that the rest is the lab's. */
+/* Inserts Debian's login banner before the output of `show`, with a note that the rest comes
+ * from the lab. */
 static void banner_put(struct text *text, const char *host, enum language language)
 {
     char banner[400];
@@ -17,7 +18,7 @@ static void banner_put(struct text *text, const char *host, enum language langua
                          "(The following output is from outage's `show {0}`, not from the host)\n",
                          "(아래는 호스트의 출력이 아니라 outage의 `show {0}` 결과입니다)\n"),
                       names);
-    text_add(text, banner); /* makes the room */
+    text_add(text, banner); /* Reserves the space. */
     if (text->cut)
         return;
     memmove(text->at + words.used, text->at, answer);

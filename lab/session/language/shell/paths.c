@@ -1,4 +1,4 @@
-/* The paths of the files that a machine has here: find, and a * in a word. */
+/* Lists the files of a simulated machine, for `find` and glob patterns. */
 #include "lab/session/language/shell/internal.h"
 
 #include <fnmatch.h>
@@ -18,11 +18,11 @@ static void path_add(struct text *text, const char *path, const char *name)
     text_add_char(text, '\n');
 }
 
-/* One a line; a folder ends with a slash. */
+/* Writes one path per line. Directories end with a slash. */
 static void paths_add(struct text *text, const struct job *job)
 {
     const struct world *world = job->world;
-    uint32_t redis = 0; /* the first store: its log is in /var/log/redis */
+    uint32_t redis = 0; /* The first Redis server, whose log is in /var/log/redis. */
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (!redis && component_at(world, id)->machine == job->machine)
             redis = id;
@@ -72,7 +72,7 @@ bool glob_append(struct command *words, const struct job *job, const char *word)
 /* --- find ------------------------------------------------------------------------------------- */
 
 struct search {
-    const char *name; /* NULL: any */
+    const char *name; /* NULL matches any name. */
     bool any_case;
     char type;
     uint32_t depth;

@@ -1,4 +1,6 @@
-/* sed with one command: p, d, q or s, for a line, a pattern or a range of them. */
+/*
+ * Implements sed with a single command (p, d, q or s), addressed by a line, a pattern or a range.
+ */
 #include "lab/base/words/words.h"
 #include "lab/session/language/shell/internal.h"
 
@@ -16,14 +18,14 @@ struct address {
 };
 
 struct script {
-    struct address from, to, old; /* old: what s replaces */
+    struct address from, to, old; /* `old` is the pattern that s replaces. */
     char command, with[PATTERN_BYTES];
-    bool all, prints; /* the flags g and p of s */
+    bool all, prints; /* The g and p flags of s. */
 };
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
-/* Copies up to the closing mark, and moves behind it. */
+/* Copies the text up to the closing delimiter and advances past it. */
 static bool piece_take(const char **at, char mark, char piece[PATTERN_BYTES])
 {
     size_t used = 0;
@@ -64,7 +66,7 @@ static bool address_read(struct address *address, const char **at, int flags)
     return true;
 }
 
-/* Free the script also when this fails. */
+/* The caller must free the script even if parsing fails. */
 static bool script_read(struct script *script, const struct shell_filter *sed)
 {
     char old[PATTERN_BYTES];
@@ -121,7 +123,7 @@ bool sed_read(const struct job *job, struct shell_filter *sed)
     return good;
 }
 
-/* --- filtering -------------------------------------------------------------------------------- */
+/* --- Filtering -------------------------------------------------------------------------------- */
 
 static bool is_at(const struct address *address, const struct line *lines, size_t i, size_t count)
 {
@@ -152,7 +154,7 @@ static void with_add(struct text *text, const char *with, const char *line, cons
 static void replaced_add(struct text *text, const struct script *script, const char *line)
 {
     regmatch_t found[GROUPS];
-    bool touches = false; /* the last match ended here, so an empty one does not count */
+    bool touches = false; /* The last match ended here, so an empty match is skipped. */
     for (int flags = 0; regexec(&script->old.regex, line, GROUPS, found, flags) == 0;
          flags = REG_NOTBOL) {
         text_add_bytes(text, line, (size_t)found[0].rm_so);

@@ -1,4 +1,7 @@
-/* Programs that start and end processes, or read their logs: systemctl, kill, docker, kubectl. */
+/*
+ * Implements the programs that start and stop processes or read their logs: systemctl, kill, docker
+ * and kubectl.
+ */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
@@ -15,7 +18,7 @@ static bool is_here(const struct job *job, uint32_t id)
            (!job->machine || component_at(job->world, id)->machine == job->machine);
 }
 
-/* As Debian names the unit of its program. */
+/* Returns true if `unit` is the name of the component's service, as Debian names it. */
 static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
 {
     static const char *const units[][2] = {
@@ -28,7 +31,8 @@ static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
     return strcmp(unit, component_program(job->world, id)) == 0 || strcmp(unit, kind) == 0;
 }
 
-/* A part by its name, or the only one with this program; 0: none, or many. */
+/* Finds a component by name, or the only one that runs this program. Returns 0 if there is none
+ * or there are several. */
 static uint32_t unit_find(const struct job *job, const char *word, bool *many)
 {
     char unit[NAME_BYTES];
@@ -49,7 +53,8 @@ static uint32_t unit_find(const struct job *job, const char *word, bool *many)
     return *many ? 0 : found;
 }
 
-/* The same; without one the job ends with `missing`, in which {0} is the word and {1} `with`. */
+/* Like unit_find, but ends the job with an error on failure. If nothing matches, the message is
+ * `missing`, with {0} replaced by the word and {1} by `with`. */
 static uint32_t unit_need(struct job *job, const char *word, const char *missing, const char *with)
 {
     bool many;
@@ -64,7 +69,8 @@ static uint32_t unit_need(struct job *job, const char *word, const char *missing
     return id;
 }
 
-/* The next word from *at on that is no option, and no option's value; "" at the end. */
+/* Returns the next argument from *at that is neither an option nor an option's value, or "" at
+ * the end. */
 static const char *operand(const struct job *job, unsigned *at)
 {
     while (job_word(job, *at)[0] == '-')
@@ -79,7 +85,7 @@ static void change(struct job *job, const char *verb, uint32_t id)
                  : strcmp(verb, "resume") == 0 ? part->up && !part->paused
                                                : strcmp(verb, "stop") == 0 && !part->up;
     if (is_so && world_reach(job->world, part->machine).end == REACHABILITY_ANSWERS) {
-        job_says(job, "", NULL, NULL); /* there is nothing to do, and that is no error */
+        job_says(job, "", NULL, NULL); /* Having nothing to do is not an error. */
         return;
     }
     if (strcmp(verb, "restart") != 0) {
@@ -108,7 +114,7 @@ static void one_refuse(struct job *job)
                 "`{0}` 명령에는 이름이나 PID를 하나만 지정하세요", job_word(job, 0), NULL);
 }
 
-/* From the desk a question about a unit goes to its machine. */
+/* Runs a query about a unit. From the user's workstation, it runs on the unit's machine. */
 static void unit_ask(struct job *job, const char *unit)
 {
     if (!job->machine && *unit) {
@@ -169,7 +175,7 @@ void run_journalctl(struct job *job)
     unit_ask(job, unit ? unit : "");
 }
 
-/* --- signals ---------------------------------------------------------------------------------- */
+/* --- Signals ---------------------------------------------------------------------------------- */
 
 uint32_t job_process(const struct job *job, const char *pid)
 {
@@ -183,7 +189,7 @@ uint32_t job_process(const struct job *job, const char *pid)
     return id;
 }
 
-/* What the language calls it; NULL: it has no word for it. */
+/* Returns the lab command that corresponds to the signal, or NULL if there is none. */
 static const char *signal_verb(const char *signal)
 {
     static const char *const rows[][2] = {
@@ -230,9 +236,9 @@ void run_kill(struct job *job)
     }
 }
 
-/* --- logs and containers ---------------------------------------------------------------------- */
+/* --- Logs and containers ---------------------------------------------------------------------- */
 
-/* --tail N is a `| tail` before all other pipes. */
+/* Turns --tail N into a `| tail` before the other filters. */
 static void tail_take(struct job *job)
 {
     struct shell *shell = job->shell;
@@ -323,7 +329,7 @@ void run_containers(struct job *job)
         return;
     }
     if (!docker)
-        job->machine = 0; /* it reaches all of them from anywhere */
+        job->machine = 0; /* kubectl reaches every component from anywhere. */
     uint32_t id = unit_need(job, name,
                             docker ? "Error response from daemon: No such container: {0}"
                                    : "Error from server (NotFound): pods \"{0}\" not found",

@@ -1,4 +1,7 @@
-/* Which program a line means, and on which machine it runs. */
+/*
+ * Decides which program a shell line invokes and on which machine it runs. Also provides
+ * completion.
+ */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
@@ -8,9 +11,9 @@
 #include "lab/session/language/commands.h"
 #include "sim/reachability.h"
 
-#define HOPS_MAX 8 /* ssh in sudo in ssh ... */
+#define HOPS_MAX 8 /* Maximum nesting of ssh and sudo. */
 
-/* Of a machine, beside those that its kind offers for completion. */
+/* A machine's tools, in addition to those that its kind offers for completion. */
 static const char tools[] =
     "top free df ls dmesg ip ss nstat cat grep ps tail netstat iostat uptime "
     "vmstat";
@@ -28,7 +31,7 @@ static bool is_tool(const char *program)
     return word_listed(program, tools);
 }
 
-/* --- machines --------------------------------------------------------------------------------- */
+/* --- Running on a machine --------------------------------------------------------------------- */
 
 void run_tool(struct job *job)
 {
@@ -51,8 +54,9 @@ static bool answers(const struct job *job, uint32_t machine)
     return world_reach(job->world, machine).end == REACHABILITY_ANSWERS;
 }
 
-/* The desk has no place in the network.  Its packets leave from the monitor's machine, as from a
- * bastion; else from a client's, or from any that answers. */
+/* The user's workstation is not part of the simulated network. Its probes are sent from the
+ * monitor's machine, as if from a bastion host, or else from a client's machine or any other
+ * that responds. */
 void run_probe(struct job *job)
 {
     static const enum kind_id kinds[] = {KIND_MONITOR, KIND_CLIENT, KIND_MACHINE};
@@ -67,7 +71,7 @@ void run_probe(struct job *job)
     run_tool(job);
 }
 
-/* False: ssh has said why not. */
+/* Connects to the machine. On failure, sets ssh's error message and returns false. */
 static bool job_reaches(struct job *job, uint32_t machine)
 {
     const struct reachability reach = job_reach(job, machine);
@@ -85,7 +89,8 @@ static bool job_reaches(struct job *job, uint32_t machine)
 
 static bool pipes_read(struct job *job, const char *rest, bool remote);
 
-/* The words are a command for the job's machine; one word in quotes is a whole line. */
+/* Runs the job's words as a command on its machine. A single quoted word is parsed as a whole
+ * line. */
 static void remote_run(struct job *job, unsigned hops)
 {
     char line[COMMAND_BYTES];
@@ -127,12 +132,12 @@ static void ssh(struct job *job, unsigned hops)
     }
 }
 
-/* --- programs --------------------------------------------------------------------------------- */
+/* --- Programs --------------------------------------------------------------------------------- */
 
 static const struct program {
     const char *name;
     void (*run)(struct job *job);
-    const char *en, *ko; /* NULL: completion does not offer it */
+    const char *en, *ko; /* Help text, or NULL to omit the program from completion. */
 } programs[] = {
     {"ssh", NULL, "logs in to a host, or runs a command on it",
      "호스트에 접속하거나 원격으로 명령을 실행합니다"},
@@ -193,7 +198,7 @@ static void not_found(struct job *job)
     job->shell->filter_count = 0;
 }
 
-/* A prompt has no screen to draw again, so the command runs once. */
+/* The prompt cannot redraw a screen, so the command runs once. */
 static void watch(struct job *job, unsigned hops)
 {
     watch_skip(job);
@@ -219,7 +224,7 @@ static void job_run(struct job *job, unsigned hops)
         ssh(job, hops);
     } else if (strcmp(name, "watch") == 0) {
         watch(job, hops);
-    } else if (word_listed(name, "sudo su")) { /* everybody is root already */
+    } else if (word_listed(name, "sudo su")) { /* The user is already root. */
         while (job_word(job, at)[0] == '-')
             at += strcmp(job_word(job, at), "-u") == 0 ? 2 : 1;
         job_skip(job, name[2] ? at : COMMAND_WORDS);
@@ -240,7 +245,7 @@ static void job_run(struct job *job, unsigned hops)
     }
 }
 
-/* --- a line ----------------------------------------------------------------------------------- */
+/* --- Parsing a line --------------------------------------------------------------------------- */
 
 static bool pipes_read(struct job *job, const char *rest, bool remote)
 {
@@ -251,7 +256,7 @@ static bool pipes_read(struct job *job, const char *rest, bool remote)
         unsigned program = strcmp(job_word(&behind, 0), "sudo") == 0;
         if (strcmp(job_word(job, 0), "echo") == 0 &&
             word_listed(job_word(&behind, program), "socat nc")) {
-            struct command *words = &job->words; /* socat sends what echo says */
+            struct command *words = &job->words; /* socat sends echo's output. */
             if (words->used + sizeof "socat" > COMMAND_BYTES)
                 break;
             words->words[0].start = words->used;
@@ -272,13 +277,14 @@ static bool pipes_read(struct job *job, const char *rest, bool remote)
     return rest && !rest[strspn(rest, "; ")];
 }
 
-/* False: the job has ended. */
+/* Parses the line and its pipeline. Returns false if the job has ended with an error. */
 static bool job_read(struct job *job, const char *line)
 {
     return pipes_read(job, shell_split(&job->words, line), false);
 }
 
-/* SQL and what `at` or `every` plan have a ; of their own. */
+/* Returns true if the operator separates two commands. A `;` may also belong to SQL or to a
+ * command scheduled with `at` or `every`. */
 static bool joins_commands(const struct job *job, const char *joint, const char *next)
 {
     const char *name = job_word(job, 0);
@@ -293,8 +299,8 @@ static bool joins_commands(const struct job *job, const char *joint, const char 
            (verb_find(next) || lab_command_find(next) || shell_has_program(next));
 }
 
-/* A line of the language may have a | of its own, in SQL or a key: only one before a filter is a
- * pipe. */
+/* Splits a pipeline or command list off a lab command. Such a command may contain a `|` in SQL
+ * or a key, so only a `|` before a known filter counts as a pipe. */
 static void own_read(struct job *job, const char *line)
 {
     struct command behind;
@@ -313,13 +319,13 @@ static void own_read(struct job *job, const char *line)
     }
 }
 
-/* Is it for a program, and no command of the language? */
+/* Returns true if the line invokes a shell program instead of a lab command. */
 static bool is_of_shell(const struct job *job, const char *line)
 {
     const char *name = job_word(job, 0), *next = job_word(job, 1);
     if (strcmp(name, "kill") == 0)
         return next[0] == '-' || next[0] == '$' || (next[0] >= '0' && next[0] <= '9');
-    if (strcmp(name, "watch") == 0) /* the language's watch takes metrics */
+    if (strcmp(name, "watch") == 0) /* The lab's `watch` takes metrics. */
         return next[0] == '-' || shell_has_program(next) || strchr(next, ' ') ||
                (job->machine && basic_is_known(next));
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
@@ -329,7 +335,8 @@ static bool is_of_shell(const struct job *job, const char *line)
            (strcmp(name, "echo") == 0 && (job->shell->chains || strstr(line, "socat")));
 }
 
-/* `tell MACHINE WORDS` is ssh, but for the machine's own tools. */
+/* Returns true if `tell MACHINE WORDS` should act like ssh, which it does except for the
+ * machine's own tools. */
 static bool is_remote(const struct job *job, uint32_t machine)
 {
     return strcmp(job_word(job, 0), "tell") == 0 && job->words.count > 2 && machine &&
@@ -357,7 +364,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     struct job job = {shell, world,        language, component_find(world, shell->host),
                       {0},   shell->failed};
     if (!job.machine || component_at(world, job.machine)->kind != KIND_MACHINE) {
-        job.machine = 0; /* it was removed, or the clock went back */
+        job.machine = 0; /* The host was removed, or the run was rewound. */
         shell->host[0] = 0;
     }
     shell->end = SHELL_RUNS;
@@ -379,7 +386,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
         shell->host[0] = 0;
         shell->failed = false;
     } else if (is_remote(&job, told)) {
-        job.machine = 0; /* `tell` goes from the desk */
+        job.machine = 0; /* `tell` runs from the user's workstation. */
         if (job_read(&job, line) && job_reaches(&job, told)) {
             job_skip(&job, 2);
             remote_run(&job, 0);
@@ -394,7 +401,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     }
 }
 
-/* --- completion ------------------------------------------------------------------------------- */
+/* --- Completion ------------------------------------------------------------------------------- */
 
 static void offer(const char *last, const char *word, const char *help,
                   language_candidate *candidate, void *user)
@@ -435,7 +442,7 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     const char *pipe = strrchr(line, '|');
     shell_split(&words, line);
     const char *name = command_word(&words, 0);
-    unsigned before = *last && words.count ? words.count - 1u : words.count; /* whole words */
+    unsigned before = *last && words.count ? words.count - 1u : words.count; /* complete words */
     if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
         list_offer(last, "grep head tail wc sort uniq cut awk sed", candidate, user);
         return true;

@@ -1,6 +1,6 @@
 /*
- * Lines as engineers type them in a shell (ssh, redis-cli -h, systemctl restart, | grep) become
- * lines of the language.  Only for what a person types: a file has the language's own words.
+ * Translates shell commands (ssh, redis-cli -h, systemctl restart, | grep) into lab commands. This
+ * applies only to interactive input; files must use the lab's own commands.
  */
 #ifndef LAB_SESSION_LANGUAGE_SHELL_SHELL_H
 #define LAB_SESSION_LANGUAGE_SHELL_SHELL_H
@@ -11,7 +11,7 @@
 #define FIELDS_MAX    8
 #define PATTERN_BYTES 200
 
-/* A program behind a `|`. */
+/* One filter in a pipeline. */
 struct shell_filter {
     enum {
         FILTER_GREP,
@@ -26,59 +26,66 @@ struct shell_filter {
     } program;
     bool any_case, inverts, counts, extended;
     bool from_start;               /* tail -n +2 */
-    uint32_t lines, before, after; /* of head and tail; grep -B, -A */
+    uint32_t lines, before, after; /* The line count of head and tail, and grep's -B and -A. */
     bool quiet;                    /* sed -n */
     bool numeric, unique;          /* sort */
-    char between;                  /* fields; 0: blanks */
+    char between;                  /* The field delimiter, or 0 for whitespace. */
     uint32_t fields[FIELDS_MAX], field_count;
     char pattern[PATTERN_BYTES];
 };
 
 enum shell_end {
-    SHELL_RUNS,   /* `line` is to be carried out */
-    SHELL_SAYS,   /* `said` is all that the program prints, after waits_ns */
-    SHELL_REFUSES /* `said` tells what to type instead */
+    SHELL_RUNS,   /* Execute `line`. */
+    SHELL_SAYS,   /* Print `said`, the program's whole output, after waits_ns. */
+    SHELL_REFUSES /* `said` explains what to type instead. */
 };
 
 struct shell {
-    char host[NAME_BYTES]; /* where the person is logged in; "": at the desk */
-    char directory[64];    /* there; "": /root */
-    bool chains;           /* its owner calls shell_next; else ; && || are refused */
-    bool waits;            /* its owner lets waits_ns pass; else sleep is refused */
-    /* For history, or NULL: the next typed line from *place on, which it moves; NULL ends. */
+    /* The host that the user is logged in to, or "" for the user's workstation. */
+    char host[NAME_BYTES];
+    char directory[64]; /* The working directory on that host. "" means /root. */
+    bool chains;        /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
+    bool waits;         /* The owner lets waits_ns elapse. Otherwise sleep is rejected. */
+    /* Callback for `history`, or NULL. Returns the next typed line from *place and advances
+     * *place, or returns NULL at the end. */
     const char *(*typed)(const void *owner, uint32_t *place);
     const void *owner;
 
-    /* The line that was read last. */
+    /* The result of reading the last line. */
     enum shell_end end;
     char line[COMMAND_BYTES];
-    char said[2048]; /* of SHELL_RUNS: a remark before the answer, or "" */
+    char said[2048]; /* With SHELL_RUNS, a remark to print before the output, or "". */
     uint64_t waits_ns;
-    char login[NAME_BYTES]; /* `ssh HOST`: shell_enter, once the machine has answered */
+    /* The host of an `ssh HOST`, which shell_enter logs in to once it has responded. */
+    char login[NAME_BYTES];
     struct shell_filter filters[FILTERS_MAX];
     uint32_t filter_count;
-    char reader[8];           /* the filter that was given a file, which cat reads for it; or "" */
-    char rest[COMMAND_BYTES]; /* from the first ; && || on */
-    bool failed;              /* its exit status is not 0 */
+    char reader[8];           /* The filter whose file argument is read by `cat` instead, or "". */
+    char rest[COMMAND_BYTES]; /* The rest of the line from the first ;, && or ||. */
+    bool failed;              /* The exit status is not 0. */
 };
 
-/* A line of the language stays as it is.  Changes nothing in the world. */
+/* Translates one line and leaves a lab command unchanged. Does not modify the world. */
 void shell_read(struct shell *shell, const struct world *world, const char *line,
                 enum language language);
-/* After `ssh HOST` was answered: adds a greeting.  Else it does nothing. */
+/* Completes the login and adds a greeting after `ssh HOST` has succeeded. Otherwise does
+ * nothing. */
 void shell_enter(struct shell *shell, struct text *text, enum language language);
-/* Is it `exit` on a machine?  Then it does not leave the program. */
+/* Returns true if the line is `exit` while logged in to a host, which logs out instead of
+ * quitting. */
 bool shell_leaves(const struct shell *shell, const char *line);
-/* Sends an answer through the pipes of the last line. */
+/* Passes output through the pipeline of the last line. */
 void shell_filter(const struct shell *shell, struct text *text);
-/* By the answer that came through the pipes. */
+/* Infers from the filtered output whether the command failed. */
 bool shell_has_failed(const struct shell *shell, const struct text *answer);
-/* Takes what is left of the last line, from the command on that runs next.  False: none does. */
+/* Takes the rest of the last line, starting at the command that runs next. Returns false if no
+ * command does. */
 bool shell_next(struct shell *shell, struct text *line);
-/* Does a machine have this program? */
+/* Returns true if simulated machines have this program. */
 bool shell_has_program(const char *name);
 
-/* Offers the programs, and their words.  False: the line is none of a shell. */
+/* Offers completions for programs and their arguments. Returns false if the line is not a shell
+ * command. */
 bool shell_complete(const struct shell *shell, const struct language_names *names, const char *line,
                     language_candidate *candidate, void *user);
 

@@ -1,4 +1,4 @@
-/* The words of a job: how sh splits them, their options, and the line that they become. */
+/* Splits a shell line into words as sh does, reads options, and sets the result of a job. */
 #include "lab/session/language/shell/internal.h"
 
 #include <stdlib.h>
@@ -7,9 +7,10 @@
 #include "lab/base/words/words.h"
 #include "sim/net/tcp/tcp.h"
 
-/* --- splitting -------------------------------------------------------------------------------- */
+/* --- Splitting -------------------------------------------------------------------------------- */
 
-/* The quote at this place, also as a chat program bends it; 0: none. */
+/* Returns the quote character at this position, or 0. The curly quotes that chat programs
+ * substitute also count. */
 static char quote_at(const char *at, size_t *bytes)
 {
     *bytes = 1;
@@ -29,7 +30,7 @@ static size_t blank_bytes(const char *at)
                                                     : 0;
 }
 
-/* Returns the place behind the word; NULL: its quote is open. */
+/* Reads one word and returns the position after it, or NULL if a quote is unclosed. */
 static const char *word_take(struct text *word, const char *at, uint16_t *quoted)
 {
     char open = 0;
@@ -49,7 +50,8 @@ static const char *word_take(struct text *word, const char *at, uint16_t *quoted
     return open ? NULL : at;
 }
 
-/* There is one stream of answers here, so where errors go makes no difference. */
+/* Skips whitespace and stderr redirections, which make no difference because there is only one
+ * output stream. */
 static size_t ignored_bytes(const char *at)
 {
     return strncmp(at, "2>&1", 4) == 0           ? 4
@@ -79,7 +81,7 @@ const char *shell_split(struct command *words, const char *line)
     }
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading arguments ------------------------------------------------------------------------ */
 
 bool word_number(const char *word, uint32_t *number)
 {
@@ -123,7 +125,7 @@ uint32_t job_find(const struct job *job, const char *name)
     return id;
 }
 
-/* --- ends ------------------------------------------------------------------------------------- */
+/* --- Job results ------------------------------------------------------------------------------ */
 
 void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b)
 {
@@ -147,7 +149,7 @@ void job_refuses(struct job *job, const char *en, const char *ko, const char *a,
 void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from)
 {
     struct text line = TEXT(job->shell->line);
-    text_add(&line, verb); /* first: it may be one of the job's words */
+    text_add(&line, verb); /* Copy it first, because it may be one of the job's words. */
     job_skip(job, from);
     text_printf(&line, " %s%s", job_name(job, id), job->words.count ? " " : "");
     language_join(&line, &job->words);

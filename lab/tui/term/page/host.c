@@ -1,4 +1,4 @@
-/* The lab runs in a page. */
+/* The browser implementation of host.h. */
 #include "lab/tui/term/host.h"
 
 #include <stdio.h>
@@ -31,7 +31,7 @@ void host_copy(const char *text)
     worker_copy(text);
 }
 
-/* A click on the key line copies. */
+/* The page has no selection mode, because the user copies with a click instead. */
 void host_mouse(bool selects)
 {
     (void)selects;

@@ -1,4 +1,7 @@
-/* The loop of a page: the worker's messages and timers call in, and nothing here waits. */
+/*
+ * The event loop of the browser build. The web worker calls in for each message and timer, and
+ * nothing here blocks.
+ */
 #include "lab/tui/term/loop.h"
 
 #include <emscripten.h>
@@ -16,7 +19,8 @@ enum {
     HUNG_UP_STATUS = 129,
     INTERRUPTED_STATUS = 130
 };
-#define FRAME_MOST_NS UINT64_C(100000000) /* a tab that was hidden does not jump */
+/* Caps a frame's elapsed time, so that a hidden tab does not jump ahead. */
+#define FRAME_MOST_NS UINT64_C(100000000)
 
 struct loop {
     struct loop_callbacks callbacks;
@@ -26,7 +30,7 @@ struct loop {
     int status;
 };
 
-static struct loop *running; /* NULL: not yet, or not any more */
+static struct loop *running; /* NULL before the loop starts and after it ends. */
 
 struct loop *loop_open(const struct loop_callbacks *callbacks)
 {
@@ -48,7 +52,7 @@ void loop_stop(struct loop *loop, int status)
     loop->stopped = true;
 }
 
-/* Before the worker waits again: one picture, or the end. */
+/* Draws one frame, or exits if the loop has stopped, before control returns to the worker. */
 static void end_turn(struct loop *loop)
 {
     if (!loop->stopped && loop->callbacks.draw)
@@ -62,7 +66,7 @@ static void end_turn(struct loop *loop)
     worker_exit(status);
 }
 
-/* The callers' variables stay on the stack, where callbacks may use them. */
+/* Unwinding keeps the callers' variables on the stack, where callbacks may use them. */
 int loop_run(struct loop *loop)
 {
     running = loop;
@@ -75,7 +79,7 @@ static void on_key(void *user, const struct key *key)
     struct loop *loop = user;
     if (loop->stopped)
         return;
-    /* Of a terminal it would come as a signal. */
+    /* In a terminal, Ctrl-C would arrive as a signal. */
     if (key->code != KEY_CODE_CONTROL || key->letter != 'c')
         loop->callbacks.key(loop->callbacks.user, key);
     else if (loop->callbacks.interrupted)
@@ -176,7 +180,7 @@ void loop_want_ticks(struct loop *loop, bool wanted)
     worker_timer(PAGE_TICK, wanted ? TICK_MS : 0);
 }
 
-/* A page has no other descriptor, and no editor beside it. */
+/* The browser build has no descriptors to watch and no external editor that changes files. */
 
 void loop_watch_descriptor(struct loop *loop, int descriptor, void (*readable)(void *user))
 {

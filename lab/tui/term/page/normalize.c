@@ -1,12 +1,14 @@
-/* libunistring's u8_normalize for a page: the browser composes, and the download has no tables for
- * it. */
+/*
+ * Replaces libunistring's u8_normalize in the browser build. The browser does the composition, so
+ * the download needs no normalization tables.
+ */
 #include <stdlib.h>
 #include <string.h>
 #include <uninorm.h>
 
 #include "lab/tui/term/page/page.h"
 
-/* The only form that the lab asks for. */
+/* The only normalization form that the lab uses. */
 const struct unicode_normalization_form {
     char unused;
 } uninorm_nfc = {0};

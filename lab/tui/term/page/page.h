@@ -1,4 +1,4 @@
-/* Between the lab and page/worker.js: what each calls of the other. */
+/* The functions that the lab and page/worker.js call in each other. */
 #ifndef LAB_TUI_TERM_PAGE_PAGE_H
 #define LAB_TUI_TERM_PAGE_PAGE_H
 
@@ -6,16 +6,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* --- the worker's, through setup/page/imports.js ---------------------------------------------- */
+/* --- Provided by the worker through setup/page/imports.js ------------------------------------- */
 
 enum page_timer { PAGE_FRAME, PAGE_TICK, PAGE_ESCAPE };
 
-void worker_timer(enum page_timer timer, unsigned every_ms); /* begins anew; 0: it stops */
-void worker_drop_keys(void); /* those that wait for the lab come as `dropped` */
+/* Restarts the timer, or stops it if `every_ms` is 0. */
+void worker_timer(enum page_timer timer, unsigned every_ms);
+void worker_drop_keys(void); /* Keys that are already queued will arrive with `dropped` set. */
 void worker_show(const char *text, size_t bytes);
 void worker_link(const char *url);
 void worker_copy(const char *text);
-/* Returns the text normalized to NFC, or NULL if memory is out.  The caller frees it. */
+/* Returns the text normalized to NFC, or NULL if out of memory. The caller frees it. */
 uint8_t *worker_compose(const uint8_t *text, size_t bytes, size_t *composed_bytes);
 void worker_download(const char *path);
 void worker_unsaved(bool unsaved);
@@ -23,15 +24,16 @@ void worker_state_begin(void);
 void worker_state(const char *json);
 void worker_exit(int status);
 
-/* --- the lab's -------------------------------------------------------------------------------- */
+/* --- Provided by the lab ---------------------------------------------------------------------- */
 
 void page_typed(const char *bytes, size_t count, bool dropped);
 void page_request(const char *request);
-void page_hang_up(void); /* as a terminal that is closed: the lab keeps what is unsaved, and ends */
+/* Acts like a terminal hangup: the lab preserves unsaved work and exits. */
+void page_hang_up(void);
 void page_timer(enum page_timer timer);
-void page_size(int rows, int columns); /* also before main */
+void page_size(int rows, int columns); /* May also be called before main. */
 
-/* For the loop. */
+/* Called by the event loop. */
 void screen_set_size(int rows, int columns);
 
 #endif

@@ -1,4 +1,7 @@
-/* The screen of a page: what changed in a canvas becomes text for xterm.js. */
+/*
+ * The screen of the browser build, which converts the changes in a canvas to escape sequences for
+ * xterm.js.
+ */
 #include "lab/tui/term/screen.h"
 
 #include <stdio.h>
@@ -7,7 +10,7 @@
 
 #include "lab/tui/term/page/page.h"
 
-enum { SIDE_MOST = 1000 }; /* rows or columns */
+enum { SIDE_MOST = 1000 }; /* Maximum rows or columns. */
 
 static struct {
     bool open, send_all, ascii, mouse;
@@ -25,7 +28,7 @@ static void send(void)
     screen.unsent_bytes = 0;
 }
 
-/* A sign or a sequence, which is never sent in halves. */
+/* Buffers one character or escape sequence, which is never split between two flushes. */
 static void put(const char *text)
 {
     size_t bytes = strlen(text);
@@ -73,7 +76,8 @@ enum screen_error screen_open(const struct screen_options *options)
     screen.ascii = options->ascii;
     screen.palette.colors = options->no_color || (wish && *wish) ? 0 : 256;
     screen.mouse = !options->no_mouse;
-    /* A screen of its own, no line that wraps, marks around a paste; buttons and the wheel. */
+    /* Enable the alternate screen and bracketed paste, disable line wrapping and the cursor, and
+     * enable mouse reporting. */
     put("\033[?1049h\033[?7l\033[?25l\033[?2004h");
     put(screen.mouse ? "\033[?1000h\033[?1006h" : "");
     return SCREEN_OPENED;
@@ -143,7 +147,8 @@ void screen_redraw(void)
     screen.send_all = true;
 }
 
-/* The canvas, and blanks beyond it or where a wide sign is cut. */
+/* Returns the canvas cell, or a blank outside the canvas or where a wide character would be cut
+ * off. */
 static const struct cell *cell_for(const struct canvas *canvas, int row, int column)
 {
     static const struct cell blank = {.bytes = " ", .width = 1, .background = STYLE_BASE};
@@ -153,7 +158,8 @@ static const struct cell *cell_for(const struct canvas *canvas, int row, int col
     return column + cell->width > screen.columns ? &blank : cell;
 }
 
-/* xterm.js may count another width than the lab for an emoji or a sign of several code points. */
+/* xterm.js may disagree with the lab about the width of an emoji or a grapheme of several code
+ * points. */
 static bool width_is_agreed(const struct cell *cell)
 {
     const unsigned char first = (unsigned char)cell->bytes[0];
@@ -161,7 +167,8 @@ static bool width_is_agreed(const struct cell *cell)
     return strlen(cell->bytes) <= 3 && (cell->width == 1 || hangul);
 }
 
-#define NO_PEN (DEFAULT_COLOR - 1) /* as a foreground: nothing has been drawn yet */
+/* As a foreground color, this means that nothing has been drawn yet. */
+#define NO_PEN (DEFAULT_COLOR - 1)
 
 static void show_row(const struct canvas *canvas, int row, struct pen *last)
 {
@@ -182,7 +189,7 @@ static void show_row(const struct canvas *canvas, int row, struct pen *last)
             put_pen(pen);
         *last = pen;
         if (cell->width > 1 && !width_is_agreed(cell))
-            put("\033[2X"); /* nothing old stays in its second cell */
+            put("\033[2X"); /* Erase the old content of its second cell. */
         put(palette_glyph(screen.palette, cell));
         cursor = width_is_agreed(cell) ? column + cell->width : -1;
     }
