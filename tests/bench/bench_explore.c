@@ -1,6 +1,6 @@
 /*
- * Explore under the wall clock: how soon the picture moves after a changed setting, how soon the
- * table is complete, and what a whole live run costs.
+ * Measures Explore in wall-clock time: how soon the picture moves after a setting changes, how soon
+ * the table is complete, and what a whole live run costs.
  */
 #include <unistd.h>
 
@@ -122,7 +122,7 @@ static void open_question(const struct timed_question *question)
     tradeoffs_open_question(&model, questions_find_selected(explore_get_state(&model)->experiment));
 }
 
-/* A key is read between two frames, so the longest frame is the longest that one can wait. */
+/* Keys are read between frames, so the longest frame is the longest that a user can wait. */
 static void report_tradeoffs_latency(const struct timed_question *question)
 {
     double tables[ROUNDS], first_columns[ROUNDS] = {0}, longest_frames[ROUNDS] = {0};
@@ -158,7 +158,7 @@ static void report_tradeoffs_latency(const struct timed_question *question)
 
 struct live_cost {
     double played_s, busy_s, longest_frame_s, longest_key_s;
-    int late_frames; /* Those whose work was not finished in time. */
+    int late_frames; /* Frames whose work was not finished in time. */
 };
 
 /* The frames follow each other without a pause, so that five minutes take seconds. */

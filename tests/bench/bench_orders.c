@@ -1,5 +1,7 @@
-/* The search over all orders: how soon each lesson's table is complete, and how much time and
- * memory it takes to reach the limit. */
+/*
+ * Measures the search over all execution orders: how soon each lesson's table is complete, and how
+ * much time and memory it takes to reach the limit.
+ */
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/input/update.h"
 #include "lab/screens.h"

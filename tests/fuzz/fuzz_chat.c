@@ -1,7 +1,9 @@
 /*
- * Any bytes as a pasted chat: names and texts are valid UTF-8 without control signs.
+ * Fuzzes the parser of pasted chats. Names and texts must be valid UTF-8 without control
+ * characters.
  *
- * With FUZZER libFuzzer drives it; without, main joins pieces of chats for a fixed count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main combines chat fragments for a fixed
+ * number of iterations.
  */
 #include <stdio.h>
 #include <stdlib.h>

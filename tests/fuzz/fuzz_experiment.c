@@ -1,8 +1,9 @@
 /*
- * Any bytes as the lines of an experiment: they are refused with a reason, or every value builds
- * or says why not.
+ * Fuzzes the lines of an experiment. They must be rejected with a reason, or else every value must
+ * build or report an error.
  *
- * With FUZZER libFuzzer drives it. Without it, main damages a valid file for a fixed count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main corrupts a valid file for a fixed number
+ * of iterations.
  */
 #include <stdio.h>
 #include <stdlib.h>

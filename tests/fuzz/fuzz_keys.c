@@ -1,8 +1,9 @@
 /*
- * Any bytes as what a terminal sends: no paste holds the mouse, and no click is outside a screen.
+ * Fuzzes the parser of terminal input. A paste must not swallow later mouse input, and no click may
+ * lie outside the screen.
  *
- * With FUZZER libFuzzer drives it; without, main makes bytes from pieces of sequences for a fixed
- * count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main combines fragments of escape sequences
+ * for a fixed number of iterations.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,7 +24,7 @@ static void check(void *user, const struct key *key)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    /* Whatever came before, a click after the end of a paste is one. */
+    /* Whatever came before, a click after the end of a paste must be recognized. */
     static const char click[] = "\r\r\r\033[201~\033[<0;3;4M\033[<0;3;4m";
     struct keys keys = {.count = 0};
     enum key_code last = KEY_CODE_TEXT;

@@ -1,7 +1,9 @@
 /*
- * Any bytes as an address, and as the lines within a link: refused, or text that writes no file.
+ * Fuzzes link URLs and the scripts inside them. Each input must be rejected, or decode to text that
+ * writes no file.
  *
- * With FUZZER libFuzzer drives it; without, main damages a link for a fixed count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main corrupts a link for a fixed number of
+ * iterations.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +12,7 @@
 #include "lab/base/paths/address.h"
 #include "lab/session/link.h"
 
-/* The lines that the address holds; NULL: none. */
+/* Returns the script in the URL, or NULL. */
 static char *opened(const char *word)
 {
     struct address address;
@@ -63,7 +65,7 @@ int main(int argc, char **argv)
         for (size_t left = draw(4); left > 0; left--)
             word[1 + draw(bytes - 1)] = signs[draw(sizeof signs)];
         char *script = opened(word);
-        if (script && strcmp(script, run) != 0) /* no damage gives another run */
+        if (script && strcmp(script, run) != 0) /* Corruption must not yield a different run. */
             abort();
         free(script);
         LLVMFuzzerTestOneInput((const uint8_t *)word + 1, strlen(word + 1));

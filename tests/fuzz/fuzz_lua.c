@@ -1,8 +1,8 @@
 /*
- * Any bytes as MessagePack, as a format of `struct` and as a pattern: each call returns or raises
- * an error, and what was unpacked packs into bytes that unpack again.
+ * Fuzzes MessagePack input, `struct` formats and Lua patterns. Each call must return or raise an
+ * error, and an unpacked value must pack into bytes that unpack again.
  *
- * With FUZZER libFuzzer drives it; without, main makes bytes for a fixed count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main generates a fixed number of inputs.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /*
- * Any bytes as an app's requests: in one piece or in many, they are the same requests and the same
- * error.
+ * Fuzzes the RESP parser. Input must produce the same requests and the same error whether it
+ * arrives in one chunk or in many.
  *
- * With FUZZER libFuzzer drives it; without, main makes bytes from pieces of the protocol for a
- * fixed count.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main combines protocol fragments for a fixed
+ * number of iterations.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +12,7 @@
 #include "lab/serve/resp_parser.h"
 #include "sim/net/redis_string.h"
 
-/* FNV-1a of all that was found. */
+/* Adds bytes to an FNV-1a hash of all parser results. */
 static uint64_t mix(uint64_t sum, const char *at, size_t bytes)
 {
     for (size_t i = 0; i < bytes; i++)
@@ -27,7 +27,7 @@ static uint64_t found_in(const uint8_t *data, size_t size, size_t step)
     uint64_t sum = 14695981039346656037u;
     for (size_t from = 0; from < size && found < RESP_PARSER_ERROR; from += step) {
         size_t bytes = size - from < step ? size - from : step;
-        char *piece = malloc(bytes); /* a sanitizer sees who reads beyond it */
+        char *piece = malloc(bytes); /* An exact size lets a sanitizer catch overreads. */
         if (!piece)
             abort();
         memcpy(piece, data + from, bytes);

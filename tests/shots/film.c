@@ -18,10 +18,11 @@ struct frame {
 
 static const char *folder;
 static struct frame asked[QUESTIONS_MAX + 1], result;
-static struct frame kept[KEPT_MOST]; /* of the run each `stride`th frame is kept */
+static struct frame kept[KEPT_MOST]; /* Every `stride`th frame of the run is kept. */
 static unsigned count, frames, stride = 1;
 
-/* What is cut or covered gets a violet background. */
+/* Returns the canvas as colored text, in which truncated or overwritten cells get a violet
+ * background. */
 static char *text_of(const struct canvas *canvas)
 {
     char *text = NULL;
@@ -170,7 +171,7 @@ int main(int count_of_words, char **words)
 {
     static struct frame experiments[KEPT_MOST];
     unsigned experiment_count = 0;
-    setenv("OUTAGE_PROGRESS", "", 1); /* nobody's own is touched */
+    setenv("OUTAGE_PROGRESS", "", 1); /* Leave the user's progress untouched. */
     setenv("OUTAGE_DATA", OUTAGE_SOURCE_DIR, 0);
     folder = words[1];
     for (int i = 2; i < count_of_words; i++) {

@@ -1,4 +1,4 @@
-/* The inspector on a terminal. */
+/* Tests the inspector screen on a terminal. */
 #include "tests/term/screen_fixture.h"
 
 static void a_dropped_syn_is_retransmitted(void **state)

@@ -1,4 +1,4 @@
-/* The mouse on a terminal: the reports are those that a real one sends. */
+/* Tests the mouse on a terminal, using the reports that a real terminal sends. */
 #include <stdio.h>
 #include <string.h>
 

@@ -21,7 +21,7 @@ static void a_part_is_marked(void **state)
     (void)state;
     struct vt *vt = lab_open("en", RELEASED_SPOF, NULL);
     vt_wait_for(vt, "[ ] lb");
-    vt_click_on(vt, "lb ─"); /* in the picture */
+    vt_click_on(vt, "lb ─"); /* in the diagram */
     vt_wait_for_none(vt, "[ ] lb");
     vt_click_on(vt, "] lb"); /* in the list */
     vt_wait_for(vt, "[ ] lb");

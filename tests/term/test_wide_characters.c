@@ -1,5 +1,7 @@
-/* What a terminal gets that draws some signs two cells wide: ASCII for these; for all, where frames
- * are wide. */
+/*
+ * Tests the output for terminals that draw some symbols two cells wide. Those symbols are replaced
+ * by ASCII, and all symbols are if the box-drawing characters are wide.
+ */
 #include <string.h>
 
 #include "tests/term/screen_fixture.h"
@@ -9,7 +11,7 @@
 static struct vt *start_demo(const struct vt_options *options)
 {
     struct vt *vt = vt_start(DEMO_PROGRAM, options);
-    vt_wait_for(vt, "장애 연습실"); /* whatever the locale says */
+    vt_wait_for(vt, "장애 연습실"); /* regardless of the locale */
     vt_wait_for(vt, "draws=");
     return vt;
 }
@@ -33,7 +35,8 @@ static void by_what_the_terminal_answers(void **state)
     assert_signs("C.UTF-8", VT_SILENT, NULL, "─");
     assert_signs("C", VT_ANSWERS_RIGHT, NULL, "─");
     assert_signs("C", VT_SILENT, NULL, "-");
-    assert_signs("ko_KR.UTF-8", VT_ANSWERS_RIGHT, NULL, "─"); /* not installed everywhere */
+    /* This locale is not installed everywhere. */
+    assert_signs("ko_KR.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
     assert_signs("xx_YY", VT_ANSWERS_WIDE, NULL, "-");
     assert_signs("C.UTF-8", VT_ANSWERS_RIGHT, "--ascii", "-");
 }
@@ -57,7 +60,7 @@ static void each_sign_by_itself(void **state)
     quit_by(vt, "qq");
 }
 
-/* Lesson 1: what is at risk, what is gone and what is empty are told apart. */
+/* In lesson 1, at-risk, lost and empty dots must remain distinguishable. */
 static void the_live_screen_in_ascii(void **state)
 {
     (void)state;

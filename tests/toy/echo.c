@@ -1,4 +1,4 @@
-/* The kind `echo`: sends back what it gets (RFC 862). */
+/* The component kind `echo`, which sends back whatever it receives (RFC 862). */
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
 #include "sim/net/tcp/tcp.h"

@@ -1,4 +1,7 @@
-/* A new kind is a folder and a row: the lab knows the rest from what the kind says of itself. */
+/*
+ * Tests that a new kind needs only a folder and a table row, and that the lab derives everything
+ * else from the kind's descriptor.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -1,4 +1,6 @@
-/* One limit of size for all that people bring: what is past it is refused before it is read. */
+/*
+ * Tests the size limit on all user-supplied files. A larger file is rejected before it is parsed.
+ */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define TOO_LARGE "the file is too large; the limit is 32 MiB"

@@ -1,4 +1,7 @@
-/* What learners stored and shared while they played released lessons works with today's. */
+/*
+ * Tests that the progress and links that learners created with released lessons still work with the
+ * current ones.
+ */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"

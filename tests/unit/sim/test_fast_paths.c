@@ -1,7 +1,7 @@
 /*
- * The short ways of client, server and balancer give the results of the long ones: two worlds get
- * the same random changes and faults, and in one all that chooses a short way is wiped again and
- * again.
+ * Tests that the fast paths of clients, servers and balancers give the same results as the slow
+ * paths. Two worlds get the same random changes and faults, and in one of them the state that
+ * selects a fast path is cleared repeatedly.
  */
 #include "tests/unit/fixtures/plain_world.h"
 

@@ -1,7 +1,10 @@
-/* What a world costs grows with what happens in it, not with that times its parts. */
+/*
+ * Tests that a world's memory grows with its activity, not with its activity times the number of
+ * components.
+ */
 #include "tests/unit/fixtures/session_fixture.h"
 
-/* Bytes that live in the arena after a while of so many stores, each with a client of its own. */
+/* Returns the live arena bytes after running this many Redis servers, each with its own client. */
 static uint64_t bytes_of(unsigned stores)
 {
     char script[16384];
@@ -31,8 +34,8 @@ static void memory_grows_with_the_writes(void **state)
 {
     (void)state;
     uint64_t few = bytes_of(10), many = bytes_of(40);
-    /* Four times the writes.  A chunk of rows is shared by up to 16 stores: less than twice that.
-     */
+    /* Four times the writes must take less than eight times the memory. Up to 16 servers share a
+     * chunk of rows. */
     assert_true(many < 8 * few);
 }
 

@@ -1,6 +1,6 @@
 /*
- * Messages: each has a name, goes the way that its protocol says, and has room for its words on the
- * wire; and a message of INFO carries the replicas.
+ * Tests that every message has a name, travels in the direction that its protocol specifies and has
+ * a wire size that fits its text, and that an INFO message carries the replicas.
  */
 #include "tests/unit/fixtures/plain_world.h"
 
@@ -12,7 +12,7 @@
 #include "sim/net/ws.h"
 
 struct heard {
-    unsigned of[PROTOCOLS][64]; /* how many of each type */
+    unsigned of[PROTOCOLS][64]; /* Count of each message type. */
 };
 
 static void expect_words(const struct message *message)
@@ -45,7 +45,7 @@ static void hear(void *user, struct world *world, const struct wire_segment *seg
     }
 }
 
-/* Half of the time goes by before the fault. */
+/* The fault happens halfway through the run. */
 static void play(struct heard *heard, const char *const *lines, const char *fault, uint64_t seconds)
 {
     struct world *world = plain_open();

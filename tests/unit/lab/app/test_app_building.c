@@ -1,4 +1,4 @@
-/* A world that is built by keys: added to, changed, taken back, started over, and kept. */
+/* Tests building a world with keys: adding, editing, undoing, restarting and saving. */
 #include "tests/unit/fixtures/menu_fixture.h"
 
 #include <dirent.h>
@@ -59,7 +59,7 @@ static bool is_set(const struct lab *lab, const char *name, const char *key, con
     return setting_is(world, component_find(world, name), key, value);
 }
 
-/* Users, a web server, a cache and its replica, a second apart. */
+/* Builds a client, a web server, a cache and its replica, one second apart. */
 static struct lab *open_shop(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -95,7 +95,7 @@ static void a_system_is_built_broken_and_kept(void **state)
     assert_shows(lab, "replica");
     press(lab, KEY_CODE_ENTER);
     assert_true(part(lab, "cache")->up && part(lab, "cache-2") && part(lab, "users"));
-    type(lab, "q"); /* nothing has changed */
+    type(lab, "q"); /* Nothing has changed. */
     assert_ptr_equal(lab->model.screen, PLACE_HOME);
     close_lab(lab);
 }
@@ -136,9 +136,9 @@ static void a_restart_keeps_components_and_settings_but_no_fault(void **state)
     pass(lab, SECOND_NS);
     press(lab, KEY_CODE_LEFT);
     assert_non_null(part(lab, "cache-2"));
-    type(lab, "u"); /* the keys are still one step each */
+    type(lab, "u"); /* Each keypress is still one undo step. */
     assert_true(is_set(lab, "cache", "appendonly", "no") && part(lab, "cache-2"));
-    /* What only a stopped part takes. */
+    /* This setting can be changed only while the component is stopped. */
     command(lab, "stop cache-2");
     command(lab, "run 1s");
     pass_all(lab);
@@ -339,13 +339,13 @@ static void a_comparison_is_edited_on_side_b(void **state)
     }
     type(lab, "u");
     assert_true(part(lab, "prom") && !part(lab, "mq"));
-    type(lab, "R"); /* goes on with the one that is looked at */
+    type(lab, "R"); /* Continues with the variant being viewed. */
     assert_false(twins_exist(&lab->model));
     assert_true(part(lab, "prom") && is_set(lab, "cache", "appendonly", "yes"));
     close_lab(lab);
 }
 
-/* Also after faults, and with the clock anywhere. */
+/* The random sequences include faults and moves of the clock. */
 static void no_sequence_of_keys_loses_the_way(void **state)
 {
     static const char *const keys[] = {

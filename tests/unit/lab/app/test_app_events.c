@@ -1,4 +1,4 @@
-/* The key for the next event, and the list of events. */
+/* Tests the key that skips to the next event, and the event list. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "lab/app/commands/command.h"
 
@@ -19,7 +19,7 @@ static struct lab *open_world(enum language language, const char *file)
     return lab;
 }
 
-/* Runs to the next event; what it was. */
+/* Runs to the next event and returns it. */
 static const struct news *next_event(struct lab *lab)
 {
     type(lab, ".");
@@ -30,7 +30,8 @@ static const struct news *next_event(struct lab *lab)
     return news;
 }
 
-/* A failover, stop by stop: the Sentinels agree, the replica becomes the master. */
+/* Steps through a failover, in which the Sentinels agree and then the replica becomes the
+ * master. */
 static void next_event_stops_at_the_failover(void **state)
 {
     (void)state;
@@ -53,7 +54,8 @@ static void next_event_stops_at_the_failover(void **state)
     close_lab(lab);
 }
 
-/* Both languages say it, with the same names; what is not listed has no role. */
+/* Every listed event has text in both languages with the same names, and an unlisted event has
+ * no roles. */
 static void each_listed_event_has_words(void **state)
 {
     (void)state;

@@ -1,13 +1,14 @@
-/* The key line lists only keys that work: on every screen of every lesson, of the sandbox and of a
- * meeting each one changes what is seen, or says a sentence.  A pasted message and another size of
- * the terminal change nothing there.
+/*
+ * Tests that the key bar lists only keys that work. On every screen of every lesson, the sandbox
+ * and a meeting, each key must change the screen or show a message. Pasting text or resizing the
+ * terminal must change nothing.
  *
- * test_app_key_line [LESSONS]: so many, from the first on, on a large terminal as well.
+ * Usage: test_app_key_line [LESSONS] tests the first LESSONS lessons, on a large terminal as well.
  */
 #include "tests/unit/fixtures/every_screen.h"
 
 static uint32_t most_lessons = 1;
-static bool every_size; /* more than the sanitizers have time for */
+static bool every_size; /* Off by default, because it is too slow under the sanitizers. */
 
 static bool is_the_same(const struct canvas *a, const struct canvas *b)
 {
@@ -31,9 +32,9 @@ static void something_happened(struct tour *tour, struct lab *lab, const struct 
     tour_fault(tour, lab, words);
 }
 
-/* --- what comes from outside ------------------------------------------------------------------ */
+/* --- Pastes and resizes ----------------------------------------------------------------------- */
 
-/* A message of fourteen lines; as keys it would leave the lab and run `rm` in the shell. */
+/* A 14-line message that, if read as keys, would quit the lab and run `rm` in the shell. */
 static const char message[] = "Hi all,\r\rquick question: 1 2 3 4 5?\r\033[B\033[C\t\rL s 9 g 2\r\r"
                               "b\ra\rq\rq\r:kill cache\ry\rrm -r important\r";
 
@@ -50,7 +51,7 @@ static void paste_message(struct lab *lab)
     keys_feed(&keys, "\033[201~", 6, give, &lab->model);
 }
 
-/* At the prompt each line is a command, which another test looks at. */
+/* The prompt is skipped, because each pasted line is a command there, which another test covers. */
 static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
 {
     const struct model *model = &lab->model;
@@ -64,7 +65,7 @@ static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
     if (place == FIELD_COMMAND)
         return;
     paste_message(lab);
-    if (model->overlay == OVERLAY_CHAT) { /* it only shows what it would take, in place of a text */
+    if (model->overlay == OVERLAY_CHAT) { /* This overlay only previews the paste. */
         press(lab, KEY_CODE_ESCAPE);
         overlay = OVERLAY_NONE;
     }
@@ -77,7 +78,7 @@ static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
         tour_fault(tour, lab, "a pasted message did something");
 }
 
-/* Smaller than the lab needs, very large, and as it was. */
+/* Resizes to below the minimum, to a very large size, and back. */
 static void another_size_loses_nothing(struct tour *tour, struct lab *lab)
 {
     int rows = lab->canvas.rows, columns = lab->canvas.columns;
@@ -102,7 +103,7 @@ static void from_outside(struct tour *tour, struct lab *lab)
     a_paste_does_no_harm(tour, lab);
 }
 
-/* --- the tours -------------------------------------------------------------------------------- */
+/* --- The tours -------------------------------------------------------------------------------- */
 
 static void walk(struct every_screen *all, enum language language, int rows, int columns,
                  const char *keys)

@@ -1,4 +1,4 @@
-/* Keys do what people expect, and say so where they have nothing to do. */
+/* Tests that keys do what users expect, and show a message when they have no effect. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"
@@ -30,7 +30,7 @@ static void a_report_gives_way_to_the_prompt(void **state)
     assert_true(lab->model.scroll > 0);
     press(lab, KEY_CODE_HOME);
     assert_int_equal(lab->model.scroll, 0);
-    type(lab, ":kill cache"); /* as keys these letters would do many things */
+    type(lab, ":kill cache"); /* As shortcuts, these letters would trigger many actions. */
     assert_int_equal(lab->model.asking, FIELD_COMMAND);
     assert_string_equal(lab->model.field.text, "kill cache");
     close_lab(lab);
@@ -104,7 +104,7 @@ static void home_and_end_work_in_every_list(void **state)
     close_lab(lab);
 }
 
-/* A world in which nothing happens is not looked through for ever. */
+/* The search for the next event must end in a world where nothing happens. */
 static void the_next_event_may_not_come(void **state)
 {
     (void)state;
@@ -120,7 +120,7 @@ static void the_next_event_may_not_come(void **state)
     close_lab(lab);
 }
 
-/* Three at one keyboard: after Tab the earlier guess stays visible. */
+/* With several players at one keyboard, the earlier guess stays visible after Tab. */
 static void what_was_typed_is_seen_after_tab(void **state)
 {
     (void)state;

@@ -1,4 +1,4 @@
-/* Large terminals: what is recorded of the parts, and that a screen uses the room that it has. */
+/* Tests large terminals: the recorded metric history, and that screens use the available space. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"
@@ -76,7 +76,8 @@ static void it_says_what_a_fault_changed(void **state)
     close_lab(lab);
 }
 
-/* Going back shows what was until then; what was after it is there again, or is another past. */
+/* After a rewind, the history ends at that time. Running on either restores the old future or
+ * records a new one. */
 static void it_follows_the_clock_back(void **state)
 {
     (void)state;
@@ -120,9 +121,9 @@ static void twins_have_a_past_each(void **state)
     close_lab(lab);
 }
 
-/* --- every size ------------------------------------------------------------------------------- */
+/* --- Every size ------------------------------------------------------------------------------- */
 
-/* The longest run of empty rows in the body, in percent of it. */
+/* Returns the longest run of empty rows in the body, as a percentage of the body. */
 static int empty_part(struct lab *lab)
 {
     int longest = 0, run = 0, end = lab->canvas.rows - 3;
@@ -140,7 +141,7 @@ static void resized(struct lab *lab, int rows, int columns)
     update_size(&lab->model, rows, columns);
 }
 
-/* The screen at 80x24 is the same after any larger one. */
+/* Checks that the 80x24 screen is unchanged after any larger size. */
 static void back_to_the_small_one(struct lab *lab)
 {
     static const int sizes[][2] = {{40, 120}, {60, 200}, {39, 120},
@@ -193,7 +194,7 @@ static void the_first_lesson_uses_its_room(void **state)
     }
 }
 
-/* While a lesson is watched, the large number is the one that was asked. */
+/* During Watch, the large number is the one that the question asked for. */
 static void the_asked_number_is_the_large_one(void **state)
 {
     (void)state;

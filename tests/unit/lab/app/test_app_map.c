@@ -1,4 +1,7 @@
-/* What the diagram and the caption say about a running system, and the order of the selection. */
+/*
+ * Tests what the diagram and its caption show about a running system, and the order of the
+ * selection.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"

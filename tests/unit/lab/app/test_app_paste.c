@@ -1,5 +1,7 @@
-/* Pasted text is never a row of keys: at the prompt it is lines, in a field text, elsewhere
- * nothing. */
+/*
+ * Tests that pasted text is never treated as keypresses. It becomes commands at the prompt and text
+ * in a field, and is ignored elsewhere.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/input/paste.h"
@@ -9,7 +11,7 @@ static void give(void *user, const struct key *key)
     update_key(user, key);
 }
 
-/* As a terminal sends it, with the end of a line as Enter would be. */
+/* Pastes as a terminal does, with line endings sent like Enter. */
 static void paste(struct lab *lab, const char *text)
 {
     struct keys keys = {.count = 0};
@@ -20,7 +22,7 @@ static void paste(struct lab *lab, const char *text)
         continue;
 }
 
-/* Runs of pasted lines go on as the program's loop lets them. */
+/* Lets the pasted commands run, as the program's event loop would. */
 static void pass_lines(struct lab *lab)
 {
     for (pass_all(lab); paste_of(&lab->model)->used; pass_all(lab))
@@ -57,10 +59,10 @@ static void at_the_prompt_it_is_lines(void **state)
     type(lab, ":");
     paste(lab, "run 2s\r\n\r\nkill cache\r\nrun 1s\r\npower-cut redis");
     pass_lines(lab);
-    assert_int_equal(now_ns(lab), 3 * SECOND_NS); /* each line waited for the run before it */
+    assert_int_equal(now_ns(lab), 3 * SECOND_NS); /* Each line waited for the previous run. */
     assert_false(look_part(&lab->model.look, "cache")->up);
     assert_int_equal(lab->model.asking, FIELD_COMMAND);
-    assert_string_equal(lab->model.field.text, "power-cut redis"); /* it had no end */
+    assert_string_equal(lab->model.field.text, "power-cut redis"); /* It had no line ending. */
     type(lab, "-1");
     press(lab, KEY_CODE_ENTER);
     assert_string_equal(lab->model.last_command, "power-cut redis-1");
@@ -79,7 +81,7 @@ static void a_refused_line_stops_those_behind_it(void **state)
     assert_true(look_part(&lab->model.look, "cache")->up);
     press(lab, KEY_CODE_ESCAPE);
     type(lab, ":");
-    paste(lab, "run 1h\rkill cache\r"); /* a key is the learner's again: nothing acts behind it */
+    paste(lab, "run 1h\rkill cache\r"); /* A keypress cancels the remaining lines. */
     type(lab, " ");
     pass_lines(lab);
     assert_true(look_part(&lab->model.look, "cache")->up);

@@ -1,4 +1,4 @@
-/* What every screen with the new look shares: the key line, messages, help, answers and clicks. */
+/* Tests the elements that screens share: the key bar, messages, help, command output and clicks. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/tui/term/screen.h"

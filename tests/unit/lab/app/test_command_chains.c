@@ -1,4 +1,4 @@
-/* Commands with ; && || between them, at the prompt of a world. */
+/* Tests commands joined by ;, && and || at the prompt of a world. */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/input/command_response.h"

@@ -1,5 +1,7 @@
-/* A typed line means the same at the prompt of the screen and in --plain.  tests/serve/same-replies
- * holds `serve --plain` against --plain. */
+/*
+ * Tests that a typed line means the same at the screen's prompt and in --plain.
+ * tests/serve/same-replies compares `serve --plain` with --plain.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include "lab/app/commands/command.h"
@@ -27,7 +29,7 @@ static struct lab *at_the_prompt(const char *line)
     return lab;
 }
 
-/* What it printed is in `said`. */
+/* Runs the line in --plain and stores the output in `output_text`. */
 static struct lab *as_a_line(const char *line, char *said, size_t bytes)
 {
     struct lab *lab = open_world();
@@ -53,7 +55,7 @@ static void twelve_lines(void **state)
     (void)state;
     static const struct {
         const char *line;
-        const char *shown, *printed; /* NULL: it leaves the world */
+        const char *shown, *printed; /* NULL if the line exits the world. */
         unsigned seconds;
         bool killed, twins, korean;
     } rows[] = {
@@ -100,7 +102,7 @@ static void plain_digits_still_add_and_undo(void **state)
     struct lab *lab = as_a_line("5\n", said, sizeof said),
                *undone = as_a_line("5\n0\n", said, sizeof said);
     assert_int_equal(lab->model.look.part_count,
-                     undone->model.look.part_count + 2); /* and its host */
+                     undone->model.look.part_count + 2); /* plus its host */
     close_lab(lab);
     close_lab(undone);
 }

@@ -12,14 +12,14 @@ static void j_and_k_are_down_and_up(void **state)
     assert_int_equal(home_of(&lab->model)->cursor, first + 1);
     type_hangul(lab, "ㅏ", 'k');
     assert_int_equal(home_of(&lab->model)->cursor, first);
-    type(lab, "?jj"); /* the help is read on, not closed */
+    type(lab, "?jj"); /* Scrolls the help instead of closing it. */
     assert_int_equal(lab->model.overlay, OVERLAY_HELP);
-    type(lab, "q/jack"); /* where text is typed they are letters */
+    type(lab, "q/jack"); /* In a text field, they are ordinary letters. */
     assert_string_equal(lab->model.field.text, "jack");
     close_lab(lab);
 }
 
-/* On every screen of a lesson: neither a guess nor a language by a slip of the finger. */
+/* On no screen of a lesson may a mistyped letter submit a guess or change the language. */
 static void no_small_letter_changes_the_language_or_guesses(void **state)
 {
     (void)state;

@@ -1,4 +1,7 @@
-/* Long work goes in slices, gives what it gives at once, and Esc stops it. */
+/*
+ * Tests that long computations run in slices, give the same results as when run in one go, and can
+ * be stopped with Esc.
+ */
 #include "lab/app/commands/singles.h"
 #include "lab/screens/lesson/steps/why_values.h"
 #include "tests/unit/fixtures/host_fixture.h"
@@ -20,7 +23,8 @@ static struct lab *searching(const char *script, bool slices)
     "machine app" n "\nmachine db" n "\nadd store cache" n " on db" n "\nadd client orders" n      \
     " on app" n " to=cache" n " rate=20/s\n"
 
-/* From a copy of the world, of two islands, and from the start since a line is to come. */
+/* The scripts cover a copy of the world, two disconnected systems, and a search from the start
+ * because later lines are pending. */
 static void test_slices_find_what_threads_find(void **state)
 {
     static const char *const scripts[] = {SHOP("1"), SHOP("1") SHOP("2"),
@@ -63,7 +67,7 @@ static void test_only_esc_acts_meanwhile(void **state)
     say(lab, "kill cache1");
     say(lab, "report spof");
     assert_true(update_work(&lab->model));
-    close_lab(lab); /* in the middle of it */
+    close_lab(lab); /* in the middle of the search */
 }
 
 static void test_keys_wait_for_a_short_count(void **state)
@@ -117,7 +121,7 @@ static void assert_values_are_the_same_in_slices(struct lab *lab)
     close_lab(lab);
 }
 
-/* Of a question, and of a metric that takes a search. */
+/* Covers a lesson's question and a metric that requires a search. */
 static void test_our_numbers_are_the_same_in_slices(void **state)
 {
     (void)state;

@@ -9,7 +9,7 @@
 
 #define PARTS_MOST 30
 
-/* --- a shop ----------------------------------------------------------------------------------- */
+/* --- Generating a system ---------------------------------------------------------------------- */
 
 struct shop {
     char script[16384];
@@ -28,7 +28,7 @@ static void say(struct shop *shop, const char *format, ...)
     assert_true(shop->used < sizeof shop->script);
 }
 
-/* A part on a machine of its own. */
+/* Adds a component on its own machine. */
 static void add(struct shop *shop, const char *kind, const char *name, const char *settings)
 {
     if (shop->parts == PARTS_MOST)
@@ -49,7 +49,7 @@ static struct name name_of(const char *words, int number)
     return name;
 }
 
-/* Users, a balancer where there are several servers, a store with copies and sentinels. */
+/* Adds a client, a balancer if there are several servers, and Redis with replicas and Sentinels. */
 static void add_pages(struct shop *shop, struct dice *dice, int number)
 {
     const struct name store = name_of("cache", number), lb = name_of("lb", number);
@@ -102,7 +102,7 @@ static void shop_draw(struct shop *shop, struct dice *dice)
             add_mails(shop, dice, number);
 }
 
-/* --- drawing ---------------------------------------------------------------------------------- */
+/* --- Drawing ---------------------------------------------------------------------------------- */
 
 static void command(struct lab *lab, const char *line)
 {
@@ -111,7 +111,7 @@ static void command(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-/* Some die by themselves, some with their zone. */
+/* Some components fail individually, and some with their zone. */
 static void break_some(struct lab *lab, struct dice *dice)
 {
     char line[200];

@@ -46,7 +46,7 @@ static bool is_set(const struct lab *lab, const char *name, const char *key, con
     return id && setting_is(world, id, key, value);
 }
 
-/* Of the 300 orders from 40 s to 45 s, long after the spike. */
+/* Returns how many of the 300 orders from 40 s to 45 s were served, long after the spike. */
 static int64_t served_later(struct lab *lab)
 {
     command(lab, "run 40s");

@@ -1,5 +1,7 @@
-/* Real screens at random sizes and moments, in both languages: no number is cut, and no word is
- * written over.  The canvas notes both at the cell where they happen. */
+/*
+ * Draws real screens at random sizes and moments in both languages, and checks that no number is
+ * truncated and no word is overwritten. The canvas marks both flaws at the cell where they occur.
+ */
 #include "tests/unit/fixtures/lesson_film.h"
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"

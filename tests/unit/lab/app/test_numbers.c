@@ -1,5 +1,7 @@
-/* The numbers on one screen: each whole, and what is lost the same wherever it stands; on every
- * screen of all worlds. */
+/*
+ * Tests, on every screen of all worlds, that no number is truncated and that a loss has the same
+ * value wherever it appears.
+ */
 #include "tests/unit/fixtures/number_checks.h"
 
 #include <glob.h>
@@ -7,7 +9,7 @@
 #include "lab/app/commands/command.h"
 #include "lab/session/snapshot/writes.h"
 
-/* Some frames of what runs, then to its end. */
+/* Plays a few frames of the current run and then skips to its end. */
 static void go_on(struct lab *lab)
 {
     for (int i = 0; i < 3 && drive_moving(&lab->model.drive); i++) {
@@ -49,9 +51,9 @@ static void of_every_world(void **state)
     close_lab(lab);
 }
 
-/* --- named cases ------------------------------------------------------------------------------ */
+/* --- Specific cases --------------------------------------------------------------------------- */
 
-/* The copy that took over answers for what its dead master had: nothing is lost twice. */
+/* The promoted replica takes over its dead master's writes, so no loss is counted twice. */
 static void a_loss_is_counted_once_after_a_promotion(void **state)
 {
     (void)state;

@@ -1,4 +1,7 @@
-/* Whenever the clock stands, what the screen says is true: people read it aloud then. */
+/*
+ * Tests that the screen is accurate whenever the clock is paused, because that is when users read
+ * it aloud.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 #include "lab/app/commands/command.h"
@@ -12,9 +15,9 @@ static void resize(struct lab *lab, int rows, int columns)
     lab->model.redraw = true;
 }
 
-/* --- a person is quicker than a line of the file ---------------------------------------------- */
+/* --- The user injects a fault before the file does -------------------------------------------- */
 
-/* What a person does before it is due, and what the file does then. */
+/* Each row has the user's early command and the command that the file runs later. */
 static void no_fault_by_hand_ends_a_run(void **state)
 {
     (void)state;
@@ -45,13 +48,14 @@ static void no_fault_by_hand_ends_a_run(void **state)
         assert_true(model_command(&lab->model, rows[i][0]));
         pass(lab, 4 * SECOND_NS);
         bool changed = strncmp(rows[i][0], "print", 5) != 0;
-        assert_int_equal(now_ns(lab) > 4 * SECOND_NS, changed); /* the file's own mistake ends it */
+        /* A mistake in the file itself does end the run. */
+        assert_int_equal(now_ns(lab) > 4 * SECOND_NS, changed);
         assert_int_equal(lab->model.drive.playing, changed);
         close_lab(lab);
     }
 }
 
-/* --- what a dead machine has ------------------------------------------------------------------ */
+/* --- The data of a dead machine --------------------------------------------------------------- */
 
 static struct lab *open_world(const char *script)
 {
@@ -78,7 +82,7 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     type(lab, " ");
     assert_shows(lab, "0 writes");
     type(lab, " ");
-    pass(lab, 6 * SECOND_NS); /* it came back empty, and its copies followed it */
+    pass(lab, 6 * SECOND_NS); /* It came back empty, and its replicas followed it. */
     type(lab, " ");
     assert_shows(lab, "801 writes");
     close_lab(lab);
@@ -105,7 +109,8 @@ static void an_age_is_said_as_exactly_as_it_is_known(void **state)
     close_lab(lab);
 }
 
-/* A copy that took over is not answered for by the master that it left, which has no power. */
+/* After a replica is promoted, the screen suggests it instead of the former master, which has no
+ * power. */
 static void nobody_without_power_answers_for_writes(void **state)
 {
     (void)state;
@@ -120,7 +125,7 @@ static void nobody_without_power_answers_for_writes(void **state)
     close_lab(lab);
 }
 
-/* --- which run a number belongs to ------------------------------------------------------------ */
+/* --- Which run a number belongs to ------------------------------------------------------------ */
 
 static void the_sandbox_does_not_change_the_lessons_result(void **state)
 {
@@ -167,7 +172,7 @@ static void the_inspector_shows_the_settings_of_this_question(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = open_at(LANGUAGE_EN, rows[i].lesson);
         reach(lab, rows[i].lesson, rows[i].question, AT_RESULT);
-        /* A lesson's own picture has no part to choose. */
+        /* A lesson's own picture has no component to select. */
         snprintf(lab->model.selected, sizeof lab->model.selected, "%s", rows[i].part);
         type(lab, "i");
         assert_non_null(
@@ -190,7 +195,7 @@ static void a_request_that_meets_the_close_shows_both_packets(void **state)
     close_lab(lab);
 }
 
-/* --- red is bad ------------------------------------------------------------------------------- */
+/* --- Red is reserved for failures ------------------------------------------------------------- */
 
 /* The style of a component's border. */
 static enum style style_of(struct lab *lab, const char *name)
@@ -211,7 +216,7 @@ static enum style style_of(struct lab *lab, const char *name)
 static void a_healthy_part_with_nothing_to_do_is_not_red(void **state)
 {
     (void)state;
-    struct lab *lab = /* a restarts, then b: everybody is at a in the end */
+    struct lab *lab = /* a restarts, then b, so all users end up on a. */
         open_world("machine users-1\nmachine edge-1\nmachine chat-1\nmachine chat-2\n"
                    "add server a on chat-1 stack=netty websocket=yes\n"
                    "add server b on chat-2 stack=netty websocket=yes\n"
@@ -219,7 +224,7 @@ static void a_healthy_part_with_nothing_to_do_is_not_red(void **state)
                    "add client users on users-1 to=lb op=ws connections=2000 connect_rate=1000/s "
                    "room=10 send=0/s retry=unlimited retry_delay=1s\n"
                    "at 30.5s restart a after 2s\nat 40.5s restart b after 2s\n");
-    resize(lab, 60, 120); /* room for both */
+    resize(lab, 60, 120); /* Make room for both. */
     drive_rush(&lab->model, 41 * SECOND_NS);
     pass_all(lab);
     assert_int_not_equal(style_of(lab, "a"), STYLE_BAD);
@@ -227,7 +232,7 @@ static void a_healthy_part_with_nothing_to_do_is_not_red(void **state)
     drive_rush(&lab->model, 50 * SECOND_NS);
     pass_all(lab);
     assert_shows(lab, "2,000 connect");
-    assert_int_not_equal(style_of(lab, "b"), STYLE_BAD); /* it is back, and nobody is there */
+    assert_int_not_equal(style_of(lab, "b"), STYLE_BAD); /* It is back, and has no users. */
     close_lab(lab);
 }
 

@@ -1,4 +1,4 @@
-/* Which choice a chat message names, and when the lab has to ask instead. */
+/* Tests which choice a chat message names, and when the lab has to ask instead. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,7 @@
-/* Lessons, incidents and worlds of the user beside the program's own: nothing hides or mixes. */
+/*
+ * Tests that the user's lessons, incidents and worlds coexist with the built-in ones without hiding
+ * or being confused with them.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 
 #include <unistd.h>
@@ -8,7 +11,7 @@
 
 static char root[64], said[8192];
 
-/* A shell line in the folder of the test, where $o is the program and $s the checkout. */
+/* Runs a shell command in the test's folder, where $o is the program and $s the checkout. */
 static int shell(const char *line)
 {
     char command[2000];
@@ -24,7 +27,8 @@ static void assert_shell(int status, const char *line, const char *words)
         fail_msg("%s: status %d, wanted %d and `%s`:\n%s", line, found, status, words, said);
 }
 
-/* Two courses: each has a lesson with the number, and one with the name, of the first lesson. */
+/* Creates two courses. Each has one lesson with the number of the first built-in lesson and one
+ * with its name. */
 static int setup(void **state)
 {
     (void)state;
@@ -73,7 +77,7 @@ static void the_users_own_stand_behind_the_programs(void **state)
     where("OUTAGE_LESSONS", "a/lessons");
     where("XDG_DATA_HOME", "data");
     list = content_paths_list(SHELF_LESSONS, &count);
-    /* A copy of lesson 2 is lesson 2, and a folder without a world is no lesson. */
+    /* A copy of lesson 2 is also lesson 2, and a folder without a world is not a lesson. */
     assert_int_equal(count, before + 2);
     const struct content *plug = find(list, count, "01-plug"), *mine = find(list, count, "01-mine");
     assert_non_null(plug);
@@ -176,12 +180,12 @@ static void a_name_is_enough(void **state)
     assert_shell(2, "$o run qwertyuiop",
                  "no command, lesson, world or file `qwertyuiop`; `outage list` shows");
     assert_shell(2, "$o --lang ko lesson", "시나리오, 파일이 없습니다. 목록은 `outage list`로");
-    assert_shell(2, "$o run lessons/slots", "did you mean `slots`?"); /* its folder is 06-slots */
+    assert_shell(2, "$o run lessons/slots", "did you mean `slots`?"); /* Its folder is 06-slots. */
     assert_shell(2, "$o run data", "it is a directory");
     assert_shell(0, "echo | $o --plain no-login | head -2", "Nobody can log in.");
 }
 
-/* What `new` prints can be typed as it stands, in a folder that had no lessons. */
+/* The commands that `new` prints work as printed, in a folder that had no lessons. */
 static void a_new_lesson_is_in_this_folder(void **state)
 {
     (void)state;
@@ -197,7 +201,7 @@ static void a_new_lesson_is_in_this_folder(void **state)
     assert_shell(2, "cd 'a b' && OUTAGE_DATA=$s $o new lesson plug",
                  "`plug` already exists: 01-plug");
     assert_shell(2, "mkdir c && cd c && OUTAGE_DATA=$s $o new lesson plug", "");
-    assert_shell(0, "rmdir c && rm -r 'a b'", ""); /* nothing was left in c */
+    assert_shell(0, "rmdir c && rm -r 'a b'", ""); /* Nothing was left in c. */
 }
 
 static void a_new_world_runs_and_replaces_nothing(void **state)

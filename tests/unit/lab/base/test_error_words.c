@@ -1,4 +1,6 @@
-/* An error says in one plain line what to write instead; a Korean one has no English words in it.
+/*
+ * Tests that an error says in one plain line what to write instead, and that a Korean error
+ * contains no English words.
  */
 #include <ctype.h>
 #include <setjmp.h>
@@ -19,7 +21,8 @@ static void sentence(const struct error *error, enum language language, char wor
     assert_false(text.cut);
 }
 
-/* What is typed, and examples of it, are the same in both languages. */
+/* Asserts that the message has no English, except for input and examples of it, which are the
+ * same in both languages. */
 static void assert_korean(const char *words)
 {
     bool quoted = false;
@@ -63,7 +66,7 @@ static void a_file_that_is_not_there_says_so_in_both(void **state)
     assert_korean(words);
 }
 
-/* What was typed is never taken for a word of ours. */
+/* The user's input is never mistaken for one of the program's own terms. */
 static void what_was_typed_stays(void **state)
 {
     (void)state;

@@ -69,7 +69,7 @@ static const struct {
      "rrrrorrrrrrrrr"},
 };
 
-/* A message must say what to specify, use or set, or that there is no way yet. */
+/* A message must say what to specify, use or set, or that the pairing is not supported yet. */
 static bool names_a_way(void)
 {
     static const char *const ways[] = {"specify", "use ",     "via=",  "no way", "only",

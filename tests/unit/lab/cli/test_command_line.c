@@ -1,4 +1,4 @@
-/* Help pages, wrong words and what newcomers type: each has an answer. */
+/* Tests that help pages, unknown words and typical newcomer input all get a useful response. */
 #include "lab/cli/manual.h"
 #include "tests/unit/fixtures/command_line.h"
 
@@ -12,13 +12,13 @@ static void each_subcommand_has_its_help(void **unused)
     }
     assert_int_equal(sh("$O help run --lang en"), 0);
     assert_non_null(strstr(output, "outage run FILE"));
-    assert_non_null(strstr(output, "advances the clock")); /* the lab's command of that name */
+    assert_non_null(strstr(output, "advances the clock")); /* the lab command with that name */
     assert_int_equal(sh("$O -h"), 0);
     assert_int_equal(sh("$O progress export --help --lang en"), 0);
     assert_non_null(strstr(output, "outage progress export [FILE]"));
 }
 
-/* Cells of a line: a letter of three bytes is a Korean one. */
+/* Returns the width of the widest line in cells, treating a three-byte character as Korean. */
 static size_t widest(const char *words)
 {
     size_t cells = 0, most = 0;
@@ -38,7 +38,7 @@ static size_t lines_of(const char *words)
     return lines;
 }
 
-/* Also those of a subcommand that has a list of its own. */
+/* This includes the options of subcommands that have their own option table. */
 static void each_option_stands_in_the_help(void **unused)
 {
     (void)unused;
@@ -69,7 +69,7 @@ static void help_fits_on_a_screen(void **unused)
     }
 }
 
-/* What a newcomer asks for or leaves out has an answer that says what to do. */
+/* A newcomer's request or omission gets a response that says what to do. */
 static void newcomers_are_answered(void **unused)
 {
     (void)unused;
@@ -103,10 +103,10 @@ static void newcomers_are_answered(void **unused)
             fail_msg("%s: status %d\n%s", rows[i].line, status, output);
     }
     assert_int_equal(sh("$O kinds 2>$T/said | head -1 >/dev/null; cat $T/said"), 0);
-    assert_string_equal(output, ""); /* who closes a pipe has what he wanted */
+    assert_string_equal(output, ""); /* A closed pipe is not an error. */
 }
 
-/* What is no name is looked up, in either language. */
+/* Words that are not a name are searched for, in either language. */
 static void help_finds_what_lessons_speak_of(void **unused)
 {
     (void)unused;

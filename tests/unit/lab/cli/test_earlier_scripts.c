@@ -50,7 +50,7 @@ static void plain_runs_commands_before_the_first_guess(void **state)
     }
 }
 
-/* A file in the place of the folder stops root too, unlike a permission. */
+/* A file in place of the folder also stops root, which a permission would not. */
 static void a_lesson_warns_that_progress_cannot_be_saved(void **state)
 {
     (void)state;

@@ -9,7 +9,7 @@
 #define TRAFFIC      "add client fans on m to=web route=book rate=10/s count=3\n"
 #define ROWS(table)  (sizeof(table) / sizeof *(table))
 
-/* Runs SYSTEM and `marked` without its ^, and stores the place of that mark in `place`. */
+/* Runs SYSTEM and `marked` without its ^, and stores the position of that mark in `place`. */
 static int run_marked(const char *arguments, const char *marked, char place[32])
 {
     char path[64];

@@ -1,4 +1,7 @@
-/* Briefs: how one is read, what a design may not change, and what the trials find. */
+/*
+ * Tests design briefs: how a brief is parsed, what a design may not change, and what the trials
+ * find.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -94,7 +97,8 @@ static void a_need_says_since_when_and_which_part(void **state)
     assert_true(tried(WORLD, 1));
     assert_false(result.passed);
     assert_int_equal(result.cost, 10000);
-    assert_in_range(result.needs[0].found.number, 150, 250); /* before the mark that follows it */
+    /* measured before the following mark */
+    assert_in_range(result.needs[0].found.number, 150, 250);
     assert_in_range(result.needs[1].found.number, 300, 500);
     assert_int_equal(result.needs[3].found.number, 20);
     assert_in_range(result.needs[3].since_ns, 5 * SECOND_NS, 9 * SECOND_NS);

@@ -1,4 +1,7 @@
-/* Incidents: what is read, what the learner gets of it, and how the ways are counted. */
+/*
+ * Tests incidents: how they are parsed, what the learner gets to see, and how the alternative
+ * responses are evaluated.
+ */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include <sys/stat.h>
@@ -7,7 +10,7 @@
 #include "lab/base/errors.h"
 #include "lab/course/incident/seal.h"
 
-/* A store without a file: a kill loses what it had. */
+/* Redis has no persistence, so a kill loses its data. */
 static const char world[] = "# the cause stands here\n"
                             "world \"Orders vanish\"\n" WORLD "run 2s\n"
                             "mark fault\n"
@@ -95,7 +98,7 @@ static void the_learner_gets_no_word_of_the_cause(void **state)
     uint32_t line = 1;
     for (const char *c = incident->script; c < last; c++)
         line += *c == '\n';
-    assert_int_equal(line, incident->page_line); /* lines keep their numbers */
+    assert_int_equal(line, incident->page_line); /* Lines keep their numbers. */
     incident_close(incident);
 }
 
@@ -169,14 +172,14 @@ static void each_way_is_counted_from_the_same_instant(void **state)
         before = incident_trial_percent(trial);
         steps++;
     }
-    assert_true(steps > 2); /* it comes back in between */
+    assert_true(steps > 2); /* The trial returns between steps. */
     assert_int_equal(incident_trial_percent(trial), 100);
-    assert_int_equal(session_digest(session), digest); /* nobody touched the player's world */
+    assert_int_equal(session_digest(session), digest); /* The player's world is unchanged. */
     const struct incident_row *wait = incident_trial_row(trial, 0);
     const struct incident_row *kill = incident_trial_row(trial, 1);
     assert_true(wait->met && wait->done && wait->losses.of[INCIDENT_LOST] == 0);
     assert_false(kill->met);
-    assert_true(wait->losses.unmet == 0 && kill->losses.unmet == 2); /* it began with nothing */
+    assert_true(wait->losses.unmet == 0 && kill->losses.unmet == 2); /* It restarted empty. */
     assert_true(kill->losses.of[INCIDENT_LOST] > 200);               /* 100/s for three seconds */
     incident_trial_close(trial);
     session_close(session);
@@ -191,7 +194,7 @@ static unsigned steps_of(struct incident_trial *trial)
     return steps;
 }
 
-/* Who only asks which ways keep their goals needs not see the end of one that has missed. */
+/* If only the verdicts are needed, a response that has missed a goal need not run to its end. */
 static void a_way_ends_with_its_verdict(void **state)
 {
     (void)state;
@@ -210,7 +213,8 @@ static void a_way_ends_with_its_verdict(void **state)
         assert_true(incident_trial_row(trial, 2)->done);
         incident_trial_close(trial);
     }
-    assert_true(steps[1] < steps[0]); /* `kill` alone: the right ways are seen to their end */
+    /* Only `kill` stops early. The correct responses still run to the end. */
+    assert_true(steps[1] < steps[0]);
     assert_true(steps[1] > steps[0] / 2);
     session_close(session);
     incident_close(incident);
@@ -231,7 +235,7 @@ static void a_way_goes_on_where_a_command_has_nothing_to_do(void **state)
     incident_trial_close(trial);
     trial = incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
     incident_trial_go_on(trial, 10);
-    incident_trial_close(trial); /* in the middle */
+    incident_trial_close(trial); /* in the middle of the trial */
     session_close(session);
     incident_close(incident);
 }
@@ -266,7 +270,7 @@ static void a_command_takes_its_time(void **state)
     incident_close(incident);
 }
 
-/* --- sealed files ----------------------------------------------------------------------------- */
+/* --- Sealed files ----------------------------------------------------------------------------- */
 
 static char *sealed_text(size_t *bytes)
 {
@@ -296,7 +300,8 @@ static void a_sealed_file_says_three_things_and_no_more(void **state)
     file_write("world.lab", sealed);
     char path[128];
     snprintf(path, sizeof path, "%s/world.lab", folder);
-    struct incident *incident = incident_open(path, LANGUAGE_EN, &reason); /* as a folder is */
+    /* It opens like a folder. */
+    struct incident *incident = incident_open(path, LANGUAGE_EN, &reason);
     if (!incident)
         fail_msg("%s", why);
     assert_string_equal(incident->world, world);

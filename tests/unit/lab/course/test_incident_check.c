@@ -1,5 +1,6 @@
-/* `outage check` of incidents: the skeleton is green, and each way to damage it is red at its
- * place.
+/*
+ * Tests `outage check` on incidents. The skeleton passes, and each kind of damage is reported at
+ * its position.
  */
 #include "tests/unit/fixtures/lesson_folder.h"
 
@@ -14,7 +15,7 @@ static void say(void *user, const char *line)
     snprintf(said + used, sizeof said - used, "%s\n", line);
 }
 
-/* The skeleton of incidents with one change; what check says of it. */
+/* Checks the incident skeleton with one change applied. */
 static uint32_t checked(const char *file, const char *from, const char *to, unsigned seeds)
 {
     struct folder folder = folder_copy("on-call/skeleton");
@@ -33,7 +34,7 @@ static void the_skeleton_passes(void **state)
         fail_msg("%s", said);
 }
 
-/* What is wrong without a run is found without one. */
+/* Mistakes that need no run are found without one. */
 static void what_is_written_is_held_to_the_rules(void **state)
 {
     (void)state;

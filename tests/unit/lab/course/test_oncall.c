@@ -1,5 +1,7 @@
-/* A call from the first ring to the retrospective: a right way, a wrong one, and what each line
- * costs. */
+/*
+ * Tests an on-call session from the page to the retrospective: a correct response, a wrong one, and
+ * the time that each command takes.
+ */
 #include "tests/unit/fixtures/shell.h"
 
 #include "tests/unit/fixtures/oncall_fixture.h"
@@ -17,7 +19,7 @@ static uint64_t seconds(const struct oncall *oncall)
     return oncall_now(oncall) / SECOND_NS;
 }
 
-/* --- whole nights ----------------------------------------------------------------------------- */
+/* --- Complete incidents ----------------------------------------------------------------------- */
 
 static const struct oncall_way *own_row(struct oncall *oncall, struct oncall_way ways[16],
                                         uint32_t *count)
@@ -54,7 +56,8 @@ static bool take_line(void *user, const char *line)
     return true;
 }
 
-/* The file has the night with its page, and so has the exported text. */
+/* Asserts that the progress database and the exported text both contain the incident and its
+ * page. */
 static void assert_is_kept(struct oncall *oncall)
 {
     static char exported[1 << 16];
@@ -82,7 +85,8 @@ static void a_right_way_ends_the_alert_and_stands_among_the_ways(void **state)
     struct oncall_result result;
     uint32_t count;
     (void)state;
-    assert_false(oncall_type(oncall, "tell lb-1 show stat")); /* nobody took the call */
+    /* The page has not been acknowledged. */
+    assert_false(oncall_type(oncall, "tell lb-1 show stat"));
     oncall_answer(oncall);
     assert_says(night_type(oncall, "tell lb-1 show stat"), "DOWN");
     assert_says(night_type(oncall, "bed"), "still active");
@@ -105,7 +109,7 @@ static void a_right_way_ends_the_alert_and_stands_among_the_ways(void **state)
     assert_false(ways[count - 1].met);
     assert_true(own->losses.of[INCIDENT_FAILED] < ways[count - 1].losses.of[INCIDENT_FAILED]);
     oncall_result(oncall, &result);
-    assert_int_equal(result.repaired_ns, 3 * SECOND_NS); /* one look */
+    assert_int_equal(result.repaired_ns, 3 * SECOND_NS); /* one inspection */
     assert_true(result.looking.of[INCIDENT_FAILED] > 0);
     assert_true(result.recovered_ns != TIME_NEVER);
     assert_is_kept(oncall);
@@ -144,7 +148,7 @@ static void a_wrong_way_leaves_the_alert_on(void **state)
     oncall_close(oncall);
 }
 
-/* --- what a line costs ------------------------------------------------------------------------ */
+/* --- The time that commands take -------------------------------------------------------------- */
 
 static void a_look_costs_seconds_and_a_dead_machine_its_time_out(void **state)
 {
@@ -156,7 +160,7 @@ static void a_look_costs_seconds_and_a_dead_machine_its_time_out(void **state)
     assert_int_equal(seconds(oncall), begin + 2);
     night_type(oncall, "restart api-2");
     night_type(oncall, "");
-    assert_int_equal(seconds(oncall), begin + 2); /* a change acts at once */
+    assert_int_equal(seconds(oncall), begin + 2); /* A change takes effect immediately. */
     night_type(oncall, "isolate host-2");
     night_type(oncall, "0");
     begin = seconds(oncall);
@@ -178,11 +182,11 @@ static void what_is_ordered_comes_later(void **state)
     uint64_t ordered = seconds(oncall);
     night_type(oncall, "machine host-9");
     night_type(oncall, "");
-    night_type(oncall, "add server api-3 on host-9"); /* the machine is on its way */
+    night_type(oncall, "add server api-3 on host-9"); /* The machine is being provisioned. */
     night_type(oncall, "");
     assert_says(night_type(oncall, "print api-3.requests"), "api-3");
     night_type(oncall, "restart redis-1");
-    assert_says(night_type(oncall, ""), "In progress"); /* as the world says */
+    assert_says(night_type(oncall, ""), "In progress"); /* as the world file specifies */
     assert_says(night_type(oncall, "wait 5min"), "Completed: restart redis-1");
     assert_says(night_type(oncall, "wait 5min"), "Completed: add server api-3 on host-9");
     assert_int_equal(seconds(oncall), ordered + 180);
@@ -190,7 +194,7 @@ static void what_is_ordered_comes_later(void **state)
     oncall_close(oncall);
 }
 
-/* --- the retrospective's numbers -------------------------------------------------------------- */
+/* --- The retrospective's numbers -------------------------------------------------------------- */
 
 static void end_and_count(struct oncall *oncall)
 {
@@ -201,7 +205,8 @@ static void end_and_count(struct oncall *oncall)
         ;
 }
 
-/* The graph turns for what has arrived, not for what was ordered. */
+/* An improvement is attributed to a command that has completed, not to one that is still
+ * pending. */
 static void what_is_ordered_is_credited_when_it_comes(void **state)
 {
     struct oncall *oncall = night_open();
@@ -209,7 +214,7 @@ static void what_is_ordered_is_credited_when_it_comes(void **state)
     unsigned found = 0;
     (void)state;
     oncall_answer(oncall);
-    night_type(oncall, "restart redis-1"); /* it takes 20 s */
+    night_type(oncall, "restart redis-1"); /* This takes 20 s. */
     night_type(oncall, "2");
     night_type(oncall, "start api-1");
     night_type(oncall, "2");
@@ -228,8 +233,7 @@ static void what_is_ordered_is_credited_when_it_comes(void **state)
     oncall_close(oncall);
 }
 
-/* Two masters, one of which becomes a replica of the other: writes are missed, and some come back.
- */
+/* One of two masters becomes a replica of the other, so writes go missing and some come back. */
 static void the_timeline_loses_as_much_as_the_table(void **state)
 {
     static const char *const lines[] = {"tell redis-2 CONFIG SET min-replicas-to-write 1",
@@ -267,7 +271,7 @@ static void the_timeline_loses_as_much_as_the_table(void **state)
     oncall_close(oncall);
 }
 
-/* People whose connections stay send few requests: what fails are their connects. */
+/* Clients with persistent connections send few requests, so their failures are failed connects. */
 static void who_cannot_connect_is_counted_as_failed(void **state)
 {
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
@@ -286,7 +290,7 @@ static void a_pause_takes_notes_and_no_command(void **state)
     struct oncall *oncall = night_open();
     struct oncall_result result;
     (void)state;
-    assert_false(oncall_pause(oncall, 0)); /* the phone still rings */
+    assert_false(oncall_pause(oncall, 0)); /* The page is still unacknowledged. */
     oncall_answer(oncall);
     uint64_t now_ns = oncall_now(oncall);
     assert_true(oncall_pause(oncall, 1000));
@@ -302,7 +306,7 @@ static void a_pause_takes_notes_and_no_command(void **state)
     oncall_close(oncall);
 }
 
-/* --- as lines --------------------------------------------------------------------------------- */
+/* --- Plain-text mode -------------------------------------------------------------------------- */
 
 static void the_same_lines_give_the_same_bytes(void **state)
 {

@@ -1,9 +1,13 @@
-/* Until the retrospective nothing that can be typed, completed or looked at tells the cause. */
+/*
+ * Tests that no command, completion or inspection reveals an incident's cause before the
+ * retrospective.
+ */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/session/language/commands.h"
 
-/* The world's file, its schedule, the events of its fault, and what only the ledger knows. */
+/* Text from the world's file, its schedule, the fault's events and metrics that only the ledger
+ * has. */
 static const char *const secrets[] = {"plug",      "mark fault", "stop api-1",  "variant",
                                       "at_risk",   "acked_lost", "unreachable", "Another list",
                                       "world.lab", "SIGTERM to", NULL};
@@ -15,7 +19,8 @@ static void assert_tells_nothing(const char *words, const char *way)
             fail_msg("`%s` is given away by `%s`: %s", *secret, way, words);
 }
 
-/* What is not for an engineer on call is refused: the world stands as it was. */
+/* Returns true if an on-call engineer may use the command. Other commands are rejected and leave
+ * the world unchanged. */
 static bool is_open(const char *command)
 {
     static const char *const open[] = {
@@ -84,7 +89,7 @@ static void looks_tell_no_more_than_at_work(void **state)
     oncall_answer(oncall);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         assert_tells_nothing(night_type(oncall, lines[i]), lines[i]);
-        assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND); /* none of them changes */
+        assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND); /* None of them is a change. */
     }
     oncall_close(oncall);
 }
@@ -123,7 +128,7 @@ static void completion_and_the_page_tell_nothing(void **state)
     oncall_close(oncall);
 }
 
-/* Does the list's item speak of this command?  How many letters of it; 0 no. */
+/* Returns how many characters of the command the list item matches, or 0 if it does not match. */
 static size_t price_matches(const struct world *world, const char *item, size_t bytes,
                             const char *line)
 {
@@ -142,7 +147,7 @@ static size_t price_matches(const struct world *world, const char *item, size_t 
                                                                                          : 0;
 }
 
-/* What the page says of a line: its longest item counts. */
+/* Returns the duration that the page lists for a command, using the longest matching item. */
 static uint64_t price_listed(const struct world *world, const struct oncall_price *prices,
                              uint32_t count, const char *line)
 {
@@ -207,7 +212,7 @@ static void each_command_takes_what_the_page_says(void **state)
         prices_are_kept(folders[i]);
 }
 
-/* The line is typed; a question for a bet is skipped.  Did it count as a change? */
+/* Types the command, skips the prediction prompt, and returns whether it counted as a change. */
 static bool counts_as_change(struct oncall *oncall, const char *line)
 {
     uint32_t typed = oncall_said_count(oncall);

@@ -1,4 +1,4 @@
-/* Designs for briefs and named results: kept, found again, exported and merged. */
+/* Tests saving, finding, exporting and merging the designs for briefs and named results. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
 static void keep(struct progress *progress, const char *script, bool passed, uint64_t won,
@@ -38,12 +38,12 @@ static void the_cheapest_that_passed_outlasts_later_drafts(void **state)
     assert_false(progress_design_find(progress, "shop", DESIGN_CHEAPEST_PASSED, &design, NULL));
     keep(progress, "two\n", false, 20000, NOW);
     keep(progress, "two\n", true, 20000, NOW);
-    keep(progress, "two\n", false, 20000, NOW + 50); /* left as it passed */
+    keep(progress, "two\n", false, 20000, NOW + 50); /* The design keeps its earlier pass. */
     design = found(progress, DESIGN_LAST, "two\n");
     assert_true(design.passed);
     assert_true(design.kept_ms < NOW + 50);
     keep(progress, "four\n", true, 40000, NOW + 60);
-    keep(progress, "# \"초안\"\n", false, 7000, NOW - 1000); /* the clock went back */
+    keep(progress, "# \"초안\"\n", false, 7000, NOW - 1000); /* The clock went backwards. */
     progress_close(progress);
     progress = open_good(&place);
     assert_false(found(progress, DESIGN_LAST, "# \"초안\"\n").passed);

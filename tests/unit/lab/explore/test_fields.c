@@ -1,4 +1,7 @@
-/* Fields: the numbers that people type, and the expressions that put them into a script. */
+/*
+ * Tests fields, which are numbers that the user enters, and the expressions that insert them into a
+ * script.
+ */
 #include "lab/session/language/script_fields.h"
 #include "lab/session/session.h"
 #include "tests/unit/fixtures/plain_world.h"

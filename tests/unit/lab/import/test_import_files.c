@@ -1,6 +1,6 @@
 /*
- * haproxy.cfg and compose files become worlds: the values that are taken, what is left out and why,
- * and a client that gets answers.
+ * Tests importing haproxy.cfg and Compose files as worlds: which values are used, what is omitted
+ * and why, and that the generated client gets responses.
  */
 #include "tests/unit/fixtures/import_fixture.h"
 
@@ -46,7 +46,7 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
     assert_line("#    21  server api1: ssl verify      these server options are not simulated");
 }
 
-/* A killed server is noticed by the visitors of the balancer before it. */
+/* The balancer's client sees failures once the servers are killed. */
 static void its_visitors_get_answers_until_all_servers_are_gone(void **unused)
 {
     (void)unused;
@@ -90,7 +90,7 @@ static void what_haproxy_refuses_has_its_place(void **unused)
     assert_line("haproxy.cfg:5:10: missing argument after `y`; usage: server NAME ADDRESS:PORT");
 }
 
-/* What a retry does here, where the file wants something else. */
+/* The import explains how a simulated retry behaves where the file asks for something else. */
 static void retries_of_haproxy_are_explained(void **unused)
 {
     (void)unused;
@@ -127,8 +127,7 @@ static void the_ring_of_haproxy_follows_the_server_ids(void **unused)
     }
 }
 
-/* --- compose files ------------------------------------------------------------------------------
- */
+/* --- Compose files ---------------------------------------------------------------------------- */
 
 static const char site[] =
     "x-env: &env\n"
@@ -200,7 +199,7 @@ static void sentinels_and_queues_have_their_clients(void **unused)
     assert_line("#   add client orders-2 on app-host-2 to=mq op=publish confirms=yes rate=200/s");
 }
 
-/* Without a line the real programs' defaults count, which are not those of the monitor here. */
+/* A missing line means the real program's default, which differs from the simulated monitor's. */
 static void a_monitor_has_the_intervals_of_its_files(void **unused)
 {
     (void)unused;
@@ -235,12 +234,11 @@ static void a_monitor_has_the_intervals_of_its_files(void **unused)
     assert_line("#     2  team                         simulated alerts do not have this label");
     assert_int_equal(import_as("compose.yaml", "services: {prom: {image: prom/prometheus}}", ""),
                      0);
-    assert_line(
-        "add monitor prom on prom-host restart_by=docker"); /* the file of the image: the sample */
+    /* The image's sample configuration applies. */
+    assert_line("add monitor prom on prom-host restart_by=docker");
 }
 
-/* --- and files beside them ----------------------------------------------------------------------
- */
+/* --- Files that a Compose file refers to ------------------------------------------------------ */
 
 static void variables_come_from_the_shell_and_from_files(void **unused)
 {
@@ -305,7 +303,8 @@ static void other_compose_files_are_read_with_their_own_places(void **unused)
     assert_non_null(strstr(output, "part.yaml:3:6: "));
 }
 
-/* Bitnami's image looks for files itself; Redis reads only the one that its command names. */
+/* Bitnami's image looks for configuration files by itself, whereas Redis reads only the one that
+ * its command names. */
 static void a_mounted_redis_conf_counts_where_it_is_read(void **unused)
 {
     (void)unused;
@@ -327,7 +326,8 @@ static void a_mounted_redis_conf_counts_where_it_is_read(void **unused)
                 "read it because `command` does not refer to it");
 }
 
-/* An address leads to each replica once; what it cannot balance is left out. */
+/* A service's address expands to each replica once, and targets that cannot be balanced are
+ * omitted. */
 static void a_mounted_haproxy_cfg_leads_to_the_services(void **unused)
 {
     (void)unused;
@@ -361,7 +361,7 @@ static void a_mounted_haproxy_cfg_leads_to_the_services(void **unused)
         sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.acked > 300') | $O run -"), 0);
 }
 
-/* Nine times nine times nine ... values in ten lines. */
+/* Includes a YAML bomb, whose ten lines expand exponentially. */
 static void no_yaml_is_refused_with_its_place(void **unused)
 {
     (void)unused;

@@ -1,6 +1,6 @@
 /*
- * All that people have of a Redis becomes a world: old names, values that are not simulated, files
- * in files, command lines, CONFIG GET, sentinel.conf.
+ * Tests importing every form of Redis configuration: old setting names, values that are not
+ * simulated, included files, command lines, CONFIG GET output and sentinel.conf.
  */
 #include "tests/unit/fixtures/import_fixture.h"
 
@@ -76,8 +76,7 @@ static void limits_of_all_classes_may_stand_on_one_line(void **unused)
     assert_line("#     1  client-output-buffer-limit   line 2 replaces it");
 }
 
-/* --- files in files, and as Windows saves them -------------------------------------------------
- */
+/* --- Included files and Windows encodings ----------------------------------------------------- */
 
 static void included_lines_stand_where_the_include_stands(void **unused)
 {
@@ -87,7 +86,7 @@ static void included_lines_stand_where_the_include_stands(void **unused)
     static const char conf[] = "save 900 1\nmaxmemory 1mb\nappendonly no\ninclude ?.inc\n"
                                "save 60 1\nmaxmemory-samples 7\ninclude no.conf\n";
     assert_int_equal(import_as("redis.conf", conf, ""), 0);
-    /* As redis-server has it, too: behind an include `save` begins anew. */
+    /* As in redis-server, `save` starts a new list after an include. */
     assert_line("add store cache on redis-1 save=\"60 1\" appendonly=yes maxmemory=3mb "
                 "maxmemory-samples=7");
     assert_line("#     2  maxmemory                    line 1 of a.inc replaces it");
@@ -141,8 +140,7 @@ static void what_never_ends_is_refused(void **unused)
     assert_line("-:1:1: the line is longer than 1 MiB; check that this is a text file");
 }
 
-/* --- command lines and answers -----------------------------------------------------------------
- */
+/* --- Command lines and CONFIG GET output ------------------------------------------------------ */
 
 static void a_command_line_sets_as_a_file_does(void **unused)
 {

@@ -1,10 +1,10 @@
 /*
- * The files of tests/import become the systems that their owners have: the values, a run, and what
- * `spof` says.
+ * Tests that the files in tests/import become the systems that they describe, by checking the
+ * values, a run and the output of `spof`.
  */
 #include "tests/unit/fixtures/import_fixture.h"
 
-/* Leaves the world in my.lab and in `output`. */
+/* Imports a file and stores the world in my.lab and in `output`. */
 static void bring(const char *file)
 {
     char line[512];
@@ -34,7 +34,7 @@ static void has_not(const char *words)
         fail_msg("`%s` in:\n%s", words, output);
 }
 
-/* Its table, with one blank between the columns. */
+/* Runs `spof` and reduces the spacing in its table to one space between columns. */
 static void spof(void)
 {
     assert_int_equal(sh("(cat my.lab; echo 'run 2s') > more.lab; $O spof more.lab --settle 2s "
@@ -316,7 +316,7 @@ static void files_of_databases_alone(void **unused)
     says("#     3  max_connections              the value is out of range");
 }
 
-/* `spof` asks what happens without a part, not how soon Docker brings it back. */
+/* `spof` tests what happens without a component, not how soon Docker restarts it. */
 static void a_restart_policy_hides_no_single_point(void **unused)
 {
     (void)unused;

@@ -1,5 +1,7 @@
-/* The Lua of EVAL, without a store.  The answers are those of redis-server 7.0.15, except at the
- * lab's own limits. */
+/*
+ * Tests the Lua interpreter behind EVAL without a Redis server. The expected replies are those of
+ * redis-server 7.0.15, except at the lab's own limits.
+ */
 #include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -14,7 +16,7 @@
 
 #define AT_LINE_1 " script: SHA, on @user_script:1.\r\n"
 
-/* A store whose every command answers with its last word. */
+/* A fake Redis that replies to every command with its last argument. */
 static struct script_bytes echo(void *user, const struct script_bytes *words, uint32_t count,
                                 int protocol)
 {
@@ -145,7 +147,8 @@ static void libraries_give_redis_bytes(void **state)
             "$14\r\nf<(a(b)c)> the\r\n");
 }
 
-/* Random patterns and bytes.  Each sum is redis-server's for the same script. */
+/* Uses random patterns and bytes. Each checksum is what redis-server returns for the same
+ * script. */
 static void random_input_gives_redis_sums(void **state)
 {
     (void)state;
@@ -215,7 +218,7 @@ static void large_and_deep_end_with_errors(void **state)
     fails_with("local t={} t[1]=t return cjson.encode(t)", "excessive nesting (1001)");
     fails_with("return unpack({},-2,2^31-1)", "too many results to unpack");
     assert_int_equal(run("local t={} t[1]=t return t").end, SCRIPT_DONE);
-    /* 200 MB pass through the block */
+    /* This allocates 200 MB in total. */
     answers(
         "local s,t=('x'):rep(1e5),{} for i=1,2000 do t[i%7]=s:sub(i*13)..i end return t[0]:sub(-5)",
         "$5\r\nx1995\r\n");
@@ -237,7 +240,7 @@ static void calls_share_nothing(void **state)
     pthread_t threads[2];
     (void)state;
     run_often(&results[2]);
-    for (int i = 0; i < 200; i++) { /* more scripts than are kept compiled */
+    for (int i = 0; i < 200; i++) { /* More scripts than the compiled cache holds. */
         char text[32], expected[32];
         snprintf(text, sizeof text, "return %d", i);
         snprintf(expected, sizeof expected, ":%d\r\n", i);

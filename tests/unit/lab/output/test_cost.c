@@ -1,4 +1,4 @@
-/* Prices: the table and its errors, what a world costs, and where the lab says it. */
+/* Tests prices: the price table and its errors, the cost of a world, and where the lab shows it. */
 #include "tests/unit/fixtures/menu_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
@@ -15,7 +15,7 @@ static void assert_has(const char *all, const char *words)
         fail_msg("not said: %s\n%s", words, all);
 }
 
-/* --- the table -------------------------------------------------------------------------------- */
+/* --- The price table -------------------------------------------------------------------------- */
 
 static void a_machine_costs_the_cheapest_row_that_holds_it(void **state)
 {
@@ -100,7 +100,7 @@ static void the_report_names_each_machine_and_the_source(void **state)
     place_remove(&place);
 }
 
-/* --- the map ---------------------------------------------------------------------------------- */
+/* --- The diagram ------------------------------------------------------------------------------ */
 
 static void command(struct lab *lab, const char *line)
 {

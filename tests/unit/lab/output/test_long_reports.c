@@ -1,4 +1,7 @@
-/* A report that is longer than the session's answer ends, and says how many rows are missing. */
+/*
+ * Tests that a report which exceeds the session's output buffer is truncated and says how many rows
+ * are missing.
+ */
 #include "lab/session/session_state.h"
 #include "tests/unit/fixtures/session_fixture.h"
 

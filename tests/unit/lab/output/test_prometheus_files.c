@@ -1,4 +1,4 @@
-/* What Prometheus reads: a world's alerts as rules, a run as samples. */
+/* Tests the files written for Prometheus: a world's alerts as rules, and a run as samples. */
 #include "tests/unit/fixtures/shell.h"
 
 #include <stdlib.h>
@@ -6,7 +6,7 @@
 
 static char said[8192];
 
-/* What the program says to a world whose only lines are these. */
+/* Runs `outage rules` on a small world with these alert lines. */
 static int rules(const char *alerts, const char *then)
 {
     static const char world[] = "machine redis-1\\nmachine ops-1\\nadd store cache on redis-1\\n"
@@ -44,7 +44,7 @@ static void alerts_have_the_exporters_names(void **unused)
             fail_msg("no %s in %s", lines[i], said);
 }
 
-/* Where promtool is there: it takes the file. */
+/* If promtool is installed, it must accept the file. */
 static void promtool_takes_the_file(void **unused)
 {
     (void)unused;
@@ -72,9 +72,9 @@ static void a_world_without_alerts_has_no_rules(void **unused)
     assert_non_null(strstr(said, "did you mean `keys`"));
 }
 
-/* --- samples ---------------------------------------------------------------------------------- */
+/* --- Samples ---------------------------------------------------------------------------------- */
 
-/* Runs a world into $d/run.om, then does `then` beside it. */
+/* Writes a run's samples to $d/run.om, and then runs the shell command `then` in that folder. */
 static int samples(const char *script, const char *then)
 {
     static const char world[] = "machine redis-1\\nadd store cache on redis-1\\n"
@@ -109,7 +109,7 @@ static void samples_are_what_exporters_tell(void **unused)
     assert_null(strstr(said, "redis_db_keys{name=\"cache\",db=\"db0\"} 0 3\n"));
 }
 
-/* The last value of each second is the same in both files, and what was taken back is in none. */
+/* The last value of each second is the same in both files, and rewound samples are in neither. */
 static void samples_are_those_of_csv(void **unused)
 {
     (void)unused;

@@ -1,4 +1,4 @@
-/* SVG files: what is written, and what of a run is in its chart. */
+/* Tests SVG output: the document itself, and how a run appears in its chart. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,7 +12,7 @@
 #include "lab/output/export/svg.h"
 #include "lab/lab.h"
 
-/* --- documents -------------------------------------------------------------------------------- */
+/* --- Documents -------------------------------------------------------------------------------- */
 
 static char *drawn;
 static size_t drawn_bytes;
@@ -44,7 +44,7 @@ static void test_markup_is_text(void **state)
     free(drawn);
 }
 
-/* --- axes ------------------------------------------------------------------------------------- */
+/* --- Axes ------------------------------------------------------------------------------------- */
 
 static void check_axis(enum unit unit, int64_t least, int64_t most, int64_t to, int64_t step)
 {
@@ -87,7 +87,7 @@ static void test_values_stand_at_their_place(void **state)
     free(drawn);
 }
 
-/* --- a run ------------------------------------------------------------------------------------ */
+/* --- Charts of a run -------------------------------------------------------------------------- */
 
 static void chart(const char *script, enum language language)
 {
@@ -106,10 +106,10 @@ static void check_has(const char *words)
 
 #define TINY "world \"One <machine> & its power\"\nmachine redis-1\nwatch redis-1.up\n"
 
-/* A point of the curve on the time axis. */
+/* Matches a point of the curve that lies on the time axis. */
 #define AT_ZERO ",636"
 
-/* The same bytes on every computer. */
+/* The output is byte-identical on every computer. */
 static void test_tiny_world(void **state)
 {
     const char *update = getenv("OUTAGE_GOLDEN");
@@ -128,7 +128,7 @@ static void test_tiny_world(void **state)
     free(drawn);
 }
 
-/* The time axis goes from pixel 66.9 to 1220: 4.5 s are at 585.8. */
+/* The time axis runs from pixel 66.9 to 1220, so 4.5 s is at 585.8. */
 static void test_marks_stand_at_their_time(void **state)
 {
     (void)state;
@@ -139,7 +139,7 @@ static void test_marks_stand_at_their_time(void **state)
     free(drawn);
 }
 
-/* 150 ms of an hour: far less than a pixel. */
+/* 150 ms of an hour is far less than a pixel. */
 static void test_short_dip_is_kept(void **state)
 {
     (void)state;
@@ -167,7 +167,7 @@ static void test_variants_have_their_names(void **state)
     free(drawn);
 }
 
-/* What is lost is red, what is at risk amber; below the curves stands what the screen would say. */
+/* Lost data is red and data at risk is amber. The text below the curves matches the screen's. */
 static void test_it_speaks_as_the_screen(void **state)
 {
     (void)state;

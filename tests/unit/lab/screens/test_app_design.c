@@ -1,4 +1,4 @@
-/* Design briefs in the lab, by keys alone and from the home screen. */
+/* Tests design briefs, driven only by keys and starting from the home screen. */
 #include "tests/unit/fixtures/design_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
@@ -63,7 +63,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     enter(lab);
     assert_shows(lab, "First detected at 31 s; redis-1 lost power at 20 s.");
     assert_shows(lab, "The sessions existed only in memory");
-    assert_shows(lab, "Sessions lost: 1,000."); /* each of the 1,000 people once */
+    assert_shows(lab, "Sessions lost: 1,000."); /* Each of the 1,000 users counts once. */
     enter(lab);
     assert_shows(lab, "Power returned to redis-1 at 30 s.");
     assert_shows(lab, "measuring");
@@ -81,7 +81,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     assert_shows(lab, "Sticky sessions");
     type(lab, "o");
     assert_shows(lab, "20,000");
-    close_lab(lab); /* as a kill does: no `q` */
+    close_lab(lab); /* Close without `q`, as if killed. */
 
     lab = open_lab(LANGUAGE_EN);
     save_open(&lab->model, progress, clock_ms);
@@ -143,7 +143,7 @@ static void the_check_goes_in_slices_and_can_be_stopped(void **state)
     close_lab(lab);
 }
 
-/* Each brief, in both languages, on the smallest screen. */
+/* Checks each brief in both languages on the smallest screen. */
 static void all_requirements_are_in_sight(void **state)
 {
     (void)state;

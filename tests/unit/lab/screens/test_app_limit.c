@@ -1,4 +1,7 @@
-/* Find the limit: guesses, the runs of the search, the bottleneck and the next one. */
+/*
+ * Tests the screen that finds the limit: guesses, the runs of the search, the bottleneck and the
+ * next bottleneck.
+ */
 #include "tests/unit/fixtures/chat_fixture.h"
 
 #include "lab/app/commands/command.h"
@@ -51,7 +54,7 @@ static void search_out(struct lab *lab)
         assert_true(update_wants_frames(&lab->model));
         frame(lab);
     }
-    for (int i = 0; i < 4; i++) /* the picture follows */
+    for (int i = 0; i < 4; i++) /* Let the picture catch up. */
         frame(lab);
 }
 
@@ -139,7 +142,7 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
         type_hangul(lab, "만", 0);
         press(lab, KEY_CODE_TAB);
         assert_shows(lab, "C 10,000");
-        for (int i = 0; i < 10; i++) /* it searches already, and shows nothing of it */
+        for (int i = 0; i < 10; i++) /* The search is already running, but shows nothing yet. */
             frame(lab);
         assert_whole(lab);
         assert_int_equal(walk->seen, 0);
@@ -164,7 +167,7 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
         assert_int_equal(walk->specimen.load, result_of(lab)->breaks_at);
         assert_whole(lab);
         press(lab, KEY_CODE_ESCAPE);
-        press(lab, KEY_CODE_ENTER); /* People who guessed are asked again. */
+        press(lab, KEY_CODE_ENTER); /* The players who guessed are asked again. */
         assert_ptr_equal(lab->model.asking, FIELD_LOAD);
         for (int i = 0; i < 10; i++)
             frame(lab);
@@ -323,7 +326,7 @@ static void guesses_come_from_the_chat(void **state)
     assert_int_equal(bets->count, 3);
     assert_true(bets->at[0].number == 42000 && bets->at[2].number == 500);
     assert_shows(lab, "지연 30");
-    for (int minute = 0; minute < 2; minute++) { /* a long name is cut, and still one person */
+    for (int minute = 0; minute < 2; minute++) { /* A truncated name is still the same player. */
         paste(lab, minute ? "Alexandria Kim — Today at 3:31 PM\nq\n21"
                           : "Alexandria Kim — Today at 3:30 PM\n90");
         press(lab, KEY_CODE_ENTER);

@@ -1,5 +1,7 @@
-/* On call on the screen: from the phone to the retrospective by keys, and no screen tells the cause
- * before that. */
+/*
+ * Tests the on-call screens by keys, from the page to the retrospective, and that no earlier screen
+ * reveals the cause.
+ */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/screens/on_call/on_call.h"
@@ -9,7 +11,7 @@
 static const char *const secrets[] = {
     "plug", "stop api-1", "Another list", "Start it again", "variant", "Restart the b", NULL};
 
-/* What the screen shows, at both sizes, as it is and under `?`. */
+/* Checks the screen at both sizes, with and without the `?` overlay. */
 static void assert_tells_nothing(struct lab *lab)
 {
     static const int sizes[2][2] = {{24, 80}, {60, 200}};
@@ -25,7 +27,7 @@ static void assert_tells_nothing(struct lab *lab)
     update_size(&lab->model, 24, 80);
 }
 
-/* So many seconds of the player's time. */
+/* Lets this many seconds of wall-clock time pass. */
 static void live(struct lab *lab, unsigned seconds)
 {
     for (unsigned i = 0; i < 2 * seconds && on_call_listener.moves(&lab->model); i++) {
@@ -69,7 +71,7 @@ static void a_night_by_keys(void **state)
     assert_shows(lab, "Which graph will return to normal");
     assert_shows(lab, "(Throughput),");
     assert_hides(lab, "0-4");
-    type(lab, "1"); /* one key, without Enter */
+    type(lab, "1"); /* One key is enough, without Enter. */
     live(lab, 1);
     assert_hides(lab, "Which graph");
     line_type(lab, "wait");
@@ -90,7 +92,7 @@ static void a_night_by_keys(void **state)
     assert_shows(lab, "Missed: At most 200 failed requests");
     assert_shows(lab, "While you investigated");
     assert_shows(lab, " s after your first change");
-    assert_hides(lab, "A plug."); /* one sentence and one table come first */
+    assert_hides(lab, "A plug."); /* One sentence and one table come first. */
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "A plug.");
     assert_shows(lab, "The system before your first change");
@@ -130,7 +132,7 @@ static void a_pause_covers_all_but_the_notes(void **state)
     uint64_t at_ns;
     line_type(lab, "# errors, no slow answers");
     assert_shows(lab, "Refused");
-    type(lab, " "); /* on an empty line a key */
+    type(lab, " "); /* On an empty line, Space is a shortcut. */
     at_ns = oncall_now(on_call_of(&lab->model)->oncall);
     live(lab, 5);
     assert_true(at_ns == oncall_now(on_call_of(&lab->model)->oncall));
@@ -138,7 +140,7 @@ static void a_pause_covers_all_but_the_notes(void **state)
     assert_shows(lab, "# errors, no slow answers");
     type(lab, " ");
     assert_shows(lab, "Refused");
-    type(lab, "print x ?"); /* in a line letters */
+    type(lab, "print x ?"); /* Within a line, these are ordinary characters. */
     assert_string_equal(lab->model.field.text, "print x ?");
     close_lab(lab);
 }

@@ -1,4 +1,7 @@
-/* The screen of a room: who got a message, which way it took, and why some did not get it. */
+/*
+ * Tests the screen of a chat room: which members received a message, the path that it took, and why
+ * the others did not receive it.
+ */
 #include "tests/unit/fixtures/inspector_fixture.h"
 
 #include "lab/app/history/rooms.h"
@@ -15,7 +18,7 @@
     "send=0/s retry=unlimited retry_delay=100ms\nat 1s set users send=0.2/s\n"
 #define TWO(a, b) PARTS SERVER("a", a) SERVER("b", b) USERS("a,b")
 
-/* Stands at 4 s, with the first room on the screen. */
+/* Pauses at 4 s with the first room on the screen. */
 static struct lab *open_room(const char *script)
 {
     struct lab *lab = open_script(LANGUAGE_EN, script);
@@ -45,7 +48,7 @@ static uint32_t part(const struct lab *lab, const char *name)
     return look_part(&lab->model.look, name)->id;
 }
 
-/* Runs on until somebody in the room sends the next message, and 100 ms more. */
+/* Runs until a member of the room sends the next message, and then for another 100 ms. */
 static void next_message(struct lab *lab)
 {
     uint64_t last = shown(lab)->number;
@@ -99,7 +102,7 @@ static void a_bus_takes_it_to_the_other_server(void **state)
     close_lab(lab);
 }
 
-/* What one of the servers lacks is said of it, whoever sends. */
+/* The server that lacks the bus is named, whichever server the sender uses. */
 static void one_of_two_is_on_the_bus(void **state)
 {
     (void)state;
@@ -117,7 +120,8 @@ static void one_of_two_is_on_the_bus(void **state)
     close_lab(lab);
 }
 
-/* "Never" is not said before it is certain: the server waits for its bus at first. */
+/* A message is not shown as missed until that is certain, because the server first waits for its
+ * bus. */
 static void without_its_store_nobody_gets_it(void **state)
 {
     (void)state;
@@ -193,7 +197,7 @@ static void keys_lead_to_messages_and_rooms(void **state)
     uint64_t last = newest;
     for (press(lab, KEY_CODE_LEFT); shown(lab)->number != last; press(lab, KEY_CODE_LEFT))
         last = shown(lab)->number;
-    assert_true(shown(lab)->sent_ns < 4 * SECOND_NS); /* the first that was ever sent there */
+    assert_true(shown(lab)->sent_ns < 4 * SECOND_NS); /* the room's first message */
 
     press(lab, KEY_CODE_DOWN);
     assert_int_equal(room_of(&lab->model)->seats.first, 11);
@@ -203,7 +207,8 @@ static void keys_lead_to_messages_and_rooms(void **state)
     close_lab(lab);
 }
 
-/* A phone on a link of its own sits in a room of the others; the last packet to it is lost. */
+/* A phone on its own network link joins a room of other users, and the last packet to it is
+ * lost. */
 static void a_lost_packet_is_said(void **state)
 {
     (void)state;
@@ -224,7 +229,7 @@ static void a_lost_packet_is_said(void **state)
     close_lab(lab);
 }
 
-/* It has come to their machine, and they do not read. */
+/* The message has reached the users' machine, but they do not read it. */
 static void who_does_not_read_is_told_apart(void **state)
 {
     (void)state;
@@ -236,7 +241,7 @@ static void who_does_not_read_is_told_apart(void **state)
     close_lab(lab);
 }
 
-/* Who received a message is the answer to the question. */
+/* The list of recipients would reveal the answer to the question. */
 static void a_guess_hides_the_other_server(void **state)
 {
     (void)state;

@@ -1,4 +1,4 @@
-/* The embedded picture: it plays by itself in a small frame, pauses, and begins again. */
+/* Tests the embedded picture, which plays automatically in a small frame, pauses and restarts. */
 #include "lab/app/input/mouse.h"
 #include "tests/unit/fixtures/host_fixture.h"
 
@@ -12,7 +12,7 @@ static struct lab *embedded(const char *word)
     return lab;
 }
 
-/* Returns how far it had come. */
+/* Runs until the picture restarts, and returns the time that it had reached. */
 static uint64_t until_it_begins_again(struct lab *lab)
 {
     uint64_t was_ns = 0;

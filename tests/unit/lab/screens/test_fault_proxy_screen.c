@@ -57,7 +57,7 @@ static void a_cut_shows_each_wait_and_never_the_bytes(void **state)
     rig_close(&rig);
 }
 
-/* It has no world, and no key or size may ask for one. */
+/* The proxy's screen has no world, so no key or size may access one. */
 static void every_key_works_at_every_size(void **state)
 {
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}, {10, 30}};

@@ -1,4 +1,4 @@
-/* The screen of a log: leaders, replicas in sync, and readers that are gone. */
+/* Tests the Kafka screen: partition leaders, in-sync replicas and consumers that have stopped. */
 #include "tests/unit/fixtures/inspector_fixture.h"
 
 static const char script[] =
@@ -30,7 +30,8 @@ static void it_shows_who_leads_and_who_reads(void **state)
     close_lab(lab);
 }
 
-/* Only 45 s without a heartbeat count; then the other worker reads on. */
+/* A consumer is removed only after 45 s without a heartbeat, and then the other worker takes
+ * over. */
 static void it_says_how_long_nobody_reads(void **state)
 {
     (void)state;
@@ -55,7 +56,7 @@ static void it_says_how_long_nobody_reads(void **state)
     close_lab(lab);
 }
 
-/* More partitions than rows: they scroll. */
+/* The list scrolls if there are more partitions than rows. */
 static void many_partitions_scroll(void **state)
 {
     (void)state;

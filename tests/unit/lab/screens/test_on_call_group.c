@@ -1,4 +1,7 @@
-/* On call as a group: chats as call programs copy them, pasted at each field of a night. */
+/*
+ * Tests playing an incident as a group, by pasting chat logs from video call programs into each
+ * field.
+ */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/oncall_fixture.h"
 
@@ -7,7 +10,8 @@
 
 enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
 
-/* Writers and texts in turn, up to NULL.  Each paste is of a later minute. */
+/* Pastes a chat. `lines` alternates authors and texts and ends with NULL. Each paste has a later
+ * minute. */
 static void chat(struct lab *lab, enum form form, const char *const *lines)
 {
     static unsigned minute;
@@ -90,7 +94,7 @@ static void repair(struct lab *lab, enum form form)
     live(lab, 10);
     assert_shows(lab, "Predictions: minsu → 2");
     assert_shows(lab, "Paste votes such as \"Ann: 0\", then press Enter to run the command.");
-    assert_hides(lab, "jiyeon 2"); /* that is about the next change */
+    assert_hides(lab, "jiyeon 2"); /* That prediction is about the next change. */
     assert_shows(lab, "Esc cancel");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "jiyeon → 2, 현우 → 0");
@@ -135,7 +139,7 @@ static void look_back(struct lab *lab, enum form form)
     live(lab, 1);
     assert_int_equal(on_call_of(&lab->model)->guess_count, 2);
     assert_int_equal(on_call_of(&lab->model)->guesses[0].failed, 300);
-    assert_shows(lab, "jiyeon: reads the alert aloud"); /* one chair on */
+    assert_shows(lab, "jiyeon: reads the alert aloud"); /* The roles have rotated by one. */
 }
 
 static void a_night_from_each_chat(void **state)

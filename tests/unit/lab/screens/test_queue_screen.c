@@ -1,4 +1,7 @@
-/* The screen of a queue: who has which message, what came back, and what a worker took along. */
+/*
+ * Tests the queue screen: which worker has each message, which messages were requeued, and which
+ * were lost with a worker.
+ */
 #include "sim/worker/queue_view.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
 
@@ -26,7 +29,8 @@ static struct queue_left left_by(const struct lab *lab, const char *worker)
                          component_find(world, worker));
 }
 
-/* rabbit.consumer-dies.1: its ten are back at once, behind what the other one has. */
+/* rabbit.consumer-dies.1: the dead worker's ten messages are requeued at once, behind those that
+ * the other worker has. */
 static void what_a_dead_worker_had_comes_again(void **state)
 {
     (void)state;
@@ -89,7 +93,7 @@ static void enter_follows_the_message_at_the_cursor(void **state)
     close_lab(lab);
 }
 
-/* Without power it says nothing, and the queue waits for two heartbeats. */
+/* A host without power sends nothing, so the broker waits for two heartbeats. */
 static void a_queue_does_not_notice_silence(void **state)
 {
     (void)state;
@@ -106,7 +110,7 @@ static void a_queue_does_not_notice_silence(void **state)
     close_lab(lab);
 }
 
-/* Acked when they were handed out: they wait in the worker's memory, and nobody else has them. */
+/* The messages were acknowledged on delivery, so they exist only in the worker's memory. */
 static void a_worker_takes_along_what_it_acked(void **state)
 {
     (void)state;
@@ -125,7 +129,7 @@ static void a_worker_takes_along_what_it_acked(void **state)
     close_lab(lab);
 }
 
-/* Each of a quorum queue's brokers knows it; the one that leads is shown. */
+/* Every broker of a quorum queue has the queue, and the leader is shown. */
 static void a_quorum_queue_is_shown_where_it_is_led(void **state)
 {
     (void)state;
@@ -189,7 +193,8 @@ static void a_queue_may_be_removed(void **state)
     close_lab(lab);
 }
 
-/* A broker that only passes messages on to servers has no line: its settings are shown. */
+/* A broker that only forwards messages to servers has no queue, so its settings are shown
+ * instead. */
 static void a_bus_has_no_such_screen(void **state)
 {
     (void)state;

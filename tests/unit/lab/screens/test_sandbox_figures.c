@@ -157,7 +157,8 @@ static bool find_label(const struct metric_name *metric, enum language language)
         if (catalog[kind] && metric_find(catalog[kind], metric->name) >= 0)
             return append_metric_label(&TEXT(label), &look, metric, language);
     }
-    /* No kind has it, so it is an outcome that a route returns, and a route is no part. */
+    /* No kind has this metric, so it is a route's outcome, and routes are not in the snapshot's
+     * components. */
     look.parts[0].name[0] = 0;
     return append_metric_label(&TEXT(label), &look, metric, language);
 }

@@ -1,4 +1,7 @@
-/* The screen of `outage serve`: the guess before the first fault, and the keys that it loses. */
+/*
+ * Tests the screen of `outage serve`: the guess before the first fault, and the Redis keys that the
+ * fault loses.
+ */
 #include "sim/net/redis_string.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "lab/app/commands/command.h"
@@ -18,7 +21,7 @@ static void enter(struct lab *lab, struct external_app_input input)
     assert_true(session_input(lab->model.session, &input));
 }
 
-/* The app says it, and has its answer if there is one. */
+/* Sends a request from the app and waits for its response, if there is one. */
 static void says(struct lab *lab, const char *first, ...)
 {
     char packed[400], *to = packed;
@@ -104,7 +107,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     close_lab(lab);
 }
 
-/* A large terminal has room for what is at risk: that is the answer. */
+/* A large terminal has room to show the keys at risk, which would reveal the answer. */
 static void the_picture_waits_for_the_guess_too(void **state)
 {
     (void)state;
@@ -119,7 +122,7 @@ static void the_picture_waits_for_the_guess_too(void **state)
     close_lab(lab);
 }
 
-/* Who had logged out is logged in again. */
+/* A user who had logged out is logged in again. */
 static void a_deleted_key_comes_back(void **state)
 {
     (void)state;
@@ -142,7 +145,7 @@ static void a_deleted_key_comes_back(void **state)
     close_lab(lab);
 }
 
-/* What the app flushes itself is no loss. */
+/* Keys that the app flushes itself are not lost. */
 static void a_flush_by_the_app_takes_no_key(void **state)
 {
     (void)state;
@@ -155,7 +158,7 @@ static void a_flush_by_the_app_takes_no_key(void **state)
     close_lab(lab);
 }
 
-/* Not on the disk yet is not gone. */
+/* A key that is not on disk yet has not been lost. */
 static void a_pause_takes_no_key(void **state)
 {
     (void)state;
@@ -262,7 +265,8 @@ static void what_the_app_lacks_is_named(void **state)
     says(lab, "function", "load", "x", NULL);
     says(lab, "ACL", "WHOAMI", NULL);
     says(lab, "FUNCTION", "LOAD", "y", NULL);
-    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL); /* no longer at connect */
+    /* This time it is not sent at connect. */
+    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
     assert_shows(lab, "not simulated: FUNCTION LOAD, ACL");
     assert_shows(lab, "5 errors");
     run(lab, "fill-disk redis-1");

@@ -1,4 +1,4 @@
-/* Links of meetings and nights, and the lines that come back through a chat. */
+/* Tests the links to meetings and incidents, and the result lines that come back through a chat. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
@@ -82,7 +82,7 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
         assert_fits_everywhere(guest);
         submit_words(guest, "Minsu");
         const char *line = guest_line(guest, rows[i][1]);
-        for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+        for (size_t form = 0; form < FORMS - 1; form++) { /* The last format needs known names. */
             paste_three(shared, form, "ㅋㅋ", line, "ok");
             assert_shows(shared, "1 used");
             assert_hides(shared, "Who is");
@@ -161,7 +161,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     strcpy(line.cells[2], "failed 1,234");
     result_line_add(&TEXT(other), &line, LANGUAGE_KO);
     assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
-    for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+    for (size_t form = 0; form < FORMS - 1; form++) { /* The last format needs known names. */
         paste_three(lab, form, "ㅋㅋ", other, "s");
         assert_shows(lab, "1 used");
         press(lab, KEY_CODE_ESCAPE);

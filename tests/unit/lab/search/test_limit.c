@@ -1,4 +1,7 @@
-/* The search for a limit: its goals, what rises, its refusals, and that cores change nothing. */
+/*
+ * Tests the search for a limit: its goals, the load that it raises, its errors, and that the number
+ * of cores does not change the result.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,7 +13,7 @@
 #include "lab/search/limit/limit.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
-/* One thread, 50 ms a request: 20 a second at the very most. */
+/* One thread at 50 ms per request serves at most 20/s. */
 #define WEB                                                                                        \
     "machine a\nmachine b\nadd server web on a maxThreads=1 external=50ms\n"                       \
     "add client users on b to=web op=http rate=4/s\n"
@@ -85,7 +88,8 @@ static void only_what_builds_the_world_counts(void **state)
         usual);
 }
 
-/* Were its own load in the world that steps are copied from, each would begin behind a queue. */
+/* If the file's own load ran in the world that the steps are copied from, each step would start
+ * behind a queue. */
 static void too_much_in_the_file_leaves_no_queue(void **state)
 {
     (void)state;
@@ -96,7 +100,7 @@ static void too_much_in_the_file_leaves_no_queue(void **state)
     assert_int_equal(result->limit, usual);
 }
 
-/* The database can do 20 reads a second, and the cache holds all 30 keys once they were read. */
+/* The database can serve 20 reads/s, and the cache holds all 30 keys once they have been read. */
 #define CACHED                                                                                     \
     "machine a\nmachine b\nmachine c cores=1\nadd mysql db on c statement_cost=50ms\n"             \
     "add store cache on a\nadd server web on a maxThreads=1 external=5ms calls=db "                \
@@ -109,16 +113,18 @@ static void a_cache_is_as_warm_as_in_service(void **state)
     uint64_t warm = found(CACHED, (struct limit_options){0})->limit;
     uint64_t cold =
         found(CACHED, (struct limit_options){.withs = LIST("at 0s tell cache FLUSHALL")})->limit;
-    assert_in_range(warm, 150, 200); /* the thread's 5 ms, and not the database */
+    assert_in_range(warm, 150, 200); /* Limited by the thread's 5 ms, not the database. */
     assert_in_range(cold, 10, 40);
-    /* A file above its limit: its steps are as warm, and begin behind no queue. */
+    /* Even if the file's load is above the limit, the steps start equally warm and without a
+     * queue. */
     const struct limit_result *over =
         found(CACHED, (struct limit_options){.sets = LIST("users.rate=512/s")});
     assert_false(over->tried[0].held);
     assert_int_equal(over->limit, warm);
 }
 
-/* The file's own 60 a second are refused in part; no step below them sees those failures. */
+/* Some of the file's own 60 requests/s are rejected, but no step below that load sees those
+ * failures. */
 static void failures_of_the_own_load_stay_out(void **state)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
@@ -131,7 +137,7 @@ static void failures_of_the_own_load_stay_out(void **state)
         39, 40);
 }
 
-/* A step counts 20 s.  The 20 s at the file's own load before it are in none of these metrics. */
+/* A step measures 20 s. These metrics exclude the preceding 20 s at the file's own load. */
 static void own_goals_see_only_the_step(void **state)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
@@ -148,7 +154,7 @@ static void own_goals_see_only_the_step(void **state)
     assert_int_equal(result->broke.broken[0].value.number, result->broke.p99_ns);
 }
 
-/* An own goal that says the same as the usual one is judged only when the step's time is over. */
+/* A custom goal that equals the default one is evaluated only when the step's time is over. */
 static void a_step_ends_early_only_if_it_would_break(void **state)
 {
     static const char script[] =
@@ -266,7 +272,8 @@ static void the_rounded_limit_never_exceeds_the_load_that_passed(void **state)
     assert_int_equal(limit_about(169), 169);
 }
 
-/* Users that a step adds all ask at once; the answer must not depend on how many the file has. */
+/* The users that a step adds all send at once, but the result must not depend on how many users
+ * the file has. */
 static void a_closed_loop_is_counted_after_its_first_round(void **state)
 {
     static const char script[] =

@@ -1,4 +1,7 @@
-/* A wall is named by moving it; when nothing helps the metrics speak; and the way back. */
+/*
+ * Tests that a bottleneck is identified by raising its setting, that metrics are reported if no
+ * setting helps, and recovery after an overload.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -33,7 +36,7 @@ static int search_close(void **unused)
     return 0;
 }
 
-/* moved: "web.maxThreads=6 ..." */
+/* Checks a bottleneck. `moved` lists the raised settings, such as "web.maxThreads=6 ...". */
 static void wall_is(const struct limit_wall *wall, const char *moved, const char *words)
 {
     char said[512];
@@ -165,7 +168,8 @@ static void a_card(void **unused)
             "network bandwidth on m1 (bandwidth=4Mbit; hosting web)");
 }
 
-/* Nothing shows it as full: it is found among all that can be raised. */
+/* No metric shows the link as saturated, so it is found by trying every setting that can be
+ * raised. */
 static void a_link(void **unused)
 {
     (void)unused;

@@ -1,6 +1,6 @@
 /*
- * Many runs of a world: the same lines however they are made and joined, and the same runs as
- * `outage run` makes.
+ * Tests that a sweep gives the same output lines however it is parallelized, sharded and merged,
+ * and the same runs as `outage run`.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +12,7 @@
 static char output[65536];
 static char folder[] = "/tmp/outage-test-XXXXXX";
 
-/* A shell line with $O as the program and $S as a sweep of a small world. */
+/* Runs a shell command with $O as the program and $S as a sweep of a small world. */
 static int sh(const char *words)
 {
     char line[4096];
@@ -50,7 +50,7 @@ static void a_line_is_the_run_that_it_names(void **state)
                      0);
 }
 
-/* Settings act from the start, so runs with the same seed have no beginning in common. */
+/* These settings apply from the start, so runs with the same seed share no common prefix. */
 static void each_setting_has_a_run_of_its_own(void **state)
 {
     (void)state;
@@ -63,7 +63,8 @@ static void each_setting_has_a_run_of_its_own(void **state)
     assert_string_equal(output, "2\n");
 }
 
-/* The file with that line behind a `run`, the repeating command and a shared run all agree. */
+/* A file with that line after a `run`, the command that repeats the run and a shared run all
+ * agree. */
 static void a_setting_with_a_time_acts_at_that_time(void **state)
 {
     (void)state;
@@ -152,7 +153,7 @@ static void what_is_no_line_is_said_with_its_place(void **state)
     assert_said("-:2:1: this row's columns differ");
 }
 
-/* All of it before anything runs, in one line or with the usage. */
+/* Every error is reported before anything runs, in one line or with the usage. */
 static void wrong_words_are_said_first(void **state)
 {
     static const char *const rows[][2] = {
@@ -185,7 +186,8 @@ static void wrong_words_are_said_first(void **state)
     }
 }
 
-/* One value ends in an error: the runs with the other one are there, and the status tells. */
+/* If one value causes an error, the runs with the other value are still printed, and the exit
+ * status reports the failure. */
 static void a_run_that_ends_early_names_itself(void **state)
 {
     (void)state;
@@ -204,7 +206,7 @@ static void a_run_that_ends_early_names_itself(void **state)
                 "  outage run e.lab --seed 1 --set cache.appendfsync=always\n");
 }
 
-/* Ranks that can be counted by hand. */
+/* The values are chosen so that their ranks can be counted by hand. */
 static void statistics_are_values_that_a_run_had(void **state)
 {
     struct sweep_results results = {
@@ -229,7 +231,7 @@ static void statistics_are_values_that_a_run_had(void **state)
     assert_int_equal(found.worst, 40);
     assert_int_equal(found.at->values[0], 40);
     found = sweep_statistics(results.groups[0], &results.columns, 1);
-    assert_int_equal(found.worst, 1); /* few answers are worse than many */
+    assert_int_equal(found.worst, 1); /* For this metric, fewer responses are worse. */
     assert_int_equal(found.at->seed, 40);
     sweep_close(&results);
 }

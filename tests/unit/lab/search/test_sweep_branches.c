@@ -1,6 +1,6 @@
 /*
- * Runs of a sweep that go on from a copy give what they give alone from 0 s: over generated scripts
- * and settings, on any number of threads and in any shard.
+ * Tests that sweep runs which continue from a copied world give the same results as separate runs
+ * from 0 s, for generated scripts and settings, on any number of threads and in any shard.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +19,7 @@ static const char world[] = "machine redis-1\nmachine web-1\nmachine app-1\n"
                             "add client orders on app-1 to=cache op=set rate=40/s\n"
                             "add client users on app-1 to=web op=http rate=30/s timeout=1s\n";
 
-/* Times are whole seconds, so that lines, scheduled commands and settings often meet. */
+/* Times are whole seconds, so that lines, scheduled commands and settings often coincide. */
 static const char *const lines[] = {
     "run 1s",
     "run 1s",
@@ -55,7 +55,7 @@ static const char *const varied[] = {
     "cache.appendfsync@%us=no,always",
     "orders.rate@%us=10/s,0/s,90/s",
     "users.rate@%u500ms=5/s,50/s",
-    "web.service@%us=20ms,slow", /* the second is refused */
+    "web.service@%us=20ms,slow", /* the second value is invalid */
     "@%us=,kill cache,power-cut redis-1",
     "@%u000ms=pause web for 1s,pause web for 2s",
     "@%u000000us=at 3s kill web,at 4s kill web,every 1s restart web",
@@ -96,7 +96,7 @@ static void plan_make(struct sweep_plan *plan, struct sweep_columns *columns)
         const char *form = ONE_OF(varied), *time = strstr(form, "%u");
         snprintf(words, sizeof words, "%.*s%u%s", time ? (int)(time - form) : 0, form, below(4),
                  time ? time + 2 : "");
-        sweep_setting_take(plan, time ? words : form, true, &error); /* not twice */
+        sweep_setting_take(plan, time ? words : form, true, &error); /* A duplicate is rejected. */
     }
     assert_true(sweep_seeds_take(plan, below(3) ? "7" : "1..2", &error));
     uint64_t shards = below(4) ? 1 : 2 + below(2);
@@ -182,7 +182,7 @@ static void a_run_from_a_copy_is_the_run_alone(void **state)
     assert_true(tally.copied_failed > 10 && tally.copied_variants > 10);
 }
 
-/* How many of its runs go on from a copy. */
+/* Returns how many runs of the sweep continue from a copy. */
 static uint64_t copied_in(const char *end, const char *first, const char *second, uint32_t jobs)
 {
     char script[1024];

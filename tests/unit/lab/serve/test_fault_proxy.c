@@ -1,4 +1,7 @@
-/* The plug before a real server: what each fault does to both ends, and its limits. */
+/*
+ * Tests the fault proxy in front of a real server socket: the effect of each fault on both ends,
+ * and the proxy's limits.
+ */
 #include "tests/unit/fixtures/fault_proxy_fixture.h"
 
 #include <stdlib.h>
@@ -11,7 +14,7 @@ static enum target_error read_one(const char *words)
     return targets_add(&(struct targets){0}, words);
 }
 
-/* Only the reader gets these words: no plug is opened with them. */
+/* These targets are only parsed. No proxy is opened with them. */
 static void only_this_computer_is_a_target(void **state)
 {
     static const char *const here[] = {"db=127.0.0.1:5432", "a-b_1=127.255.0.9:1", "db=[::1]:65535",
@@ -74,10 +77,10 @@ static void a_cut_holds_bytes_and_closes_until_tcp_would_send_again(void **state
     TURN_UNTIL(rig, look_at(rig)->counts.gave_up == 1);
     assert_quiet(rig, ends.server);
     through_set(rig->through, 0, LINE_WELL);
-    time_goes(rig, 2199); /* the tries are at 0.2, 0.6, 1.4, 3.0 and 6.2 s */
+    time_goes(rig, 2199); /* Retransmissions are at 0.2, 0.6, 1.4, 3.0 and 6.2 s. */
     assert_quiet(rig, ends.server);
     assert_int_equal(look_at(rig)->links, 1);
-    assert_quiet(rig, rig->server); /* the plug's own filler is no connection */
+    assert_quiet(rig, rig->server); /* The proxy's own filler connection is not forwarded. */
     time_goes(rig, 1);
     assert_gets(rig, ends.server, "ask");
     assert_gets(rig, ends.server, "");
@@ -161,7 +164,7 @@ static char pattern(size_t at)
     return (char)(at % 251);
 }
 
-/* The server echoes.  While it is frozen the app's writes have to stop. */
+/* The server echoes. While it is frozen, the app's writes must block. */
 static void a_flood_is_held_back_and_comes_back_unchanged(void **state)
 {
     enum { PART = 251 * 200 };

@@ -1,4 +1,7 @@
-/* Where no ports open (a Mac, a page), nothing offers `serve`, and typing it says why. */
+/*
+ * Tests that on platforms without sockets (macOS and the browser) nothing offers `serve`, and that
+ * typing it explains why.
+ */
 #include <unistd.h>
 
 #include "lab/app/input/dispatch.h"
@@ -58,7 +61,7 @@ static void a_world_has_no_key_for_it_and_the_prompt_says_why(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct actions actions;
-    lab->model.hear = hear; /* as in a terminal, where the line would open ports */
+    lab->model.hear = hear; /* As in a terminal, where this command would open ports. */
     open_sandbox(lab);
     actions_take(&actions, &lab->model);
     for (unsigned i = 0; i < actions.count; i++) {

@@ -1,5 +1,6 @@
 /*
- * What stands between real apps and the world: bytes as requests, and the two clocks.
+ * Tests the layer between real apps and the simulation: parsing bytes into requests, and pacing
+ * simulated time to the wall clock.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -15,9 +16,9 @@
 #include "sim/engine/text.h"
 #include "sim/net/redis_string.h"
 
-/* --- requests --------------------------------------------------------------------------------- */
+/* --- Parsing requests ------------------------------------------------------------------------- */
 
-/* What was found, one line each: the words between bars, an error, or that it is foreign. */
+/* Appends one line for a parser result: the arguments separated by bars, an error, or "foreign". */
 static void found_add(struct text *text, const struct resp_parser *split,
                       enum resp_parser_found found)
 {
@@ -35,7 +36,7 @@ static void found_add(struct text *text, const struct resp_parser *split,
     text_add_char(text, '\n');
 }
 
-/* The same bytes in one piece, and in two that are cut at `cut`; `step`: in pieces of so many. */
+/* Parses the input with a first chunk of `cut` bytes, followed by chunks of `step` bytes. */
 static void split_all(struct text *text, struct string said, size_t cut, size_t step)
 {
     struct resp_parser split = {0};
@@ -44,7 +45,7 @@ static void split_all(struct text *text, struct string said, size_t cut, size_t 
     for (size_t from = 0; from < said.bytes && found < RESP_PARSER_ERROR;) {
         size_t to = from < cut ? cut : from + step;
         to = to < said.bytes ? to : said.bytes;
-        char *piece = malloc(to - from); /* a sanitizer sees who reads beyond it */
+        char *piece = malloc(to - from); /* An exact size lets a sanitizer catch overreads. */
         memcpy(piece, said.at + from, to - from);
         const char *at = piece, *end = piece + (to - from);
         while ((found = resp_parser_next(&split, &at, end)) != RESP_PARSER_MORE) {
@@ -63,7 +64,7 @@ static void split_all(struct text *text, struct string said, size_t cut, size_t 
         words, sizeof(words) - 1                                                                   \
     }
 
-/* As Redis 7.0.15 took them. */
+/* The expected results are those of Redis 7.0.15. */
 static const struct {
     struct string said;
     const char *found;
@@ -73,7 +74,7 @@ static const struct {
     {SAID("*2\r\n$3\r\nGET\r\n$0\r\n\r\nPING\r\n"), "|GET|\n|PING\n"},
     {SAID("PING\r\n\r\n\nset  a \"b c\\x41\\n\\\"\" 'it\\'s' \"\"\r\nget a\n"),
      "|PING\n|set|a|b cA\n\"|it's|\n|get|a\n"},
-    /* Behind a first request there is room, and one that is whole is read in one step. */
+    /* After a first request the buffer has room, so a complete request takes the fast path. */
     {SAID("*1\r\n$1\r\na\r\n*2\r\n$10\r\n0123456789\r\n$0\r\n\r\n*1\r\n$01\r\nb\r\n"),
      "|a\n|0123456789|\nProtocol error: invalid bulk length\n"},
     {SAID("*1\r\n$1\r\na\r\n*1\r\n$4\r\nPOST\r\n"), "|a\nforeign\n"},
@@ -106,7 +107,7 @@ static void test_cut_at_every_byte(void **state)
     }
 }
 
-/* A value of `bytes` letters, and PING behind it. */
+/* Returns a SET with a value of `bytes` bytes, followed by a PING. */
 static struct string large_set(uint32_t bytes)
 {
     char head[64];
@@ -118,7 +119,8 @@ static struct string large_set(uint32_t bytes)
     return string_of(at);
 }
 
-/* Its error has to come in its place, and what follows is still understood. */
+/* The oversized request's error must be returned in order, and the next request must still be
+ * parsed. */
 static void test_long_request(void **state)
 {
     (void)state;
@@ -134,7 +136,8 @@ static void test_long_request(void **state)
     free((char *)longer.at);
 }
 
-/* A line without an end, and arguments that are only promised, take no memory. */
+/* An unterminated line, and arguments that are announced but never sent, must not exhaust
+ * memory. */
 static void test_promises(void **state)
 {
     (void)state;
@@ -152,7 +155,7 @@ static void test_promises(void **state)
     resp_parser_release(&split);
 }
 
-/* --- clocks ----------------------------------------------------------------------------------- */
+/* --- Pacing ----------------------------------------------------------------------------------- */
 
 #define MS UINT64_C(1000000)
 
@@ -167,7 +170,7 @@ static void test_side_by_side(void **state)
     assert_int_equal(pace_wall(&pace, 4070 * MS), 9000 * MS);
 }
 
-/* A program that was stopped for a minute goes on where it was. */
+/* A program that was suspended for a minute continues where it was. */
 static void test_stopped(void **state)
 {
     (void)state;
@@ -178,7 +181,7 @@ static void test_stopped(void **state)
     assert_int_equal(pace_due(&pace, 61150 * MS), 150 * MS + PACE_MOST_NS);
 }
 
-/* Of each 100 ms the computer has only time for 40 simulated ones. */
+/* The computer can simulate only 40 ms in every 100 ms. */
 static void test_too_slow(void **state)
 {
     (void)state;

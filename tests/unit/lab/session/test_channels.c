@@ -1,10 +1,13 @@
-/* What apps hear that they did not ask for just then: Pub/Sub, MONITOR, and a Sentinel's events. */
+/*
+ * Tests the data that Redis pushes to apps without a request: Pub/Sub messages, MONITOR output and
+ * Sentinel events.
+ */
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
 #include "sim/net/external_ports.h"
 
-/* Runs a while, and compares all that came since the connection spoke last. */
+/* Runs for a while, and compares everything received since the connection's last request. */
 static void hears_all(struct world *world, uint32_t number, const char *expected)
 {
     run_more_ms(world, 5);
@@ -24,7 +27,7 @@ static void a_message_reaches_who_listens(void **unused)
          "*3\r\n$10\r\npsubscribe\r\n$1\r\nx\r\n:2\r\n");
     gets(world, 3, "PUBLISH news hello", ":2\r\n");
     hears_all(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
-    answers(world, "PUBLISH news told", "(integer) 2"); /* `tell` is one of them */
+    answers(world, "PUBLISH news told", "(integer) 2"); /* `tell` can publish too. */
     hears_all(world, 1,
               SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n"
                          "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$4\r\ntold\r\n");
@@ -46,7 +49,7 @@ static void a_message_reaches_who_listens(void **unused)
     plain_close(world);
 }
 
-/* In version 3 messages are told apart from answers, so all commands go on. */
+/* RESP3 distinguishes pushed messages from replies, so all commands remain available. */
 static void version_3_pushes_messages(void **unused)
 {
     (void)unused;
@@ -91,7 +94,7 @@ static void all_nodes_of_a_cluster_hear_a_message(void **unused)
     plain_close(world);
 }
 
-/* A chat of simulated servers: an app listens to its rooms, and talks to them. */
+/* An app subscribes and publishes to the rooms of a chat that runs on simulated servers. */
 static void an_app_hears_the_rooms_of_a_chat(void **unused)
 {
     (void)unused;
@@ -151,7 +154,7 @@ static void one_message_above_the_limit_drops_its_subscriber(void **unused)
     plain_close(world);
 }
 
-/* A key that expires ends a session, for apps that listen to it. */
+/* Apps subscribe to key expiry to learn that a session has ended. */
 static void keys_say_what_happens_to_them(void **unused)
 {
     (void)unused;
@@ -225,8 +228,7 @@ static void monitor_shows_commands_and_no_passwords(void **unused)
     plain_close(world);
 }
 
-/* --- a Sentinel ---------------------------------------------------------------------------------
- */
+/* --- Sentinel --------------------------------------------------------------------------------- */
 
 static void an_app_finds_the_new_master_by_a_sentinel(void **unused)
 {

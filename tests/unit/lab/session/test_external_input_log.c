@@ -1,12 +1,13 @@
 /*
- * What an app outside said is part of the run: any way of going through time plays it again.
+ * Tests that an external app's input is part of the run, so that every way of moving through time
+ * replays it.
  */
 #include "lab/base/errors.h"
 #include "lab/session/history/external_input_log.h"
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/external_session_fixture.h"
 
-/* --- pieces ----------------------------------------------------------------------------------- */
+/* --- Chunks ----------------------------------------------------------------------------------- */
 
 static void put(struct input_log *tape, struct dice *dice, uint32_t most)
 {
@@ -26,7 +27,7 @@ static void put(struct input_log *tape, struct dice *dice, uint32_t most)
     assert_true(input_log_put(tape, &input));
 }
 
-/* Of the first inputs of a tape, one number. */
+/* Returns a checksum of the first `count` inputs of a log. */
 static uint64_t sum(const struct input_log *tape, uint64_t count)
 {
     struct input_log_reader reader = input_log_at(tape, 0);
@@ -50,7 +51,7 @@ static void tapes_share_what_they_have_in_common(void **unused)
         struct dice dice = {seed};
         struct input_log_memory memory = {0, INPUT_LOG_BYTES_MOST};
         struct input_log first = {.memory = &memory}, second = first, third = first;
-        uint32_t most = seed % 2 ? 200 : 150000; /* larger than a piece, too */
+        uint32_t most = seed % 2 ? 200 : 150000; /* Some inputs are larger than a chunk. */
         for (uint32_t i = 0; i < (seed % 2 ? 3000u : 30u); i++)
             put(&first, &dice, most);
         uint64_t common = draw(&dice, (uint32_t)first.count + 1), bytes = memory.bytes;
@@ -87,7 +88,7 @@ static void tapes_share_what_they_have_in_common(void **unused)
     }
 }
 
-/* --- the run ---------------------------------------------------------------------------------- */
+/* --- Replaying a run -------------------------------------------------------------------------- */
 
 static void going_back_plays_it_again(void **unused)
 {
@@ -110,7 +111,7 @@ static void going_back_plays_it_again(void **unused)
     assert_true(session_behind(session));
     to(session, 3 * SECOND_NS);
     assert_int_equal(session_digest(session), digest);
-    assert_int_equal(heard_answers, 3); /* it was another app's */
+    assert_int_equal(heard_answers, 3); /* Replayed responses are not delivered to the app. */
     assert_string_equal(told(session, "tell cache GET order:1"), "\"coffee\"\n");
     assert_true(session_rewind(session, 2 * SECOND_NS));
     assert_string_equal(told(session, "tell cache GET order:1"), "\"tea\"\n");
@@ -132,7 +133,8 @@ static void a_new_connection_goes_another_way(void **unused)
     assert_true(session_rewind(session, SECOND_NS));
     assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(session_connected(session));
-    assert_true(holds(session, "shop.connections == 1")); /* what else was open is closed */
+    /* The other open connections were closed. */
+    assert_true(holds(session, "shop.connections == 1"));
     assert_true(session_branch(session, 1, &branch));
     assert_string_equal(branch.head->first, "an app connects to cache");
     assert_true(says(session, 1, "SET order:2 cake"));
@@ -196,7 +198,8 @@ static void a_full_tape_ends_what_an_app_may_say(void **unused)
     struct value commands;
     assert_true(session_figure(session, "shop.commands", &commands));
     assert_int_equal(commands.number, said_so_far);
-    assert_true(does(session, EXTERNAL_APP_CLOSES, 1)); /* it can always hang up */
+    /* Closing a connection is always allowed. */
+    assert_true(does(session, EXTERNAL_APP_CLOSES, 1));
     session_close(session);
 }
 
@@ -233,8 +236,8 @@ static void passwords_are_kept_nowhere(void **unused)
     session_close(session);
 }
 
-/* Requests, faults, pauses and rewinds by chance: what stands is played again to the same digest.
- */
+/* After random requests, faults, pauses and rewinds, replaying the run must give the same
+ * digest. */
 static void any_run_can_be_repeated(void **unused)
 {
     (void)unused;

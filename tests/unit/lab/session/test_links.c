@@ -1,4 +1,6 @@
-/* Links and addresses: a run goes into one and comes out the same; a stranger's one does no harm.
+/*
+ * Tests links and URLs: a run survives a round trip through a link, and an untrusted link does no
+ * harm.
  */
 #include <unistd.h>
 
@@ -19,7 +21,7 @@ static int enter(void **state)
     return !mkdtemp(folder) || chdir(folder) || setenv("OUTAGE_PAGE", PAGE "#old", 1);
 }
 
-/* No test leaves a file that it does not know of. */
+/* Fails if a test has left an unexpected file behind. */
 static int leave(void **state)
 {
     (void)state;
@@ -193,7 +195,7 @@ static void test_bad_links_are_refused(void **state)
     close_lab(lab);
 }
 
-/* Also where the check of its lines is not asked. */
+/* This also applies when the link's lines have not been validated. */
 static void test_a_session_of_a_link_writes_only_what_is_typed(void **state)
 {
     static const char lines[] = HEAD WORLD "share a.lab\nat 1s chart a.svg\nact 1s 0 share b.lab\n";

@@ -1,4 +1,7 @@
-/* Collisions as a screen and `report collision` get them, a client's mix, and curl on a route. */
+/*
+ * Tests race replays as screens and `report collision` receive them, a client's route mix, and curl
+ * on a route.
+ */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/session/race_replay/race_replay.h"

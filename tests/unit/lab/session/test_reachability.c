@@ -1,5 +1,6 @@
 /*
- * What someone at a desk reads: who does not answer, and where a file differs from its process.
+ * Tests the messages for an unreachable component, and for a configuration file that differs from
+ * its running process.
  */
 #include "sim/reachability.h"
 #include "tests/unit/fixtures/session_fixture.h"

@@ -1,6 +1,6 @@
 /*
- * A run with an app outside is given away as text and repeated there, with its data or without; and
- * played again with another setting.
+ * Tests sharing a run with an external app as text, with or without its data, replaying it, and
+ * rerunning it with another setting.
  */
 #include <unistd.h>
 
@@ -16,7 +16,8 @@ static void share(struct session *session, struct shared *shared)
     assert_true(session_share(session, line_keep, shared));
 }
 
-/* Opens, meets its digests, ends where the run ended, and is shared as the same text. */
+/* Asserts that the shared run opens, ends with the same digest, and is shared again as the same
+ * text. */
 static void assert_repeats(struct session *session)
 {
     static struct shared first, second;
@@ -30,7 +31,7 @@ static void assert_repeats(struct session *session)
     session_close(other);
 }
 
-/* --- shared ----------------------------------------------------------------------------------- */
+/* --- Sharing ---------------------------------------------------------------------------------- */
 
 static void a_shared_run_holds_what_was_said(void **unused)
 {
@@ -157,7 +158,7 @@ static void letters_stand_for_data(void **unused)
     session_close(session);
 }
 
-/* --- any run ---------------------------------------------------------------------------------- */
+/* --- Random runs ------------------------------------------------------------------------------ */
 
 static void any_run_can_be_shared(void **unused)
 {
@@ -194,7 +195,7 @@ static void any_run_can_be_shared(void **unused)
     }
 }
 
-/* --- again ------------------------------------------------------------------------------------ */
+/* --- The `again` command ---------------------------------------------------------------------- */
 
 static void another_setting_keeps_what_was_lost(void **unused)
 {
@@ -243,7 +244,8 @@ static void another_setting_keeps_what_was_lost(void **unused)
     session_close(session);
 }
 
-/* The app goes on after the fault, and writes its first key anew: the loss stays what it was. */
+/* The app continues after the fault and rewrites its first key, but the reported loss stays the
+ * same. */
 static void what_comes_after_the_fault_hides_no_loss(void **unused)
 {
     (void)unused;
@@ -275,7 +277,8 @@ static void what_comes_after_the_fault_hides_no_loss(void **unused)
     session_close(session);
 }
 
-/* As redis-cli and PHP do it: a connection for each request, closed when the answer is there. */
+/* Like redis-cli and PHP, the app opens a connection for each request and closes it after the
+ * response. */
 static void short_connections_wait_for_slower_answers(void **unused)
 {
     (void)unused;
@@ -293,7 +296,7 @@ static void short_connections_wait_for_slower_answers(void **unused)
     }
     assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:last tea"));
-    assert_true(does(session, EXTERNAL_APP_LEAVES, 1)); /* it did not wait for the answer */
+    assert_true(does(session, EXTERNAL_APP_LEAVES, 1)); /* It did not wait for the response. */
     to(session, SECOND_NS);
     assert_true(holds(session, "shop.acked == 20"));
     line(session, "power-cut redis-1");
@@ -309,7 +312,7 @@ static void short_connections_wait_for_slower_answers(void **unused)
     session_close(session);
 }
 
-/* A terminal would clear its screen for this key. */
+/* This key would clear a terminal's screen. */
 static void a_key_stays_text(void **unused)
 {
     (void)unused;
@@ -322,7 +325,8 @@ static void a_key_stays_text(void **unused)
     session_close(session);
 }
 
-/* Apps wait at their ports: it only looks, as often as one likes. */
+/* While apps are served, `again` leaves the run unchanged and can be repeated any number of
+ * times. */
 static void an_app_stays_connected(void **unused)
 {
     (void)unused;

@@ -54,7 +54,7 @@ static uint64_t region_hash(const struct world *world)
     return hash;
 }
 
-/* In `marked`, ^ stands before the character that the error must point at. */
+/* In `marked`, ^ precedes the character that the error must point at. */
 static void assert_refused(struct session *session, const char *marked, const char *part)
 {
     char typed[COMMAND_BYTES], message[1024];

@@ -1,4 +1,7 @@
-/* Lines as engineers type them: what they become, and that a change stays a change on call. */
+/*
+ * Tests the commands that shell lines are translated to, and that a change made through the shell
+ * still counts as a change on call.
+ */
 #include "tests/unit/fixtures/oncall_fixture.h"
 
 #include "lab/course/incident/play/group.h"
@@ -189,7 +192,7 @@ static void a_change_stays_a_change(void **state)
                 {"tell host-2 redis-cli CONFIG GET save", false},
                 {"tell host-2 redis-cli CONFIG SET maxmemory 1gb", true},
                 {"redis-cli -h redis-1 del k", true},
-                {"ssh host-2 kill -STOP api-2", false}, /* nobody on call may pause */
+                {"ssh host-2 kill -STOP api-2", false}, /* pausing is not allowed on call */
                 {"tell host-1 sudo systemctl start api-1", true},
                 {"docker kill api-2", true}};
     struct oncall *oncall = working();
@@ -221,11 +224,11 @@ static void a_chain_runs_one_by_one(void **state)
     for (uint32_t i = typed; i < oncall_said_count(oncall); i++)
         changes += oncall_said(oncall, i).changes;
     assert_int_equal(changes, 1);
-    night_type(oncall, "wait 20s"); /* so long it takes in this night */
+    night_type(oncall, "wait 20s"); /* A restart takes this long in this incident. */
     hears(oncall, "logs redis-1", "Received SIGTERM");
     hears(oncall, "redis-cli -h redis-1 ping", "PONG");
     night_type(oncall, "systemctl stop api-2 && systemctl stop lb-1");
-    hears(oncall, "systemctl is-active lb-1", "inactive"); /* in place of the bet */
+    hears(oncall, "systemctl is-active lb-1", "inactive"); /* typed at the prediction prompt */
     oncall_close(oncall);
 }
 
@@ -248,7 +251,8 @@ static void a_pasted_change_in_a_chain_waits(void **state)
     oncall_close(oncall);
 }
 
-/* What somebody typed who did not know the cause, and a piece of each answer. */
+/* Each row has a command typed by a user who did not know the cause, and part of the expected
+ * output. */
 static void three_nights_answer_a_new_user(void **state)
 {
     static const char *const rows[][2] = {

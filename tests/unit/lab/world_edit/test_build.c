@@ -1,5 +1,7 @@
-/* Building by keys: what is added works at once, and any sequence of keys leaves a world that runs
- * and whose file builds the same parts. */
+/*
+ * Tests building by keys: every addition works immediately, and any sequence of keys leaves a world
+ * that runs and whose saved file builds the same components.
+ */
 #include "tests/unit/fixtures/build_fixture.h"
 
 #include "lab/world_edit/design.h"
@@ -43,7 +45,7 @@ static void a_second_server_takes_its_share(void **state)
     assert_in_range(figure(session, "web-2.requests"), 70, 130);
     take_out(session, "lb");
     take_out(session, "web-2");
-    type(session, "run 1500ms"); /* what was under way is lost */
+    type(session, "run 1500ms"); /* Requests in flight fail. */
     assert_all_are_served(session);
     session_close(session);
 }
@@ -94,7 +96,8 @@ static void the_replica_takes_the_place_of_a_master_that_is_removed(void **state
     session_close(session);
 }
 
-/* The old master is dead or back as a replica; the lines that built the world know neither. */
+/* The old master is dead or has returned as a replica, and the commands that built the world
+ * reflect neither. */
 static void either_redis_can_be_removed_after_a_failover(void **state)
 {
     (void)state;
@@ -320,7 +323,7 @@ static void each_value_has_a_label_and_can_be_set(void **state)
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         assert_true(seen[kind] || !catalog[kind]->buildable || kind == KIND_GUEST ||
                     kind == KIND_TABLE ||
-                    strcmp(catalog[kind]->name, "echo") == 0); /* of tests/toy */
+                    strcmp(catalog[kind]->name, "echo") == 0); /* from tests/toy */
     session_close(session);
 }
 

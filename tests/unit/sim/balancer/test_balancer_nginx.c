@@ -1,4 +1,4 @@
-/* A balancer with nginx's limits and its rule for the next server. */
+/* Tests a balancer with nginx's limits and its rule for trying the next server. */
 #include <stdlib.h>
 
 #include "tests/unit/fixtures/balancer_fixture.h"
@@ -30,7 +30,8 @@ static struct world *roomy_world(uint32_t clients)
     return world;
 }
 
-/* What nginx 1.22.1 answered to 305 arrivals.  Within one millisecond the order is free. */
+/* The expected responses are those of nginx 1.22.1 to 305 requests. The order within one
+ * millisecond may differ. */
 static void the_same_requests_are_refused_as_by_nginx(void **unused)
 {
     enum { ROWS = 305 };

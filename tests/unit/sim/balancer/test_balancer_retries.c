@@ -1,17 +1,17 @@
 /*
- * Where a refused request goes next, and how long its client waits.  The figures are HAProxy
- * 2.6.12's.
+ * Tests where a refused request is retried and how long its client waits. The expected values are
+ * those of HAProxy 2.6.12.
  */
 #include "tests/unit/fixtures/balancer_fixture.h"
 
 struct trial {
-    const char *balancer; /* behind it stand a, b and c; an address leads to a */
+    const char *balancer; /* Its backends are a, b and c, and the client's address maps to a. */
     const char *dead;
     bool refused;
     int64_t after_ms;
 };
 
-/* `meanwhile` is said while the request waits. */
+/* Sends one request, and runs the command `meanwhile` while it waits. */
 static void one_request(const struct trial *trial, const char *meanwhile)
 {
     char line[200];
@@ -30,7 +30,7 @@ static void one_request(const struct trial *trial, const char *meanwhile)
         run_more_ms(world, 10);
     int64_t lasted_ms = (int64_t)((world->now_ns - begun_ns) / MS_NS);
     if (plain_metric(world, "users.refused") != trial->refused || lasted_ms < trial->after_ms ||
-        lasted_ms > trial->after_ms + 420) /* the first look, and the ways */
+        lasted_ms > trial->after_ms + 420) /* polling and network delays */
         fail_msg("%s, %s dead, %s: %s after %d ms", trial->balancer, trial->dead,
                  meanwhile != NULL ? meanwhile : "",
                  plain_metric(world, "users.refused") != 0 ? "refused" : "acked", (int)lasted_ms);
@@ -65,14 +65,15 @@ static void the_only_server_gets_a_second_before_each_retry(void **unused)
         {"weights=1,0,0", "a", true, 3000},
         {"weights=1,0,0 retries=5", "a", true, 5000},
         {"weights=1,0,0 retries=5 timeout_connect=300ms", "a", true, 1500},
-        {"weights=1,0,0 max_fails=1", "a", true, 0}, /* nginx does not try it again */
+        {"weights=1,0,0 max_fails=1", "a", true, 0}, /* nginx does not retry it */
     };
     (void)unused;
     for (size_t i = 0; i < sizeof trials / sizeof trials[0]; i++)
         one_request(&trials[i], NULL);
 }
 
-/* Who waits to try a server again does so, and goes elsewhere when it refuses. */
+/* A request that is waiting to retry a server still does so, and moves to another server when it
+ * is refused. */
 static void a_server_is_taken_out_while_a_request_waits(void **unused)
 {
     static const struct trial three = {"policy=source", "a", false, 1000},

@@ -1,4 +1,7 @@
-/* Databases together with the rest: events, waits, tracking, scripts, streams, and faults. */
+/*
+ * Tests Redis's numbered databases in combination with keyspace events, blocking commands,
+ * tracking, scripts, streams and faults.
+ */
 #include "lab/lua/engine.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
@@ -10,7 +13,7 @@ static void has(const char *said, const char *part)
         fail_msg("%s\nhas not %s", said, part);
 }
 
-/* What a connection has heard since this was last asked: its words, without the framing. */
+/* Returns what a connection has received since the last call, without the RESP framing. */
 static const char *news(struct world *world, uint32_t number)
 {
     static char words[4096];
@@ -28,7 +31,7 @@ static const char *news(struct world *world, uint32_t number)
     return words;
 }
 
-/* Connections 1 and 2 are in database 3. */
+/* Opens a world in which connections 1 and 2 have selected database 3. */
 static struct world *in_three(const char *parameters)
 {
     script_engine_set(&lua_script_engine);
@@ -38,7 +41,7 @@ static struct world *in_three(const char *parameters)
     return world;
 }
 
-/* Connection 9 is in its database 3. */
+/* Adds a replica, on which connection 9 has selected database 3. */
 static void replica_joins(struct world *world)
 {
     plain_say(world, "machine redis-2");

@@ -1,6 +1,6 @@
 /*
- * What became of the keys of an app outside: what it wanted to go is not lost, and what it deleted
- * may come back.
+ * Tests the reported fate of an external app's keys. A key that the app removed on purpose is not
+ * lost, and a deleted key may reappear.
  */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
@@ -9,7 +9,7 @@
 
 #define KEYS 128u
 
-/* The app's keys with a letter for each: "a+ b? c~" ...; see `letters`. */
+/* Returns the app's keys, each followed by a symbol from `letters`, as in "a+ b? c~". */
 static const char *keys_of(struct world *world)
 {
     static const char letters[] = {
@@ -26,7 +26,7 @@ static const char *keys_of(struct world *world)
     text_add(&text, "");
     for (uint32_t i = 0; i < counts.all + counts.back + counts.undelete; i++) {
         if (keys[i].rewritten)
-            continue; /* see losses_of */
+            continue; /* See losses_of. */
         text_add(&text, text.used == 0 ? "" : " ");
         store_key_name(&text, world, keys[i].key);
         text_add_char(&text, letters[keys[i].state]);
@@ -40,8 +40,8 @@ static void assert_keys(struct world *world, const char *when, const char *expec
         fail_msg("%s: `%s`, not `%s`", when, keys_of(world), expected);
 }
 
-/* What became of the key by the last fault: + as the app left it, x gone, < older, ! there though
- * deleted. */
+/* Returns the key's fate in the last fault: + unchanged, x lost, < reverted to an older value,
+ * or ! deleted but present again. */
 static char found(struct world *world, const char *name)
 {
     static struct external_app_key writes[2000];
@@ -74,8 +74,7 @@ static void power_off_and_on(struct world *world)
     plain_check(world);
 }
 
-/* --- what an app wants to go -------------------------------------------------------------------
- */
+/* --- Keys that the app removes on purpose ----------------------------------------------------- */
 
 static void what_an_app_removes_is_not_lost(void **unused)
 {
@@ -131,7 +130,7 @@ static void a_flush_in_a_transaction_is_no_loss(void **unused)
     plain_close(world);
 }
 
-/* Somebody else did it: the app still counts on its keys. */
+/* The app did not flush its keys itself, so it still relies on them. */
 static void a_flush_by_a_person_is_a_loss(void **unused)
 {
     (void)unused;
@@ -150,7 +149,7 @@ static void a_flush_by_a_person_is_a_loss(void **unused)
     plain_close(world);
 }
 
-/* The log and the replica get one FLUSHALL, however many keys there are. */
+/* The AOF and the replica get one FLUSHALL, however many keys there are. */
 static void a_flush_is_one_command_in_the_log(void **unused)
 {
     (void)unused;
@@ -169,8 +168,7 @@ static void a_flush_is_one_command_in_the_log(void **unused)
     plain_close(world);
 }
 
-/* --- what comes back ---------------------------------------------------------------------------
- */
+/* --- Keys that reappear ----------------------------------------------------------------------- */
 
 static void a_deleted_key_may_come_back(void **unused)
 {
@@ -187,13 +185,13 @@ static void a_deleted_key_may_come_back(void **unused)
     says(world, 2, "DEL session:ann");
     says(world, 2, "SAVE");
     assert_keys(world, "deleted again", "cart< session:bob+");
-    says(world, 2, "FLUSHALL"); /* without save rules it writes no snapshot */
+    says(world, 2, "FLUSHALL"); /* Without save rules, it writes no snapshot. */
     power_off_and_on(world);
     assert_keys(world, "after the flush", "cart! session:bob!");
     plain_close(world);
 }
 
-/* A time to live that a power cut takes back, too. */
+/* A power cut can also undo a TTL. */
 static void an_expired_key_may_come_back(void **unused)
 {
     (void)unused;
@@ -210,7 +208,7 @@ static void an_expired_key_may_come_back(void **unused)
     plain_close(world);
 }
 
-/* The losses of faults since this time: "a x, b <". */
+/* Returns the losses from faults since this time, as in "a x, b <". */
 static const char *losses_of(struct world *world, uint64_t since_ns)
 {
     static char said[2000];
@@ -278,7 +276,7 @@ static void a_loss_by_a_failover_stays(void **unused)
     plain_close(world);
 }
 
-/* --- connections --- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 static enum external_app_deaf deaf(struct world *world, uint32_t number)
 {
@@ -310,12 +308,11 @@ static void only_a_probe_tells_a_listener(void **unused)
     plain_close(world);
 }
 
-/* --- any run -----------------------------------------------------------------------------------
- */
+/* --- Random runs ------------------------------------------------------------------------------ */
 
 #define NAMES 6u
 
-/* What the app believes; 0: there is no such key. */
+/* The values that the app expects. 0 means that the key does not exist. */
 struct belief {
     unsigned values[NAMES];
 };
@@ -330,7 +327,7 @@ static void act(struct world *world, struct dice *dice, struct belief *belief, u
         belief->values[name] = 0;
         break;
     case 1:
-        snprintf(line, sizeof line, "SET n%u %u PX 5", name, number); /* over at once */
+        snprintf(line, sizeof line, "SET n%u %u PX 5", name, number); /* expires at once */
         belief->values[name] = 0;
         break;
     case 2:
@@ -353,7 +350,7 @@ static void act(struct world *world, struct dice *dice, struct belief *belief, u
     run_more_ms(world, 10);
 }
 
-/* The list is right about each key: as the app believes, gone, older, or back. */
+/* Asserts that the list is right about each key: unchanged, lost, reverted or reappeared. */
 static void assert_list_is_true(struct world *world, const struct belief *belief, uint64_t seed,
                                 char fates[NAMES])
 {
@@ -399,13 +396,13 @@ static void the_list_is_right_after_any_fault(void **unused)
             }
             assert_list_is_true(world, &belief, seed, fates);
             snprintf(losses, sizeof losses, "%s", losses_of(world, round_ns));
-            says(world, 1, "PING");                         /* the old connection is reset */
-            for (unsigned name = 0; name < NAMES; name++) { /* all anew */
+            says(world, 1, "PING");                         /* The old connection is reset. */
+            for (unsigned name = 0; name < NAMES; name++) { /* Rewrite every key. */
                 char line[20];
                 belief.values[name] = 50 + round * 100 + name;
                 snprintf(line, sizeof line, "SET n%u %u", name, belief.values[name]);
                 says(world, 1, line);
-                line[6] = '\0'; /* what it does now changes nothing of what it found */
+                line[6] = '\0'; /* New writes do not change the reported fate. */
                 assert_int_equal(found(world, line + 4), fates[name]);
                 const char *told = strstr(losses, line + 4);
                 assert_int_equal(told == NULL ? ' ' : told[3],

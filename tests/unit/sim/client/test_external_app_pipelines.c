@@ -1,4 +1,7 @@
-/* An app's pipelines: their answers share segments, and are the same as one by one. */
+/*
+ * Tests an app's pipelines. Their replies share TCP segments and equal the replies to separate
+ * requests.
+ */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
 #define OK "+OK\r\n"
@@ -8,7 +11,7 @@ static void mark(struct world *world, uint32_t number, enum external_app_input_k
     assert_true(world_input(world, &(struct external_app_input){.kind = kind, .number = number}));
 }
 
-/* Sends the lines in one write, and returns all that comes within 100 ms. */
+/* Sends the lines in one write, and returns everything received within 100 ms. */
 static const char *piped(struct world *world, enum external_app_input_kind kind,
                          const char *const *lines)
 {

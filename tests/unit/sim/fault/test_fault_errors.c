@@ -1,4 +1,4 @@
-/* What each wrong use of a fault says. */
+/* Tests the error message for each invalid use of a fault command. */
 #include "tests/unit/fixtures/fault_fixture.h"
 
 static const struct {

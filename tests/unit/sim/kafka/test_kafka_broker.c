@@ -1,11 +1,14 @@
-/* A log on several brokers: who has what, who may change it, and what its readers remember. */
+/*
+ * Tests a Kafka topic on several brokers: partition placement, settings and limits, and the state
+ * of its consumer groups.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/pool/view.h"
 #include "sim/kafka/kafka.h"
 
-/* Three brokers, a shop that writes, and machines for readers; `topic` are the first one's
- * settings. */
+/* Opens three brokers, a producer and machines for consumers. `topic` has the settings of the
+ * first broker. */
 static struct world *open_three(const char *topic, const char *client)
 {
     static const char *const lines[] = {
@@ -26,7 +29,7 @@ static struct world *open_three(const char *topic, const char *client)
     return world;
 }
 
-/* Its log has a line with these words. */
+/* Asserts that the component's log has a line with this text. */
 static void logged(struct world *world, const char *part, const char *words)
 {
     char lines[16384];
@@ -37,7 +40,8 @@ static void logged(struct world *world, const char *part, const char *words)
         fail_msg("the log of %s does not say \"%s\":\n%s", part, words, lines);
 }
 
-/* Reckoned by another implementation, which agrees with the vectors of Kafka's own tests. */
+/* The expected values come from another implementation, which agrees with the vectors in Kafka's
+ * own tests. */
 static void a_key_has_its_partition(void **unused)
 {
     static const struct {
@@ -60,7 +64,8 @@ static void settings_are_one_for_all(void **unused)
     plain_run_ms(world, 2000);
     same(world, "k1.leads", 4);
     same(world, "k2.leads", 4);
-    plain_say(world, "set k2 min-insync_replicas=2"); /* a dot, a dash or an underscore */
+    /* Dots, dashes and underscores are interchangeable. */
+    plain_say(world, "set k2 min-insync_replicas=2");
     plain_say(world, "set k1 replica.lag.time.max.ms=10000");
     assert_non_null(
         strstr(plain_answer(world, "tell k1 kafka-topics.sh --describe"), "min.insync.replicas=2"));
@@ -77,7 +82,7 @@ static void settings_are_one_for_all(void **unused)
     plain_close(world);
 }
 
-/* InvalidReplicationFactor: there is no topic, and a producer waits. */
+/* After InvalidReplicationFactor the topic does not exist, so the producer waits. */
 static void a_topic_needs_enough_brokers(void **unused)
 {
     (void)unused;
@@ -95,7 +100,8 @@ static void a_topic_needs_enough_brokers(void **unused)
     plain_close(world);
 }
 
-/* The producer refuses what is too large for it, and a broker what is too large for a batch. */
+/* The producer rejects a record that exceeds its own limit, and the broker rejects an oversized
+ * batch. */
 static void large_records_are_refused(void **unused)
 {
     (void)unused;
@@ -124,8 +130,8 @@ static void large_records_are_refused(void **unused)
     plain_close(world);
 }
 
-/* A batch of several records is not taken apart when it is no larger than batch.size: the same goes
- * out again and again, until its time is over. */
+/* A batch of several records is not split if it is no larger than batch.size, so it is resent
+ * until it times out. */
 static void a_batch_may_be_too_large(void **unused)
 {
     (void)unused;
@@ -142,7 +148,7 @@ static void a_batch_may_be_too_large(void **unused)
     plain_close(world);
 }
 
-/* An app that calls send() again as soon as it throws. */
+/* The app calls send() again as soon as it throws. */
 static void refused_records_take_time(void **unused)
 {
     (void)unused;
@@ -156,8 +162,8 @@ static void refused_records_take_time(void **unused)
     plain_close(world);
 }
 
-/* A broker takes 6 s to 30 min; with a time-out below its heartbeats there is no consumer at all.
- * The app goes on, and a right value helps. */
+/* A broker accepts session timeouts from 6 s to 30 min. With a timeout below the heartbeat
+ * interval, the consumer is not even created. The app keeps running, and a valid value fixes it. */
 static void session_timeouts_have_limits(void **unused)
 {
     (void)unused;
@@ -185,8 +191,8 @@ static void session_timeouts_have_limits(void **unused)
     plain_close(world);
 }
 
-/* delivery.timeout.ms has to leave room for one request and linger.ms: else there is no producer,
- * and each send() fails.  The app goes on, and a right value helps. */
+/* delivery.timeout.ms must cover one request plus linger.ms. Otherwise the producer is not
+ * created and every send() fails. The app keeps running, and a valid value fixes it. */
 static void a_producer_needs_time_for_a_request(void **unused)
 {
     (void)unused;
@@ -204,7 +210,7 @@ static void a_producer_needs_time_for_a_request(void **unused)
     plain_say(world, "set orders timeout=1min");
     plain_run_ms(world, 20000);
     assert_true(plain_metric(world, "orders.acked") > 370);
-    plain_say(world, "set orders timeout=5s"); /* what is under way goes on */
+    plain_say(world, "set orders timeout=5s"); /* Requests in flight continue. */
     plain_run_ms(world, 30000);
     between(world, "orders.refused", 795, 805);
     same(world, "orders.in_flight", 0);
@@ -212,8 +218,8 @@ static void a_producer_needs_time_for_a_request(void **unused)
     plain_close(world);
 }
 
-/* Clients look again when what they know is 5 minutes old, and a group reads as many partitions as
- * its leader knows of. */
+/* Clients refresh their metadata when it is 5 minutes old, and a group consumes only the
+ * partitions that its leader knows about. */
 static void new_partitions_are_known_late(void **unused)
 {
     (void)unused;
@@ -225,7 +231,7 @@ static void new_partitions_are_known_late(void **unused)
     plain_say(world, "add worker two on work-2 from=k1,k2,k3 group=mail work=1ms");
     plain_run_ms(world, 290000);
     same(world, "one.partitions", 2);
-    same(world, "two.partitions", 1); /* though it knows of 8 */
+    same(world, "two.partitions", 1); /* although it knows about 8 */
     plain_run_ms(world, 310000);
     same(world, "one.partitions", 4);
     same(world, "two.partitions", 4);
@@ -233,7 +239,8 @@ static void new_partitions_are_known_late(void **unused)
     plain_close(world);
 }
 
-/* Whoever loses a connection asks at once, and hears of partitions, too. */
+/* A client that loses a connection refreshes its metadata at once, and so learns about new
+ * partitions too. */
 static void an_error_tells_of_new_partitions(void **unused)
 {
     (void)unused;
@@ -284,7 +291,7 @@ static void each_group_reads_all(void **unused)
     plain_close(world);
 }
 
-/* Positions and members are records: another broker goes on with them. */
+/* Offsets and members are stored as records, so another broker can take over the group. */
 static void a_group_outlives_its_coordinator(void **unused)
 {
     (void)unused;
@@ -295,7 +302,7 @@ static void a_group_outlives_its_coordinator(void **unused)
                      "auto-offset-reset=earliest");
     plain_run_ms(world, 15000);
     same(world, "one.partitions", 2);
-    plain_say(world, "kill k1"); /* it leads __consumer_offsets, and is the controller */
+    plain_say(world, "kill k1"); /* It leads __consumer_offsets and is the controller. */
     plain_run_ms(world, 45000);
     same(world, "one.partitions", 2);
     same(world, "two.partitions", 2);
@@ -308,7 +315,7 @@ static void a_group_outlives_its_coordinator(void **unused)
     plain_close(world);
 }
 
-/* A consumer that is killed comes back with another member id, and all wait for the old one. */
+/* A killed consumer returns with a new member ID, and the group waits for the old one. */
 static void a_quick_restart_waits_for_its_former_self(void **unused)
 {
     (void)unused;
@@ -324,7 +331,8 @@ static void a_quick_restart_waits_for_its_former_self(void **unused)
     plain_close(world);
 }
 
-/* All its log directories have failed: the process ends, and others lead. */
+/* When all its log directories have failed, the broker exits and the others take over its
+ * partitions. */
 static void a_full_disk_ends_the_broker(void **unused)
 {
     (void)unused;
@@ -348,7 +356,7 @@ static void a_broker_can_be_removed(void **unused)
     plain_run_ms(world, 5000);
     plain_say(world, "remove k1");
     plain_run_ms(world, 15000);
-    plain_say(world, "add kafka k4 on kafka-1 join=k2"); /* may get the number of k1 */
+    plain_say(world, "add kafka k4 on kafka-1 join=k2"); /* It may reuse the ID of k1. */
     plain_run_ms(world, 25000);
     same(world, "k2.offline", 0);
     same(world, "orders.acked_lost", 0);
@@ -357,7 +365,7 @@ static void a_broker_can_be_removed(void **unused)
     plain_close(world);
 }
 
-/* The broker keeps what a consumer has asked for, also when leaders change. */
+/* The broker remembers the partitions that a consumer has requested, even when leaders change. */
 static void the_most_partitions_outlive_a_broker(void **unused)
 {
     (void)unused;

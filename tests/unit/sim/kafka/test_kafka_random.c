@@ -1,13 +1,12 @@
 /*
- * Properties over random worlds of a log: producers, groups of readers, and faults of all of them,
- * drawn.
+ * Property tests on random Kafka worlds with producers, consumer groups and faults in all of them.
  *
- * When all faults are over, all copies of a partition are the same, each acked record was done or
- * is lost, and each loss has a cause that happened.  With acks=all, two copies in sync and no power
- * cut nothing is lost, written twice, or done out of order.
+ * Once all faults are over, all replicas of a partition are identical, each acknowledged record has
+ * been processed or is lost, and each loss has a cause that actually occurred. With acks=all, two
+ * in-sync replicas and no power cut, nothing is lost, written twice or processed out of order.
  *
- * test_kafka_random [COUNT [FIRST [WRITE]]]: so many seeds, from the first on; of one seed what is
- * done is told, and the life of one record.
+ * Usage: test_kafka_random [COUNT [FIRST [WRITE]]] runs COUNT seeds starting at FIRST. With a
+ * single seed, it prints the commands and traces the record WRITE.
  */
 #define SEEDS 1
 #include "tests/unit/fixtures/random_faults.h"
@@ -15,11 +14,11 @@
 #include "sim/ledger/ledger.h"
 #include "sim/kafka/broker.h"
 
-#define MANY   12 /* so many meet every kind of fault */
+#define MANY   12 /* This many seeds cover every kind of fault. */
 #define FAULTS 12
 
 static uint64_t watched;
-static bool safe; /* two copies in sync, and only kills, pauses and cuts */
+static bool safe; /* Two in-sync replicas, and only kills, pauses and partitions. */
 
 static void build(struct world *world, uint64_t seed)
 {
@@ -56,7 +55,7 @@ static void build(struct world *world, uint64_t seed)
             ONE_OF(commits));
 }
 
-/* Some do not fit the moment. */
+/* Injects a random fault. Some do not apply in the current state. */
 static void break_something(struct world *world)
 {
     static const char *const lines[] = {"kill k1",
@@ -98,7 +97,7 @@ static void break_something(struct world *world)
         "set c0 acks=1",     "set c0 acks=all",   "set k3 min.insync.replicas=1"};
     const char *line = !safe && draw(2) ? ONE_OF(power) : ONE_OF(lines);
     if (safe && strstr(line, "partitions"))
-        return; /* keys would move */
+        return; /* Keys would move to other partitions. */
     const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
@@ -116,7 +115,7 @@ static void tell(void *user, struct world *world, const struct record *record)
     print_message("%s\n", words);
 }
 
-/* All faults are over; then no more is produced, and what waits is done. */
+/* Ends all faults, stops producing and lets the backlog drain. */
 static void mend(struct world *world)
 {
     static const char *const parts[] = {"k1", "k2", "k3", "w0", "w1", "c0", "c1"};
@@ -132,22 +131,23 @@ static void mend(struct world *world)
         snprintf(line, sizeof line, "resume %s", parts[i]);
         plain_try(world, line);
     }
-    plain_run(world, world->now_ns + 31 * SECOND_NS); /* what was told to end needs a while */
+    plain_run(world, world->now_ns + 31 * SECOND_NS); /* Let stopping processes exit. */
     for (unsigned i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         snprintf(line, sizeof line, "start %s", parts[i]);
         plain_try(world, line);
     }
-    if (!safe) /* what is destroyed never returns */
+    if (!safe) /* Destroyed machines never return. */
         plain_try(world, "set k1 unclean.leader.election.enable=yes");
     plain_run(world, world->now_ns + 20 * SECOND_NS);
     plain_say(world, "set c0 rate=0/s");
     plain_say(world, "set c1 rate=0/s");
     plain_say(world, "set w0 work=0s");
     plain_say(world, "set w1 work=0s");
-    plain_run(world, world->now_ns + 310 * SECOND_NS); /* then each reader knows all partitions */
+    /* By then each consumer knows all partitions. */
+    plain_run(world, world->now_ns + 310 * SECOND_NS);
 }
 
-/* Each broker that has a partition has the same records. */
+/* Asserts that all replicas of a partition have the same records. */
 static void copies_agree(struct world *world, uint64_t seed)
 {
     uint32_t k1 = component_find(world, "k1");
@@ -170,7 +170,8 @@ static void copies_agree(struct world *world, uint64_t seed)
     }
 }
 
-/* What the ledger counts as copies are the records of the logs; the rest lies in sockets. */
+/* Asserts that the ledger's copy counts match the records in the partition logs. Any further
+ * copies are in sockets. */
 static void copies_count(struct world *world, uint64_t seed)
 {
     uint32_t(*counted)[2] = calloc(world->writes + 1, sizeof *counted), away;
@@ -211,7 +212,7 @@ static void account(struct world *world, uint64_t seed, int64_t sums[4])
         if (safe && life.state == WRITE_GONE)
             fail_msg("seed %u: #%u was acked by all, and is lost by cause %u", (unsigned)seed,
                      (unsigned)write, life.cause);
-        /* A position beyond the end of a log that was cut may pass over what came then. */
+        /* An offset beyond the end of a truncated log may skip the records written later. */
         if (life.state != WRITE_DONE && (safe || life.state != WRITE_GONE) &&
             (safe || life.state != WRITE_THERE))
             fail_msg("seed %u: #%u was acked, and is in state %u", (unsigned)seed, (unsigned)write,
@@ -245,7 +246,7 @@ static void no_record_is_unaccounted_for(void **unused)
             trace_listen(world, tell, NULL);
         build(world, seed);
         for (unsigned i = 0; i < FAULTS; i++) {
-            /* sometimes so long that records are given up */
+            /* Sometimes run long enough for records to time out. */
             plain_run(world, world->now_ns + draw(draw(6) == 0 ? 60000 : 4000) * MS_NS);
             plain_check(world);
             break_something(world);

@@ -1,7 +1,11 @@
-/* The ledger with several stores: who answers for a client's writes, whatever leads to them. */
+/*
+ * Tests the ledger with several Redis servers: which server is responsible for a client's writes,
+ * however the client reaches it.
+ */
 #include "tests/unit/fixtures/store_fixture.h"
 
-/* Stores `x` and `y` on their own machines, a balancer's, and a client's. */
+/* Opens a world with the Redis servers `x` and `y` on their own machines, plus machines for a
+ * balancer and a client. */
 static struct world *pair_world(const char *of_y)
 {
     char line[200];
@@ -31,7 +35,7 @@ static void again(struct world *world, const char *store)
     run_on_ms(world, 500);
 }
 
-/* --- behind a balancer ------------------------------------------------------------------------ */
+/* --- Behind a balancer ------------------------------------------------------------------------ */
 
 static void a_balancer_leads_to_the_store(void **unused)
 {
@@ -64,7 +68,7 @@ static void two_stores_behind_a_balancer_keep_their_own(void **unused)
     same(world, "c.acked", 400);
     same(world, "c.acked_lost", 0);
     plain_say(world, "kill y");
-    run_on_ms(world, 5000); /* the balancer leads to x alone now */
+    run_on_ms(world, 5000); /* The balancer now sends everything to x. */
     same(world, "c.acked_lost", 0);
     same(world, "c.unreachable", of_y);
     again(world, "y");
@@ -73,7 +77,7 @@ static void two_stores_behind_a_balancer_keep_their_own(void **unused)
     plain_close(world);
 }
 
-/* The balancer leads to a replica, too: it took none of the writes and takes none. */
+/* The balancer also routes to a replica, which accepted none of the writes and accepts none now. */
 static void who_takes_writes_answers_for_them(void **unused)
 {
     (void)unused;
@@ -91,13 +95,13 @@ static void who_takes_writes_answers_for_them(void **unused)
     plain_say(world, "kill x");
     same(world, "d.unreachable", acked);
     same(world, "d.acked_lost", 0);
-    plain_say(world, "tell y REPLICAOF NO ONE"); /* it never heard of them */
+    plain_say(world, "tell y REPLICAOF NO ONE"); /* y never received these writes. */
     same(world, "d.acked_lost", acked);
     same(world, "d.unreachable", 0);
     plain_close(world);
 }
 
-/* --- a client that changes its store ---------------------------------------------------------- */
+/* --- A client that switches servers ----------------------------------------------------------- */
 
 static void a_client_goes_to_another_store_and_comes_back(void **unused)
 {
@@ -113,12 +117,12 @@ static void a_client_goes_to_another_store_and_comes_back(void **unused)
     run_on_ms(world, 500);
     int64_t of_y = plain_metric(world, "y.keys");
     assert_true(of_y > 100);
-    again(world, "y"); /* where it writes to no more */
+    again(world, "y"); /* The client no longer writes to y. */
     same(world, "c.acked_lost", of_y);
     plain_close(world);
 }
 
-/* --- copies ----------------------------------------------------------------------------------- */
+/* --- Replicas --------------------------------------------------------------------------------- */
 
 static void a_copy_that_takes_over_answers_for_all(void **unused)
 {
@@ -131,11 +135,11 @@ static void a_copy_that_takes_over_answers_for_all(void **unused)
     run_on_ms(world, 1000);
     int64_t missing = plain_metric(world, "x.keys") - plain_metric(world, "y.keys");
     assert_true(missing > 50);
-    plain_say(world, "tell y REPLICAOF NO ONE"); /* in the group of x as before */
+    plain_say(world, "tell y REPLICAOF NO ONE"); /* y stays in the replication group of x. */
     same(world, "c.acked_lost", 0);
     plain_say(world, "set c to=y rate=0/s");
     run_on_ms(world, 100);
-    same(world, "c.acked_lost", 0); /* they stand where it wrote them */
+    same(world, "c.acked_lost", 0); /* The writes still exist on x, where they were made. */
     uint64_t last = (uint64_t)plain_metric(world, "x.keys");
     plain_say(world, "kill x");
     between(world, "c.acked_lost", missing, missing + 1);
@@ -161,7 +165,7 @@ static void a_master_for_a_while_drops_what_it_took(void **unused)
     same(world, "c.acked_lost", 0);
     same(world, "d.acked_lost", 70);
     assert_int_equal(life_of(world, 101).cause, LOST_DEMOTED);
-    plain_say(world, "set d to=x"); /* it never had them */
+    plain_say(world, "set d to=x"); /* x never had these writes. */
     same(world, "d.acked_lost", 70);
     plain_close(world);
 }
@@ -173,7 +177,7 @@ static void who_copies_another_joins_its_group(void **unused)
     plain_say(world, "add client c on a1 to=x rate=100/s count=100");
     plain_say(world, "add client d on a1 to=y rate=100/s count=60");
     run_on_ms(world, 1500);
-    plain_say(world, "set c to=y"); /* another group: x answers */
+    plain_say(world, "set c to=y"); /* y is in another group, so x remains responsible. */
     plain_say(world, "kill x");
     same(world, "c.unreachable", 100);
     plain_say(world, "start x");
@@ -188,12 +192,13 @@ static void who_copies_another_joins_its_group(void **unused)
     plain_say(world, "tell y REPLICAOF NO ONE");
     plain_say(world, "set e to=y");
     plain_say(world, "kill x");
-    same(world, "e.unreachable", 0); /* y is in the group now, and has them */
+    same(world, "e.unreachable", 0); /* y is now in the group and has the writes. */
     same(world, "e.acked_lost", 0);
     plain_close(world);
 }
 
-/* Both wrote the same key before they met: a newer value makes up for what the copying took. */
+/* Both servers had the same key before one replicated the other. A newer value supersedes the
+ * writes that the sync discarded. */
 static void a_newer_value_makes_up_for_both_histories(void **unused)
 {
     (void)unused;
@@ -213,9 +218,9 @@ static void a_newer_value_makes_up_for_both_histories(void **unused)
     plain_close(world);
 }
 
-/* --- many stores ------------------------------------------------------------------------------ */
+/* --- Many servers ----------------------------------------------------------------------------- */
 
-/* Bytes that a world of so many stores, each with a client, takes for its writes. */
+/* Returns the bytes used for the writes of this many Redis servers, each with its own client. */
 static uint64_t bytes_of(unsigned stores, const char *keys)
 {
     char line[160];
@@ -243,7 +248,7 @@ static void memory_grows_with_what_each_store_took(void **unused)
     assert_true(bytes_of(20, "100") < 10 * 2 * bytes_of(2, "100"));
 }
 
-/* --- through a server ------------------------------------------------------------------------- */
+/* --- Writes through an application server ----------------------------------------------------- */
 
 static void users_learn_what_their_server_lost(void **unused)
 {
@@ -263,13 +268,14 @@ static void users_learn_what_their_server_lost(void **unused)
     again(world, "x");
     same(world, "users.acked_lost", 100);
     same(world, "far.acked_lost", 80);
-    same(world, "front.acked_lost", 0); /* it wrote nothing itself */
+    same(world, "front.acked_lost", 0); /* It wrote nothing itself. */
     same(world, "shop.acked_lost", 180);
-    same(world, "world.acked_lost", 180); /* each write once */
+    same(world, "world.acked_lost", 180); /* Each write counts once. */
     plain_close(world);
 }
 
-/* The server wrote, but its answer did not come: the user knows of no OK. */
+/* The server wrote the value, but its response did not arrive, so the write was never
+ * acknowledged. */
 static void a_request_without_an_answer_lost_nothing(void **unused)
 {
     (void)unused;
@@ -285,7 +291,7 @@ static void a_request_without_an_answer_lost_nothing(void **unused)
     plain_close(world);
 }
 
-/* --- what a store says of a write ------------------------------------------------------------- */
+/* --- The state of a single write -------------------------------------------------------------- */
 
 static void a_newer_value_is_no_loss(void **unused)
 {
@@ -295,7 +301,7 @@ static void a_newer_value_is_no_loss(void **unused)
     assert_int_equal(life_of(world, 1).state, WRITE_REPLACED);
     assert_int_equal(life_of(world, 3).state, WRITE_THERE);
     write_some(world, "d", "1", 1, "op=del");
-    assert_int_equal(life_of(world, 3).state, WRITE_REPLACED); /* a client wanted that */
+    assert_int_equal(life_of(world, 3).state, WRITE_REPLACED); /* A client deleted it on purpose. */
     assert_int_equal(life_of(world, 3).lost, 0);
     write_some(world, "e", "1", 1, "");
     answers(world, "FLUSHALL", "OK");

@@ -242,7 +242,7 @@ static void writes_through_a_server_count_for_both_but_once_in_the_world(void **
     }
 }
 
-/* --- databases -------------------------------------------------------------------------------- */
+/* --- Databases -------------------------------------------------------------------------------- */
 
 static const char *const databases[] = {"postgres", "mysql", "mariadb"};
 
@@ -308,7 +308,8 @@ static void a_dump_on_another_host_keeps_its_writes(void **state)
         same(world, "orders.acked_lost", all);
         plain_say(world, "power-cut c");
         assert_loss(world, all - dumped, dumped);
-        /* An empty database that answers has lost the writes until somebody restores them. */
+        /* Once an empty database serves requests, the writes count as lost until they are
+         * restored. */
         assert_loss_after(world, "power-on c; power-on a", all);
         assert_loss_after(world, "restore db from=dump", all - dumped);
         run_commands(world, "destroy a; destroy c");
@@ -336,7 +337,7 @@ static void archived_wal_extends_a_base_backup(void **state)
     plain_close(world);
 }
 
-/* --- brokers ---------------------------------------------------------------------------------- */
+/* --- Brokers ---------------------------------------------------------------------------------- */
 
 static void a_durable_queue_loses_its_messages_only_with_its_disk(void **state)
 {

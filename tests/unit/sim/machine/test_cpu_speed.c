@@ -1,5 +1,6 @@
 /*
- * cpu-speed: all work on a machine follows it, and so does what programs measure of themselves.
+ * Tests that cpu-speed scales all work on a machine, including the times that programs measure
+ * themselves.
  */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
@@ -27,7 +28,7 @@ struct work_done {
     int64_t acked, cpu_ns;
 };
 
-/* One second of `users` against `part`, which is on the machine `host`. */
+/* Measures one second of traffic from `users` to `part`, which runs on the machine `host`. */
 static struct work_done second_of(const char *part, const char *users, unsigned percent)
 {
     struct world *world = plain_open();

@@ -1,7 +1,7 @@
 /*
- * redis.slowdisk.write2: a program writes 60 bytes a hundred times a second and calls fsync each
- * second, for 30 s.  While an fsync runs, write(2) waits once, for one of its four writes; never
- * when only the flush of the disk's cache is slow.
+ * Reproduces redis.slowdisk.write2, in which a program writes 60 bytes 100 times a second and calls
+ * fsync every second for 30 s. During an fsync, write(2) blocks once, for one of the fsync's four
+ * disk writes. It never blocks if only the flush of the disk's cache is slow.
  */
 #include "tests/unit/fixtures/machine_fixture.h"
 
@@ -10,7 +10,7 @@ enum { WROTE = 1, SYNCED };
 struct probe {
     uint32_t component, file;
     uint64_t fsyncs, blocked, longest_ns;
-    uint64_t blocked_since_ns; /* 0: it does not wait */
+    uint64_t blocked_since_ns; /* 0 if not blocked. */
     uint64_t next_sync_ns;
     bool syncs;
 };

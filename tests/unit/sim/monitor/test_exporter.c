@@ -1,4 +1,7 @@
-/* The size of a scraped page decides packets, and so results.  It must not follow the metrics. */
+/*
+ * Tests that the size of a scraped page does not depend on the number of metrics, because the size
+ * determines packets and therefore results.
+ */
 #include "sim/net/http.h"
 #include "tests/unit/fixtures/store_fixture.h"
 

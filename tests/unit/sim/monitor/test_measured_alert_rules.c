@@ -1,4 +1,7 @@
-/* When alerts fired and ended in Prometheus 2.42 over the same series (TRUTH alarm.*). */
+/*
+ * Tests that alerts fire and resolve at the same times as in Prometheus 2.42 on the same series
+ * (TRUTH alarm.*).
+ */
 #include "tests/unit/fixtures/promql_fixture.h"
 
 #define PARTS 10u
@@ -17,7 +20,7 @@ static int open_parts(void **state)
     return 0;
 }
 
-/* When a rule fired for each part, in seconds, and how many alerts that were. */
+/* When a rule fired for each component, in seconds, and the number of alerts. */
 struct fired {
     uint64_t first[PARTS], last[PARTS];
     unsigned alerts[PARTS];
@@ -89,7 +92,7 @@ static void for_counts_whole_evaluations(void **state)
     }
 }
 
-/* "alarm.stale.3": the alert on a value ends when its machine dies. */
+/* "alarm.stale.3": an alert on a value resolves when its machine dies. */
 static void a_threshold_resolves_when_its_machine_dies(void **state)
 {
     (void)state;
@@ -102,7 +105,7 @@ static void a_threshold_resolves_when_its_machine_dies(void **state)
     assert_int_equal(down.first[0], 225);
 }
 
-/* "alarm.stale.4": scraped each 6 minutes, `for: 10m` never fires. */
+/* "alarm.stale.4": with a scrape every 6 minutes, `for: 10m` never fires. */
 static void a_scrape_each_six_minutes_never_fires(void **state)
 {
     (void)state;
@@ -145,7 +148,8 @@ static const struct watch fast = {SHARE("0.0144", "1h", "5m"), 0, 0};
 static const struct watch slow = {SHARE("0.006", "6h", "30m"), 0, 0};
 static const struct watch plain = {"rate(refused[5m]) / rate(sent[5m]) > 0.05", 120, 0};
 
-/* A minute is a scrape and an evaluation: a fourth of the measured samples. */
+/* Fills the series with one scrape and one evaluation per minute, which is a quarter of the
+ * measured samples. */
 #define MINUTE      60u
 #define FIRST_ERROR (7u * 3600)
 
@@ -159,7 +163,7 @@ static void errors_fill(unsigned part, const char *errors)
     bucket_fill(metric, 0, values, MINUTE * SECOND_NS);
 }
 
-/* The measured time, up to the next evaluation of a minute. */
+/* Asserts that the alert fires within one evaluation (a minute) of the measured time. */
 static void fires_after(const struct fired *fired, unsigned part, uint64_t measured_s)
 {
     uint64_t found = fired->first[part] - FIRST_ERROR;
@@ -169,7 +173,8 @@ static void fires_after(const struct fired *fired, unsigned part, uint64_t measu
                  (long long)measured_s);
 }
 
-/* "alarm.burn-rate.1", "alarm.burn-rate.2": 100, 50, 10, 2, 1, 0.5 % errors, 100 % for 10 min. */
+/* "alarm.burn-rate.1", "alarm.burn-rate.2": error rates of 100, 50, 10, 2, 1 and 0.5%, and 100%
+ * for 10 min. */
 static void a_budget_burns(void **state)
 {
     (void)state;
@@ -189,14 +194,14 @@ static void a_budget_burns(void **state)
         fires_after(&of_slow, i, slow_s[i]);
         fires_after(&of_plain, i, plain_s[i]);
     }
-    /* How long they go on after the repair. */
+    /* Check how long the alerts keep firing after the repair. */
     uint64_t repaired = FIRST_ERROR + 9 * MINUTE;
     assert_in_range(of_fast.last[6] - repaired, 285 - MINUTE, 285 + MINUTE);
     assert_in_range(of_slow.last[6] - repaired, 1785 - MINUTE, 1785 + MINUTE);
     assert_in_range(of_plain.last[6] - repaired, 270 - MINUTE, 270 + MINUTE);
 }
 
-/* "alarm.burn-rate.3": a system that is 10 minutes old, then 1 % errors. */
+/* "alarm.burn-rate.3": a system runs for 10 minutes and then has 1% errors. */
 static void a_young_system_pages_sooner(void **state)
 {
     (void)state;

@@ -1,7 +1,11 @@
-/* When Alertmanager 0.25 speaks, and what it says, as measured (tests/truth). */
+/*
+ * Tests when notifications are sent and what they contain, against measurements of Alertmanager
+ * 0.25 (tests/truth).
+ */
 #include "tests/unit/fixtures/pages_fixture.h"
 
-/* What happens to s0, at seconds, and what is told: +2.2 firing, -7.4 resolved. */
+/* The timed commands for s0 and the expected notification times in seconds, positive for firing
+ * (+2.2) and negative for resolved (-7.4). */
 struct story {
     const char *id;
     const char *monitor;
@@ -39,7 +43,7 @@ static const struct story stories[] = {
      {12.5, 27.6, -32.9},
      40},
     {"alarm.am.silence.1", QUICK, {{0, DOWN}, {0, "silence down for 9s"}, {5, UP}}, {0}, 40},
-    /* Its silence outlasts a rule that is removed. */
+    /* A rule's silence outlasts the removal of the rule. */
     {"alarm.am.silence.1",
      QUICK,
      {{0, DOWN}, {1, "silence down for 1h"}, {5, "remove down"}},
@@ -71,7 +75,7 @@ static void the_alertmanager_speaks_on_its_ticks(void **unused)
             double at_s = told < said_count ? said[told].at_s : 0;
             double due_s = story->told[told] < 0 ? -story->told[told] : story->told[told];
             bool over = told < said_count && said[told].what == TRACE_RESOLVED;
-            double within_s = 0.7 + due_s / 50; /* the real ticks were some ms late each time */
+            double within_s = 0.7 + due_s / 50; /* Each real tick was a few ms late. */
             if (at_s < due_s - within_s || at_s > due_s + within_s ||
                 over != (story->told[told] < 0))
                 fail_msg("%s (%u): message %u at %.2f s, not %.2f", story->id, i, told, at_s,
@@ -83,7 +87,8 @@ static void the_alertmanager_speaks_on_its_ticks(void **unused)
     }
 }
 
-/* The storm of "alarm.am.group.1": one message for all, and the late one waits for the next. */
+/* The alert storm of "alarm.am.group.1": one message covers all alerts, and a late alert waits
+ * for the next message. */
 static void a_storm_is_one_message(void **unused)
 {
     (void)unused;
@@ -104,8 +109,9 @@ static void a_storm_is_one_message(void **unused)
     close_servers(world);
 }
 
-/* Alertmanager sends a message, too, when one of a group is over and others fire; the message's
- * status is firing then (template.Data).  Only one in which all are over is no page. */
+/* Alertmanager also sends a message when one alert of a group resolves while others fire, and
+ * its status is then firing (template.Data). Only a message in which all alerts are resolved is
+ * not a page. */
 static void a_message_is_a_page_while_one_of_it_fires(void **unused)
 {
     (void)unused;
@@ -131,7 +137,8 @@ static void a_message_is_a_page_while_one_of_it_fires(void **unused)
     close_servers(world);
 }
 
-/* "alarm.am.repeat.1", where it is an exact multiple: it falls to either side. */
+/* "alarm.am.repeat.1": if repeat_interval is an exact multiple of group_interval, a repeat comes
+ * on either that tick or the next. */
 static void an_exact_repeat_falls_to_either_side(void **unused)
 {
     (void)unused;

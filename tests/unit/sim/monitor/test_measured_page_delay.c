@@ -1,7 +1,10 @@
-/* From a fault to a page, as measured of Prometheus 2.42 and Alertmanager 0.25 (tests/truth). */
+/*
+ * Tests the delay from a fault to a page, against measurements of Prometheus 2.42 and Alertmanager
+ * 0.25 (tests/truth).
+ */
 #include "tests/unit/fixtures/pages_fixture.h"
 
-/* "alarm.page-time.1": the sum of its parts; a part that hangs takes 10 s more. */
+/* "alarm.page-time.1": the delay is the sum of its stages, and a component that hangs adds 10 s. */
 static void page_time(const char *fault, double least_s, double most_s)
 {
     struct world *world = open_servers(1, "group_wait=10s");
@@ -35,7 +38,7 @@ static void a_page_takes_the_sum_of_its_waits(void **unused)
     page_time("pause", 50, 80.1);
 }
 
-/* Failed scrapes of a server in the last minute. */
+/* Returns the number of failed scrapes of a server in the last minute. */
 static unsigned failed_scrapes(struct world *world, unsigned server)
 {
     struct scraped points[16];
@@ -44,18 +47,19 @@ static unsigned failed_scrapes(struct world *world, unsigned server)
     snprintf(metric, sizeof metric, "s%u.up", server);
     uint32_t count =
         monitor_graph(world, metric, world->now_ns - 60 * SECOND_NS, world->now_ns, points, 16);
-    assert_in_range(count, 3, 4); /* the answer to the last may be under way */
+    assert_in_range(count, 3, 4); /* The last scrape may still be in flight. */
     for (uint32_t i = 0; i < count; i++)
         failed += points[i].known && points[i].number == 0;
     return failed;
 }
 
-/* "alarm.scrape-short.1": the share that notices is the outage over the interval. */
+/* "alarm.scrape-short.1": the fraction of outages that are noticed is the outage's length
+ * divided by the scrape interval. */
 static void a_short_outage_is_seen_by_some(void **unused)
 {
     (void)unused;
     static const struct {
-        unsigned outage_s, least, most; /* of 20: 1/3, 2/3, all */
+        unsigned outage_s, least, most; /* Out of 20, expect 1/3, 2/3 or all. */
     } rows[] = {{5, 2, 12}, {10, 8, 18}, {20, 20, 20}};
     struct world *world = open_servers(2, "");
     plain_say(world, "alert down \"up == 0\" for=30s");
@@ -78,7 +82,7 @@ static void a_short_outage_is_seen_by_some(void **unused)
     close_servers(world);
 }
 
-/* When the next scrape of s0 begins. */
+/* Returns when the next scrape of s0 begins. */
 static uint64_t next_scrape(struct world *world, uint64_t interval_ns)
 {
     struct value value;
@@ -95,7 +99,7 @@ static bool is_up(struct world *world)
     return value.number != 0;
 }
 
-/* "alarm.scrape-timeout.1": 10 s, or the interval where that is less. */
+/* "alarm.scrape-timeout.1": the timeout is 10 s, or the interval if that is shorter. */
 static void a_scrape_waits_ten_seconds_or_its_interval(void **unused)
 {
     (void)unused;
@@ -116,7 +120,7 @@ static void a_scrape_waits_ten_seconds_or_its_interval(void **unused)
     }
 }
 
-/* "alarm.up.causes.1": an answer after 9 s is one, after 11 s it is none. */
+/* "alarm.up.causes.1": a response after 9 s succeeds, and one after 11 s fails. */
 static void a_late_answer_is_none(void **unused)
 {
     (void)unused;
@@ -135,7 +139,8 @@ static void a_late_answer_is_none(void **unused)
     }
 }
 
-/* "alarm.stale.1": a removed part is there until its next scrape would have been. */
+/* "alarm.stale.1": a removed component's series remain until its next scrape would have
+ * happened. */
 static void a_removed_part_ends_at_its_next_scrape(void **unused)
 {
     (void)unused;
@@ -151,7 +156,7 @@ static void a_removed_part_ends_at_its_next_scrape(void **unused)
     close_servers(world);
 }
 
-/* "alarm.resolve-time.1": scrape, evaluation, next tick. */
+/* "alarm.resolve-time.1": resolving takes a scrape, an evaluation and the next tick. */
 static void the_end_is_told_at_a_tick(void **unused)
 {
     (void)unused;
@@ -171,7 +176,8 @@ static void the_end_is_told_at_a_tick(void **unused)
     }
 }
 
-/* "alarm.monitor-dies.1": what nobody repeats is over, though it is not. */
+/* "alarm.monitor-dies.1": an alert that is no longer resent is reported as resolved, although
+ * the fault persists. */
 static void a_dead_monitor_says_resolved(void **unused)
 {
     (void)unused;
@@ -183,13 +189,13 @@ static void a_dead_monitor_says_resolved(void **unused)
     begin(world);
     plain_say(world, "kill prom");
     until(world, 400);
-    assert_int_not_equal(said_count, 0); /* some may be over a tick before the others */
+    assert_int_not_equal(said_count, 0); /* Some may resolve one tick earlier. */
     assert_int_equal(said[said_count - 1].what, TRACE_RESOLVED);
     assert_true(said[0].at_s > 165 && said[said_count - 1].at_s < 260);
     close_servers(world);
 }
 
-/* "alarm.for.restart.1": `for` begins anew, unless it is 10 minutes or more. */
+/* "alarm.for.restart.1": `for` starts over after a restart, unless it is 10 minutes or more. */
 static void a_restart_forgets_a_short_for(void **unused)
 {
     (void)unused;
@@ -212,7 +218,7 @@ static void a_restart_forgets_a_short_for(void **unused)
     close_servers(world);
 }
 
-/* What an expression says of the last scrapes: one number. */
+/* Evaluates an expression on the latest scrapes and returns its single value. */
 static double asked(struct world *world, const char *words)
 {
     double value = 0;
@@ -221,7 +227,7 @@ static double asked(struct world *world, const char *words)
     return value;
 }
 
-/* Metrics of the lab go on over a restart; what an exporter tells begins at 0. */
+/* The lab's metrics continue across a restart, but an exporter's counters start again at 0. */
 static void a_restarted_process_counts_from_0(void **unused)
 {
     (void)unused;
@@ -246,8 +252,8 @@ static void a_restarted_process_counts_from_0(void **unused)
     close_servers(world);
 }
 
-/* "alarm.quantile.buckets.1" in a whole world: what takes 0.11, 1.1 and 11 s has a p99 of 0.2485,
- * 2.485 and 10 s. */
+/* "alarm.quantile.buckets.1" in a full world: latencies of 0.11, 1.1 and 11 s give a p99 of
+ * 0.2485, 2.485 and 10 s. */
 static void slow_answers_have_the_quantile_of_their_bucket(void **unused)
 {
     (void)unused;
@@ -273,7 +279,7 @@ static void slow_answers_have_the_quantile_of_their_bucket(void **unused)
         if (shown < rows[i].shown - 0.00001 || shown > rows[i].shown + 0.00001)
             fail_msg("%s: %.9g, not %g", rows[i].wait, shown, rows[i].shown);
     }
-    /* An alert says the value that it compares; a share of no calls is none. */
+    /* An alert exposes the value that it compares. A ratio with no calls has no value. */
     int64_t number;
     plain_say(world, "alert slow \"histogram_quantile(0.99, rate(v1.latency_bucket[1m])) > 1\"");
     plain_say(world, "alert calls \"rate(v0.calls_failed[1m]) / rate(v0.calls[1m]) > 0.1\"");

@@ -1,5 +1,7 @@
-/* What Prometheus 2.42 answered to the same series (TRUTH alarm.*): rates, staleness, absence,
- * histograms. */
+/*
+ * Tests rates, staleness, absence and histograms against the results of Prometheus 2.42 on the same
+ * series (TRUTH alarm.*).
+ */
 #include "tests/unit/fixtures/promql_fixture.h"
 
 static int open_farm(void **state)
@@ -17,7 +19,7 @@ static int open_farm(void **state)
     return 0;
 }
 
-/* "alarm.stale.2", with scrapes each 20 s. */
+/* "alarm.stale.2", with a scrape every 20 s. */
 static void a_last_value_stands_for_five_minutes(void **state)
 {
     (void)state;
@@ -36,7 +38,7 @@ static double only_value(const char *words, uint64_t at_s)
     return answer.rows[0].value;
 }
 
-/* Its places after the point as the measurement wrote them. */
+/* Rounds to six decimal places, as in the measurement. */
 static double rounded(double value)
 {
     return (double)(int64_t)(value * 1e6 + 0.5) / 1e6;
@@ -97,7 +99,7 @@ static void what_came_before_the_death_is_lost(void **state)
     assert_true(rounded(only_value("increase(c1.sent[1m])", 360)) == 10);
 }
 
-/* "alarm.rate.window.1": at how many of 15 phases there is an answer. */
+/* "alarm.rate.window.1": counts how many of 15 phases give a result. */
 static void two_samples_are_needed(void **state)
 {
     (void)state;
@@ -162,7 +164,7 @@ static void no_requests_have_no_errors(void **state)
     assert_int_equal(ask_at("rate(sent[5m]) == 0", 1200000).count, 2);
 }
 
-/* A histogram in which all answers but `slow` take `ns`, and those 30 s. */
+/* Fills a histogram in which `slow` responses take 30 s and the others take `ns`. */
 static void answers_fill(const char *metric, uint64_t ns, unsigned all, unsigned slow)
 {
     for (unsigned bucket = 1; bucket <= BUCKETS; bucket++) {
@@ -179,7 +181,7 @@ static void a_quantile_is_as_wide_as_its_bucket(void **state)
     (void)state;
     static const struct {
         uint64_t ns;
-        unsigned slow; /* of 100,000 */
+        unsigned slow; /* out of 100,000 */
         double shown;
     } cases[] = {{MS_NS, 0, 0.005},        {6 * MS_NS, 0, 0.01},     {30 * MS_NS, 0, 0.0498},
                  {110 * MS_NS, 0, 0.2485}, {300 * MS_NS, 0, 0.4975}, {600 * MS_NS, 0, 0.995},
@@ -204,7 +206,8 @@ static void a_quantile_is_as_wide_as_its_bucket(void **state)
     assert_true(none != none);
 }
 
-/* "alarm.average.one-of-ten.1": nine answer in 8 ms, one in 3 s, 10,000 each. */
+/* "alarm.average.one-of-ten.1": nine servers respond in 8 ms and one in 3 s, with 10,000
+ * requests each. */
 static void one_slow_server_of_ten_hides(void **state)
 {
     (void)state;

@@ -1,6 +1,6 @@
 /*
- * What Prometheus and its Alertmanager refuse: the real error in the log, and who runs goes on with
- * what it had.
+ * Tests the settings that Prometheus and Alertmanager reject. The real error is logged, and a
+ * running process keeps its previous settings.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
@@ -30,7 +30,7 @@ static bool is_up(struct world *world)
     return component_at(world, component_find(world, "prom"))->up != 0;
 }
 
-/* What it goes by, not what its file says. */
+/* Returns the value that the running process uses, not the one in its file. */
 static uint64_t runs_by(struct world *world, const char *parameter)
 {
     uint32_t id = component_find(world, "prom");
@@ -41,7 +41,8 @@ static void a_timeout_above_the_interval_is_refused(void **unused)
 {
     (void)unused;
     struct world *world = watched("");
-    plain_say(world, "set prom scrape_interval=6s"); /* nobody wrote a timeout: it is shortened */
+    /* The timeout was not set explicitly, so it is shortened. */
+    plain_say(world, "set prom scrape_interval=6s");
     run_more_ms(world, 100);
     assert_false(says(world, "err="));
     plain_say(world, "set prom scrape_timeout=7s evaluation_interval=1m");
@@ -52,14 +53,14 @@ static void a_timeout_above_the_interval_is_refused(void **unused)
     assert_int_equal(runs_by(world, "evaluation_interval"), 15 * SECOND_NS);
     int64_t scrapes = plain_metric(world, "prom.scrapes");
     run_more_ms(world, 12000);
-    assert_true(plain_metric(world, "prom.scrapes") > scrapes); /* it goes on */
-    plain_say(world, "set prom scrape_interval=7s");            /* the whole file is right again */
+    assert_true(plain_metric(world, "prom.scrapes") > scrapes); /* Scraping continues. */
+    plain_say(world, "set prom scrape_interval=7s");            /* The whole file is valid again. */
     assert_int_equal(runs_by(world, "scrape_timeout"), 7 * SECOND_NS);
     assert_int_equal(runs_by(world, "evaluation_interval"), 60 * SECOND_NS);
     plain_close(world);
 }
 
-/* Two settings of one command are read together. */
+/* Two settings in one command are validated together. */
 static void a_command_may_pass_through_what_is_refused(void **unused)
 {
     (void)unused;
@@ -107,7 +108,7 @@ static void the_alertmanager_refuses_on_its_own(void **unused)
     assert_true(is_up(world));
     plain_say(world, "kill cache");
     run_more_ms(world, 60000);
-    same(world, "prom.pages", 1); /* by the settings that it had */
+    same(world, "prom.pages", 1); /* It uses its previous settings. */
     plain_say(world, "restart prom");
     run_more_ms(world, 1000);
     assert_true(is_up(world));
@@ -117,7 +118,7 @@ static void the_alertmanager_refuses_on_its_own(void **unused)
     plain_say(world, "kill cache");
     run_more_ms(world, 60000);
     same(world, "prom.firing", 1);
-    same(world, "prom.pages", 0); /* nobody is there who would call */
+    same(world, "prom.pages", 0); /* Alertmanager is not running, so no page is sent. */
     plain_close(world);
 }
 

@@ -1,4 +1,4 @@
-/* What a monitor keeps and answers: selectors, operators, refusals. */
+/* Tests the monitor's sample storage and PromQL: selectors, operators and errors. */
 #include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/promql_fixture.h"
 
@@ -73,7 +73,7 @@ static void conditions_are_joined(void **state)
     answers("count(up == 0) or vector(0)", 75, 2);
     answers("cache.up or vector(7)", 75, 0);
     answers("cache.up offset 10m or vector(7)", 75, 7);
-    /* and binds more closely than or */
+    /* `and` has higher precedence than `or`. */
     assert_int_equal(ask_at("users.up == 1 or cache.up == 0 and cache-2.up == 0", 45000).count, 1);
     is_silent("absent(cache.up)", 45);
     answers("absent(cache.up)", 900, 1);
@@ -115,7 +115,7 @@ static void exporters_tell_seconds_and_bytes(void **state)
     assert_false(sample_value(catalog[KIND_STORE], 0, &(struct value){.unit = UNIT_TEXT}, &number));
 }
 
-/* What is refused, where in the words, and with which error. */
+/* Each case has an invalid expression, its error and the error's position. */
 static void what_is_outside_is_refused(void **state)
 {
     (void)state;
@@ -192,7 +192,8 @@ static void too_much_is_refused_at_once(void **state)
         }
 }
 
-/* Pieces in any order: refused with a place inside of the words, or answered. */
+/* Random sequences of tokens must either be evaluated or be rejected with a position inside the
+ * expression. */
 static void any_words_are_read_to_their_end(void **state)
 {
     (void)state;
@@ -271,7 +272,7 @@ static void numbers_are_read_exactly(void **state)
         answers(cases[i].words, 0, cases[i].number);
 }
 
-/* Samples of one value are one run; what is too old is given back. */
+/* Equal consecutive samples are stored as one run, and old samples are freed. */
 static void old_samples_are_given_back(void **state)
 {
     (void)state;
@@ -341,7 +342,7 @@ static const char *name_write(void *user, struct text *text, const struct kind *
     return strcmp(kind->metrics[metric].name, "keys") == 0 ? "db=\"db0\"" : NULL;
 }
 
-/* The same question to a real Prometheus. */
+/* An expression is translated for a real Prometheus. */
 static void an_expression_is_written_for_prometheus(void **state)
 {
     (void)state;

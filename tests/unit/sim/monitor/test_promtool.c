@@ -1,16 +1,16 @@
 /*
- * Random series, questions and rules, answered here and by promtool: each value of each row must be
- * the same to the last bit, and each alert pending and firing at the same evaluations.
+ * Compares the simulator with promtool on random series, queries and rules. Every value must be
+ * bit-identical, and every alert must be pending and firing at the same evaluations.
  *
- * One run of promtool has them all.  Where it is not there (./check fetches it), nothing is
- * compared, and the test says so.  An argument is another seed.
+ * A single promtool run covers all cases. If promtool is missing (./check fetches it), nothing is
+ * compared and the test says so. An optional argument sets the seed.
  */
 #include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/promql_fixture.h"
 
 #include <unistd.h>
 
-#define NOT_RUN 77 /* as tests/CMakeLists.txt knows it */
+#define NOT_RUN 77 /* The skip code in tests/CMakeLists.txt. */
 
 enum { GROUPS = 8, SCRAPES = 40, QUESTIONS = 32, TIMES = 3, RULES = 16, SUMS = 10 };
 
@@ -25,7 +25,7 @@ static unsigned draw(unsigned bound)
 
 #define PICK(list) (list)[draw(sizeof(list) / sizeof *(list))]
 
-/* --- the world and its series ----------------------------------------------------------------- */
+/* --- The world and its series ----------------------------------------------------------------- */
 
 static const char *const parts[] = {"a", "b", "c", "users", "app"};
 /* Gauges are whole numbers, so that a sum does not depend on its order. */
@@ -43,7 +43,7 @@ static void open_world(void)
     plain_say(lab, "add client users on m to=app op=http");
 }
 
-/* One scrape after another; both sides get the same words. */
+/* Generates a series scrape by scrape. Both implementations get the same notation. */
 static void series_draw(const char *part, const char *metric, unsigned bucket, bool counter)
 {
     char name[80], le[32] = "";
@@ -98,7 +98,7 @@ static void world_draw(void)
             series_draw(parts[i], "latency_bucket", bucket, true);
 }
 
-/* --- expressions ------------------------------------------------------------------------------ */
+/* --- Expressions ------------------------------------------------------------------------------ */
 
 static void add(struct text *to, const char *words)
 {
@@ -147,7 +147,8 @@ static void binary_draw(struct text *to, unsigned depth)
     add(to, parentheses ? ")" : "");
 }
 
-/* What does not depend on the order of the series, which promtool shuffles. */
+/* Generates only expressions that do not depend on the order of the series, which promtool
+ * shuffles. */
 static void vector_draw(struct text *to, unsigned depth)
 {
     static const char *const windows[] = {"rate(", "increase(", "avg_over_time(", "max_over_time("};
@@ -182,7 +183,7 @@ static void vector_draw(struct text *to, unsigned depth)
     }
 }
 
-/* An expression that is taken here; an alert mostly compares. */
+/* Generates an expression that the simulator accepts. For an alert, it is usually a comparison. */
 static void expression_draw(char *words, size_t room, bool alert)
 {
     static const char *const conditions[] = {" == 0", " > 5", " > 100", " < 3", " < 1000", ""};
@@ -205,7 +206,7 @@ static const char *name_add(void *user, struct text *text, const struct kind *ki
     return NULL;
 }
 
-/* As promtool takes it: its `up` is one of the series here, too. */
+/* Translates an expression for promtool, in which `up` is also one of the test's series. */
 static const char *translated(const char *words)
 {
     static char to[4096];
@@ -216,7 +217,7 @@ static const char *translated(const char *words)
     return to;
 }
 
-/* --- what is compared ------------------------------------------------------------------------- */
+/* --- Expected results ------------------------------------------------------------------------- */
 
 static void labels_write(const struct promql_row *row, const char *more)
 {
@@ -237,7 +238,7 @@ static void value_write(double value)
         fprintf(tests, "%.17g}, ", value);
 }
 
-/* Adding 0 takes the metric's name away; a row that is no number equals nothing, and is counted. */
+/* Adding 0 drops the metric's name. A NaN row equals nothing, so such rows are only counted. */
 static void question_write(const char *words, uint64_t at_s)
 {
     struct answer answer = ask_at(words, at_s * 1000);
@@ -262,7 +263,7 @@ static void question_write(const char *words, uint64_t at_s)
             (unsigned)at_s, real, answer.count);
 }
 
-/* A sum of what is not whole depends on its order: it is right within its last digits. */
+/* A sum of non-integers depends on the order of addition, so its last digits may differ. */
 static void sum_write(const char *words, uint64_t at_s)
 {
     struct answer answer = ask_at(words, at_s * 1000);
@@ -299,7 +300,7 @@ static void questions_write(void)
         sum_write(PICK(sums), draw(SCRAPES * 15));
 }
 
-/* --- rules ------------------------------------------------------------------------------------ */
+/* --- Rules ------------------------------------------------------------------------------------ */
 
 struct drawn_rule {
     char words[PROMQL_BYTES + 1];
@@ -347,7 +348,7 @@ static void rules_compare(void)
     }
 }
 
-/* --- both beside each other ------------------------------------------------------------------- */
+/* --- Running promtool ------------------------------------------------------------------------- */
 
 static int promtool_run(const char *promtool, const char *folder)
 {

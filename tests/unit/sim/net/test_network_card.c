@@ -1,6 +1,6 @@
 /*
- * The network card of a machine: all its ways share it, credit is spent and filled, and what waits
- * for the receiver's card stays in order.
+ * Tests a machine's network card: all its links share it, burst credit is spent and refilled, and
+ * packets that wait for the receiver's card stay in order.
  */
 #include "tests/unit/fixtures/net_fixture.h"
 
@@ -37,7 +37,7 @@ static void limit(uint32_t machine, uint64_t bandwidth, uint64_t baseline, uint6
     network_card_changed(world, machine);
 }
 
-/* When a packet that leaves now arrives, without the latency; 0 when it is lost. */
+/* Returns when a packet sent now arrives, excluding latency, or 0 if it is dropped. */
 static uint64_t sent(uint32_t from, uint32_t to, uint32_t bytes)
 {
     struct trip trip;
@@ -45,7 +45,7 @@ static uint64_t sent(uint32_t from, uint32_t to, uint32_t bytes)
                                                                      : 0;
 }
 
-/* Two ways, one card: they take turns.  What comes back and what stays on the machine does not. */
+/* Two links share one card and take turns. Incoming and local packets do not wait for it. */
 static void test_shared(void **state)
 {
     (void)state;
@@ -60,7 +60,7 @@ static void test_shared(void **state)
     assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].bytes, 3 * PACKET_BYTES);
 }
 
-/* The slower of card and link decides; times do not add up. */
+/* The slower of the card and the link determines the time. Their times do not add up. */
 static void test_card_and_link(void **state)
 {
     (void)state;
@@ -74,8 +74,8 @@ static void test_card_and_link(void **state)
     assert_int_equal(sent(a, b, PACKET_BYTES), SECOND_NS + 4800 * US_NS);
 }
 
-/* One leaves, ten wait, the others are dropped; packets that wait for the card do not fill the
- * link's queue. */
+/* One packet leaves, ten wait and the others are dropped. Packets that wait for the card do not
+ * fill the link's queue. */
 static void test_queue(void **state)
 {
     (void)state;
@@ -92,7 +92,7 @@ static void test_queue(void **state)
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).delayed, 29);
 }
 
-/* Sends all the time for a second; returns the bytes. */
+/* Sends continuously for one second and returns the bytes sent. */
 static uint64_t flood(void)
 {
     uint64_t bytes = 0, end_ns = world->now_ns + SECOND_NS;
@@ -103,7 +103,8 @@ static uint64_t flood(void)
     return bytes;
 }
 
-/* 10 Mbit for good, and 500 kB more at once.  Half a second of rest fills in 625 kB: all. */
+/* The baseline is 10 Mbit/s, plus a burst of 500 kB. Half a second of idle time earns 625 kB,
+ * which refills all of it. */
 static void test_credit(void **state)
 {
     (void)state;
@@ -121,14 +122,15 @@ static void test_credit(void **state)
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 500000);
     assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).busy, 49 * PERCENT_ONE,
                     51 * PERCENT_ONE);
-    /* What is left stays when the machine is changed; with more credit a full one is full. */
+    /* The remaining credit survives a change of settings, and a full bucket stays full when the
+     * credit is raised. */
     limit(a, 100 * MBIT, 20 * MBIT, 900000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 900000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_IN).credit, 900000);
 }
 
-/* Two senders with random latency and size: the receiver gets no more than its card takes, both
- * get their share, and every byte comes. */
+/* With two senders of random latency and size, the receiver gets no more than its card allows,
+ * both get their share, and every byte arrives. */
 static void receives(uint64_t seed)
 {
     struct stream dice = stream_of(seed, "card", "receiver");
@@ -155,7 +157,7 @@ static void receives(uint64_t seed)
         assert_true(in->bytes - before <= most + PACKET_BYTES);
         assert_true(world->now_ns < 20 * SECOND_NS);
     }
-    /* 1.2 MB, their headers, and less than a tenth of the time unused. */
+    /* The time covers 1.2 MB plus headers, with less than a tenth of it idle. */
     assert_true((world->now_ns - began_ns) * bandwidth / 8 / SECOND_NS < 1500000 + bandwidth / 80);
     assert_true(network_card_use(world, a, NETWORK_CARD_IN).delayed > 0);
 }

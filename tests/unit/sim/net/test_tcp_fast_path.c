@@ -1,9 +1,10 @@
 /*
- * TCP's short path leaves the world as the long path does: two worlds get the same random traffic
- * and faults, and their bytes are compared after each step.  One has a listener on its wire, which
- * keeps it on the long path.  In the same way: timers that are only reserved change no segment.
+ * Tests that TCP's fast path leaves the world in the same state as the slow path. Two worlds get
+ * the same random traffic and faults, and their bytes are compared after each step. One has a wire
+ * listener, which forces the slow path. The same method shows that timers which are only reserved,
+ * not queued, change no segment.
  *
- * test_tcp_fast_path [SEEDS] runs that many seeds.
+ * Usage: test_tcp_fast_path [SEEDS] runs that many seeds.
  */
 #include "tests/unit/fixtures/net_fixture.h"
 
@@ -11,12 +12,12 @@
 #include "sim/net/wire.h"
 
 #define MACHINES 3
-#define SESSIONS 6 /* each has its own client; those on the server's machine use the loopback */
+#define SESSIONS 6 /* Each has its own client. Those on the server's machine use loopback. */
 #define STEPS    1500
 
 static uint64_t seeds = 20;
 
-/* How often a path took the work or was asked. */
+/* Counts how often each path was attempted or taken. */
 struct taken {
     uint64_t inputs, short_inputs, outputs, short_outputs, again;
 };
@@ -25,15 +26,15 @@ struct twin {
     struct world *world;
     struct outside outside;
     struct stream dice;
-    uint32_t connections[SESSIONS]; /* 0: its client holds none */
+    uint32_t connections[SESSIONS]; /* 0 if the session's client has no connection. */
     struct taken *taken;
-    bool queues_timers; /* each enters the queue at once */
-    bool in_ticks;      /* steps begin at whole ticks, so that many events have equal times */
-    uint64_t timers;    /* that fired */
-    uint64_t segments;  /* a hash of those that came, with their times, in order */
+    bool queues_timers; /* Every timer is queued immediately. */
+    bool in_ticks;      /* Steps begin at whole ticks, so that many events have equal times. */
+    uint64_t timers;    /* Number of timers that fired. */
+    uint64_t segments;  /* A hash of the received segments and their times, in order. */
 };
 
-static struct twin *twin; /* the one that runs now */
+static struct twin *twin; /* The world that is currently running. */
 static uint32_t machines[MACHINES], clients[SESSIONS], server;
 
 static uint32_t below(uint64_t limit)
@@ -41,7 +42,8 @@ static uint32_t below(uint64_t limit)
     return (uint32_t)stream_below(&twin->dice, limit);
 }
 
-/* Mostly one segment; sometimes whole segments exactly, a few, or more than the windows hold. */
+/* Usually sends one segment, but sometimes an exact multiple of the segment size, a few
+ * segments, or more than the windows hold. */
 static void send_one(uint32_t connection, uint32_t id)
 {
     static const uint32_t most[] = {100, 100, 100, 100, 1500, 1500, 6000, 6000, 20000, 200000};
@@ -68,7 +70,8 @@ static void let_go(uint32_t id)
             twin->connections[i] = 0;
 }
 
-/* The server mostly answers; now and then an owner leaves a message unread, or resets. */
+/* The server usually responds. Occasionally an owner leaves a message unread or resets the
+ * connection. */
 static void read_some(struct world *world, uint32_t id, uint32_t connection)
 {
     struct message message;
@@ -116,7 +119,7 @@ static void step_client(void)
     }
 }
 
-/* Off for so long that packets may come meanwhile. */
+/* Cuts the power long enough for packets to arrive in the meantime. */
 static void run(uint64_t for_ns);
 static void power_cut(uint32_t machine)
 {
@@ -248,7 +251,7 @@ static void twin_open(struct twin *one, uint64_t seed, struct taken *taken)
     tcp_listen(world, server, 511);
 }
 
-/* All that a copy of the world would copy: connections, events, counters and the digest. */
+/* Compares everything that a world copy includes: connections, events, counters and the digest. */
 static bool same_bytes(struct world *a, struct world *b)
 {
     struct outside *kept = b->outside;
@@ -287,7 +290,8 @@ static void test_both_paths_leave_the_same_world(void **state)
         free(twins[0].world);
         free(twins[1].world);
     }
-    /* Both paths had much to do, and losses were mended between the times of rest. */
+    /* Both paths were exercised heavily, and lost segments were retransmitted between idle
+     * periods. */
     assert_in_range(quick.short_inputs, quick.inputs / 4, quick.inputs * 9 / 10);
     assert_in_range(quick.short_outputs, quick.outputs / 4, quick.outputs * 9 / 10);
     assert_int_equal(slow.short_inputs + slow.short_outputs, 0);

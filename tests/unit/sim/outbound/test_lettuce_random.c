@@ -33,7 +33,7 @@ static const char *const setup[] = {
     "add client users on users-1 to=shop op=http rate=50/s connections=100 timeout=3s",
     "add client phones on users-1 to=shop route=mixed keys=20 rate=30/s timeout=3s"};
 
-/* A command that does not fit the moment is refused. */
+/* A command that does not apply in the current state is rejected. */
 static const char *const events[] = {
     "kill shop",
     "restart job after 100ms",

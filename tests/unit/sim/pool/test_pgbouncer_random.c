@@ -1,8 +1,8 @@
 /*
- * Properties over random worlds with a pgbouncer: whatever happened to it, to its clients and to
- * the database, no commit is lost, no connection stays lent, and all are served again.
+ * Property tests on random worlds with PgBouncer. Whatever happens to it, its clients or the
+ * database, no commit is lost, no connection leaks, and all clients are served again.
  *
- * test_pgbouncer_random [COUNT [FIRST]]: so many seeds, from the first on.
+ * Usage: test_pgbouncer_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST.
  */
 #define SEEDS 16
 #include "tests/unit/fixtures/random_faults.h"
@@ -55,27 +55,28 @@ static void everything_is_given_back(void **unused)
                                          "set bouncer default_pool_size=1",
                                          "set bouncer pool_mode=session",
                                          "set bouncer pool_mode=transaction"};
-    static const char *const cures[] = {"power-on pooler-1",
-                                        "heal all",
-                                        "restart db" /* sessions of a pooler without power stay */,
-                                        "start bouncer",
-                                        "tell bouncer RESUME",
-                                        "set bouncer pool_mode=transaction default_pool_size=3",
-                                        "stop moves",
-                                        "stop adds"};
+    static const char *const cures[] = {
+        "power-on pooler-1",
+        "heal all",
+        "restart db" /* clears the sessions of a pooler that lost power */,
+        "start bouncer",
+        "tell bouncer RESUME",
+        "set bouncer pool_mode=transaction default_pool_size=3",
+        "stop moves",
+        "stop adds"};
     (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();
         build(world, seed);
         for (unsigned i = 0; i < 20; i++) {
             run_more_ms(world, 1 + draw(1500));
-            plain_try(world, ONE_OF(faults)); /* some do not fit the moment */
+            plain_try(world, ONE_OF(faults)); /* Some do not apply in the current state. */
         }
         run_more_ms(world, 4000);
         for (unsigned i = 0; i < sizeof cures / sizeof *cures; i++)
             plain_try(world, cures[i]);
         run_more_ms(world, 60000);
-        /* After a failed login the first who asks is refused, and makes PgBouncer try again. */
+        /* After a failed login, the next client is rejected and makes PgBouncer retry. */
         plain_say(world, "add client late on app-1 to=bouncer op=insert connections=1 "
                          "rate=max count=50 retry=unlimited");
         run_more_ms(world, 3000);

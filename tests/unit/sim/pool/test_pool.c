@@ -1,4 +1,7 @@
-/* Clients and workers that ask a database: the driver, the pool, and what they say. */
+/*
+ * Tests clients and workers that use a database: the driver, the connection pool and their
+ * messages.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/pool/view.h"
@@ -43,7 +46,7 @@ static void reported(struct world *world, const char *name, const char *words)
     holds(text.at, words);
 }
 
-/* --- the driver ------------------------------------------------------------------------------- */
+/* --- The driver ------------------------------------------------------------------------------- */
 
 static void a_client_without_op_writes_on_its_own_connections(void **unused)
 {
@@ -159,7 +162,7 @@ static void a_write_is_read_back_from_the_standby(void **unused)
     done(world);
 }
 
-/* --- the pool --------------------------------------------------------------------------------- */
+/* --- The pool --------------------------------------------------------------------------------- */
 
 static void times_below_the_limits_are_not_taken(void **unused)
 {
@@ -314,7 +317,7 @@ static void a_pool_larger_than_the_database_takes_is_told_so(void **unused)
     done(world);
 }
 
-/* --- workers, and wrong settings -------------------------------------------------------------- */
+/* --- Workers and invalid settings ------------------------------------------------------------- */
 
 static void a_worker_does_a_message_again_until_its_row_is_written(void **unused)
 {
@@ -399,8 +402,8 @@ static void wrong_settings_are_errors(void **unused)
     done(world);
 }
 
-/* Whatever is changed or broken in whichever order, the gauges are the sums over the connections,
- * and every request ends. */
+/* After changes and faults in any order, the gauges equal the sums over the connections, and
+ * every request ends. */
 static void the_books_hold_through_changes_and_faults(void **unused)
 {
     (void)unused;

@@ -1,12 +1,12 @@
-/* A fanout exchange, as servers that share a chat use it: rabbit.fanout.1. */
+/* Tests a fanout exchange as chat servers use it (rabbit.fanout.1). */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/rabbitmq/amqp_exchange.h"
 
 #define MEMBERS 3
 
-/* A process with a link to the exchange.  It is a worker, which leaves sockets alone that it did
- * not open itself; so the test reads them. */
+/* A process connected to the exchange. It is a worker, which ignores sockets that it did not
+ * open, so the test can read them. */
 struct member {
     uint32_t id;
     struct discovery route;
@@ -60,7 +60,7 @@ static void hears(struct world *world, struct member *m)
     }
 }
 
-/* All but the first `deaf` of them read for a while. */
+/* Lets all members except the first `stalled` read for a while. */
 static void pass(struct world *world, struct member *members, unsigned deaf, unsigned ms)
 {
     for (unsigned t = 0; t < ms; t++) {
@@ -70,7 +70,7 @@ static void pass(struct world *world, struct member *members, unsigned deaf, uns
     }
 }
 
-/* How many of them the kernel took. */
+/* Publishes `count` messages and returns how many the kernel accepted. */
 static unsigned publishes(struct world *world, const struct member *m, uint64_t first,
                           unsigned count)
 {
@@ -101,7 +101,7 @@ static void each_subscriber_gets_each_word(void **unused)
     plain_close(world);
 }
 
-/* What is published while it is away is confirmed, and never reaches it. */
+/* Messages published while the subscriber is disconnected are confirmed but never reach it. */
 static void an_exclusive_queue_ends_with_its_connection(void **unused)
 {
     (void)unused;
@@ -124,7 +124,8 @@ static void an_exclusive_queue_ends_with_its_connection(void **unused)
     plain_close(world);
 }
 
-/* It keeps its connection; the alarm stops who publishes, and all comes when it reads again. */
+/* The subscriber keeps its connection, the memory alarm blocks publishers, and everything
+ * arrives once it reads again. */
 static void one_that_reads_nothing_fills_the_brokers_memory(void **unused)
 {
     (void)unused;
@@ -152,7 +153,7 @@ static void one_that_reads_nothing_fills_the_brokers_memory(void **unused)
     plain_close(world);
 }
 
-/* A dead broker takes what waits with it, and gives back its memory. */
+/* A dead broker loses its queued messages and frees its memory. */
 static void what_waits_dies_with_the_broker(void **unused)
 {
     (void)unused;
@@ -161,7 +162,7 @@ static void what_waits_dies_with_the_broker(void **unused)
     for (unsigned i = 0; i < MEMBERS; i++)
         joins(world, &members[i], true);
     pass(world, members, 0, 50);
-    for (unsigned i = 0; i < 800; i++) { /* more than the kernels take */
+    for (unsigned i = 0; i < 800; i++) { /* More than the socket buffers hold. */
         publishes(world, &members[1], 50 * i, 50);
         pass(world, members, 1, 10);
     }

@@ -1,25 +1,26 @@
 /*
- * Properties over random worlds of a queue: publishers, workers, and faults of all of them, drawn.
+ * Property tests on random RabbitMQ worlds with publishers, workers and faults in all of them.
  *
- * Whatever happens, no message is unaccounted for: when all faults are over and the queue is empty,
- * each acked message was done or is lost, each loss has a cause that happened, and the sums agree.
+ * No message may be unaccounted for. Once all faults are over and the queue is empty, each
+ * acknowledged message has been processed or is lost, each loss has a cause that actually occurred,
+ * and the totals agree.
  *
- * test_messages_random [COUNT [FIRST [WRITE]]]: so many seeds, from the first on; of one seed what
- * is done is told, and the life of one message.
+ * Usage: test_messages_random [COUNT [FIRST [WRITE]]] runs COUNT seeds starting at FIRST. With a
+ * single seed, it prints the commands and traces the message WRITE.
  */
 #define SEEDS 1
 #include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/ledger/ledger.h"
 
-#define MANY   12 /* so many meet every kind of fault */
+#define MANY   12 /* This many seeds cover every kind of fault. */
 #define FAULTS 12
 
 static uint64_t watched;
-static bool quorum;  /* three brokers keep the queue together */
-static bool cluster; /* two are in a cluster, and one of them has the queue */
-static bool letters; /* what the queue drops goes to another one, whose worker takes it */
-static bool sure;    /* what c1 has a confirm for is on the disk */
+static bool quorum;  /* Three brokers replicate the queue. */
+static bool cluster; /* Two brokers form a cluster, and one of them hosts the queue. */
+static bool letters; /* Dropped messages go to a dead-letter queue with its own worker. */
+static bool sure;    /* Every message confirmed to c1 is on disk. */
 
 static void build(struct world *world, uint64_t seed)
 {
@@ -86,7 +87,7 @@ static void build(struct world *world, uint64_t seed)
     say(world, "add worker w2 on work-1 from=dead work=1ms threads=9 recovery_interval=200ms");
 }
 
-/* Some do not fit the moment. */
+/* Injects a random fault. Some do not apply in the current state. */
 static void break_something(struct world *world)
 {
     static const char *const lines[] = {"kill mq",
@@ -136,7 +137,7 @@ static void break_something(struct world *world)
     if (letters && draw(2))
         line = ONE_OF(dead);
     if (quorum && strstr(line, "destroy"))
-        return; /* new disks may take what most had */
+        return; /* Replacing disks could lose what a majority had stored. */
     const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
@@ -154,7 +155,7 @@ static void tell(void *user, struct world *world, const struct record *record)
     print_message("%s\n", words);
 }
 
-/* All faults are over; then no more is published, and what waits is done. */
+/* Ends all faults, stops publishing and lets the backlog drain. */
 static void mend(struct world *world)
 {
     static const char *const lines[] = {
@@ -167,8 +168,8 @@ static void mend(struct world *world)
         "resume mq2",        "resume mq3",      "start mq2",
         "start mq3",         "power-on dead-1", "resume dead",
         "start dead",        "start w2",        "set mq vm_memory_high_watermark=0.4"};
-    for (unsigned times = 0; times < 2; times++) {   /* who was paused ends only now */
-        plain_run(world, world->now_ns + SECOND_NS); /* what was told to end needs a moment */
+    for (unsigned times = 0; times < 2; times++) {   /* A paused process exits only now. */
+        plain_run(world, world->now_ns + SECOND_NS); /* Let stopping processes exit. */
         for (unsigned i = 0; i < sizeof lines / sizeof lines[0]; i++)
             plain_try(world, lines[i]);
     }
@@ -178,7 +179,7 @@ static void mend(struct world *world)
     plain_run(world, world->now_ns + 200 * SECOND_NS);
 }
 
-/* Each message that was acked is done, or it is lost and has a cause. */
+/* Asserts that each acknowledged message was processed, or was lost with a cause. */
 static void account(struct world *world, uint64_t seed, int64_t sums[4])
 {
     uint64_t acked = 0, done = 0, lost = 0;

@@ -1,4 +1,4 @@
-/* A quorum queue on three brokers: rabbit.quorum.1. */
+/* Tests a quorum queue on three brokers (rabbit.quorum.1). */
 #include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_three(const char *client)
@@ -33,7 +33,7 @@ static void is_word(struct world *world, const char *name, const char *expected)
     assert_string_equal(value.words, expected);
 }
 
-/* How long no confirm came from now on. */
+/* Returns how long no confirm arrives, measured from now. */
 static int64_t silence_ms(struct world *world, int64_t most_ms)
 {
     int64_t acked = plain_metric(world, "orders.acked"), ms = 0;
@@ -101,7 +101,7 @@ static void one_that_stands_still_is_noticed_by_polling(void **unused)
     plain_close(world);
 }
 
-/* No confirm and no error, until one is back. */
+/* Publishers get neither a confirm nor an error until a node is back. */
 static void without_a_majority_nothing_is_said(void **unused)
 {
     (void)unused;

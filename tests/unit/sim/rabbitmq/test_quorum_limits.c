@@ -1,4 +1,4 @@
-/* How many messages a quorum queue holds, and how long; what its log, disk and memory come to. */
+/* Tests a quorum queue's length limit and TTL, and the size of its log, disk usage and memory. */
 #include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_three(const char *queue, const char *client)
@@ -43,7 +43,7 @@ static void all_nodes(struct world *world, const char *metric, int64_t value)
     }
 }
 
-/* All of them are confirmed, and the oldest go. */
+/* All messages are confirmed, and the oldest are dropped. */
 static void drop_head_keeps_the_newest(void **unused)
 {
     (void)unused;
@@ -59,7 +59,8 @@ static void drop_head_keeps_the_newest(void **unused)
     close_all(world);
 }
 
-/* It is refused once the queue is over its limit, and until a fifth is free (rabbit_fifo.erl). */
+/* Publishing is rejected from when the queue exceeds its limit until a fifth is free
+ * (rabbit_fifo.erl). */
 static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
 {
     (void)unused;
@@ -107,7 +108,7 @@ static void dead_letters_are_sent_on_by_the_leader(void **unused)
     close_all(world);
 }
 
-/* What is done leaves the log; a node that was away gets a snapshot instead. */
+/* Processed messages leave the log, so a node that was away gets a snapshot instead. */
 static void the_log_is_cut(void **unused)
 {
     (void)unused;
@@ -119,7 +120,7 @@ static void the_log_is_cut(void **unused)
     uint64_t live = world->region.arena_live;
     plain_say(world, "start mq2");
     plain_run_ms(world, 40000);
-    between(world, "mail.done", 59990, 60000); /* some were on their way to mq2 when it died */
+    between(world, "mail.done", 59990, 60000); /* Some were in flight to mq2 when it died. */
     all_nodes(world, "ready", 0);
     all_nodes(world, "unacked", 0);
     assert_true(world->region.arena_live < live + 8000000);
@@ -131,8 +132,8 @@ static void the_log_is_cut(void **unused)
     close_all(world);
 }
 
-/* Bodies are on the disk: 32 bytes each stay in memory, beside the log's own file until it is
- * full. */
+/* Bodies are on disk. Only 32 bytes per message stay in memory, plus the log's current file
+ * until it is full. */
 static void memory_is_that_of_the_log_not_of_the_queue(void **unused)
 {
     (void)unused;

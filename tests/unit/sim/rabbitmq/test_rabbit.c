@@ -1,4 +1,6 @@
-/* What RabbitMQ and its workers do: order, credit, confirms, acks, alarms, time. */
+/*
+ * Tests RabbitMQ and its workers: ordering, prefetch credit, confirms, acks, alarms and timeouts.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 static struct world *open_queue(const char *broker, const char *client, const char *worker)
@@ -29,7 +31,7 @@ static void close_queue(struct world *world)
     plain_close(world);
 }
 
-/* rabbit.consumer-dies.1: 10 to 19, then 0 to 9. */
+/* rabbit.consumer-dies.1: the other worker gets messages 10 to 19, then 0 to 9. */
 static void a_dead_workers_messages_come_back_to_their_places(void **unused)
 {
     (void)unused;
@@ -41,7 +43,8 @@ static void a_dead_workers_messages_come_back_to_their_places(void **unused)
     plain_run_ms(world, 112);
     plain_say(world, "kill mail");
     plain_run_ms(world, 119);
-    same(world, "mq.unacked", 10 + 9 - 9); /* one is done, and the other has ten again */
+    /* One message is done, and the other worker has ten again. */
+    same(world, "mq.unacked", 10 + 9 - 9);
     plain_run_ms(world, 2000);
     same(world, "orders.done", 20);
     same(world, "orders.done_twice", 0);
@@ -63,7 +66,7 @@ static void without_a_limit_one_worker_holds_all(void **unused)
     close_queue(world);
 }
 
-/* Two checks in a row without a byte: 2 to 3 heartbeats. */
+/* Detection takes two consecutive checks without any data, which is 2 to 3 heartbeats. */
 static void a_worker_that_stands_still_is_noticed_by_its_heartbeat(void **unused)
 {
     (void)unused;
@@ -78,7 +81,7 @@ static void a_worker_that_stands_still_is_noticed_by_its_heartbeat(void **unused
     close_queue(world);
 }
 
-/* Looked at once a minute. */
+/* The broker checks once a minute. */
 static void a_worker_that_never_acks_loses_its_channel(void **unused)
 {
     (void)unused;
@@ -91,7 +94,7 @@ static void a_worker_that_never_acks_loses_its_channel(void **unused)
     close_queue(world);
 }
 
-/* Its acks are with the broker before it leaves: nothing is done twice. */
+/* Its acks reach the broker before it exits, so nothing is processed twice. */
 static void a_worker_that_is_stopped_finishes_what_it_began(void **unused)
 {
     (void)unused;
@@ -108,7 +111,7 @@ static void a_worker_that_is_stopped_finishes_what_it_began(void **unused)
     close_queue(world);
 }
 
-/* rabbit.alarm.1: no error, publishers stand still, consumers go on, nothing is lost. */
+/* rabbit.alarm.1: there is no error, publishers block, consumers continue and nothing is lost. */
 static void an_alarm_blocks_publishers_and_nobody_else(void **unused)
 {
     (void)unused;
@@ -130,7 +133,8 @@ static void an_alarm_blocks_publishers_and_nobody_else(void **unused)
     close_queue(world);
 }
 
-/* rabbit.dead-letter.1: held ones do not expire; what expires goes on. */
+/* rabbit.dead-letter.1: unacknowledged messages do not expire, and expired messages are
+ * forwarded. */
 static void what_expires_goes_to_the_queue_for_dead_letters(void **unused)
 {
     (void)unused;
@@ -151,7 +155,7 @@ static void what_expires_goes_to_the_queue_for_dead_letters(void **unused)
     close_queue(world);
 }
 
-/* Q: the queue is idle for 0.2 s, and all of it is in its files (rabbit.journal.1). */
+/* After the queue has been idle for 0.2 s, all its messages are in its files (rabbit.journal.1). */
 static void the_index_is_written_when_the_queue_rests(void **unused)
 {
     (void)unused;
@@ -205,7 +209,7 @@ static void both_names_of_a_kind_will_do(void **unused)
     close_queue(world);
 }
 
-/* What would be lost now is what is lost. */
+/* A kill loses the messages that were reported as at risk. */
 static void at_risk_is_what_a_kill_takes(void **unused)
 {
     (void)unused;
@@ -214,7 +218,7 @@ static void at_risk_is_what_a_kill_takes(void **unused)
         plain_run_ms(world, ms);
         int64_t risk = plain_metric(world, "mq.at_risk_kill");
         plain_say(world, "kill mq");
-        between(world, "orders.acked_lost", risk, risk + 2); /* in its socket */
+        between(world, "orders.acked_lost", risk, risk + 2); /* plus those in its socket */
         same(world, "mq.at_risk_kill", 0);
         close_queue(world);
     }

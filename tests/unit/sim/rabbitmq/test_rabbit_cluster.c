@@ -1,4 +1,7 @@
-/* Three RabbitMQ nodes: who may start first, and what a lost connection leaves behind. */
+/*
+ * Tests a cluster of three RabbitMQ nodes: which node may start first, and the effects of a network
+ * partition.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/rabbitmq/broker.h"
@@ -36,7 +39,7 @@ static void do_to(struct world *world, const char *what, unsigned node)
     plain_say(world, line);
 }
 
-/* Which nodes serve: mq1 is 1, mq2 2, mq3 4. */
+/* Returns a bit mask of the serving nodes: 1 for mq1, 2 for mq2 and 4 for mq3. */
 static unsigned who_serves(const struct world *world)
 {
     unsigned who = 0;
@@ -53,12 +56,13 @@ static bool runs(const struct world *world, const char *name)
     return component_at(world, component_find(world, name))->up != 0;
 }
 
-/* --- a start ---------------------------------------------------------------------------------- */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 static const unsigned orders[6][NODES] = {{1, 2, 3}, {1, 3, 2}, {2, 1, 3},
                                           {2, 3, 1}, {3, 1, 2}, {3, 2, 1}};
 
-/* Only the last one to go may start alone; the others wait for it, and need no help then. */
+/* Only the last node to stop may start alone. The others wait for it and then start without
+ * intervention. */
 static void the_last_to_stop_starts_first(void **unused)
 {
     static const char *const ends[] = {"stop mq", "kill mq", "power-cut host-"};
@@ -69,7 +73,7 @@ static void the_last_to_stop_starts_first(void **unused)
         struct world *world = open_cluster(i % 2 != 0 ? "classic" : "quorum");
         for (unsigned n = 0; n < NODES; n++) {
             do_to(world, ends[i / 6], order[n]);
-            run_more_ms(world, cut ? 76000 : 500); /* a machine without power is only silent */
+            run_more_ms(world, cut ? 76000 : 500); /* A power cut takes longer to detect. */
         }
         for (unsigned n = 0; n < NODES; n++) {
             do_to(world, cut ? "power-on host-" : "start mq", order[n]);
@@ -89,7 +93,7 @@ static void the_last_to_stop_starts_first(void **unused)
     }
 }
 
-/* Nobody saw another one go: each waits for all. */
+/* No node saw another one stop, so each waits for all the others. */
 static void after_a_power_cut_of_all_they_need_each_other(void **unused)
 {
     (void)unused;
@@ -107,7 +111,7 @@ static void after_a_power_cut_of_all_they_need_each_other(void **unused)
     close_cluster(world);
 }
 
-/* Ten tries of 30 s for who reaches another node, twenty for who reaches none. */
+/* A node makes ten attempts of 30 s if it reaches another node, and twenty if it reaches none. */
 static void who_waits_in_vain_ends(void **unused)
 {
     (void)unused;
@@ -135,7 +139,7 @@ static void who_waits_in_vain_ends(void **unused)
     close_cluster(world);
 }
 
-/* The way out where the last one is gone for good. */
+/* force_boot is the remedy if the last node is permanently gone. */
 static void force_boot_starts_one_that_waits(void **unused)
 {
     (void)unused;
@@ -157,15 +161,15 @@ static void force_boot_starts_one_that_waits(void **unused)
     run_more_ms(world, 5000);
     assert_int_equal(who_serves(world), 3);
     same(world, "mq1.ready", 50);
-    plain_say(world, "restart mq1"); /* it counts for one start */
+    plain_say(world, "restart mq1"); /* It applies to only one start. */
     run_more_ms(world, 5000);
     assert_int_equal(who_serves(world), 3);
     close_cluster(world);
 }
 
-/* --- a fault of the network ------------------------------------------------------------------- */
+/* --- Network partitions ----------------------------------------------------------------------- */
 
-/* How much more of c's confirmed messages vanish in ten seconds. */
+/* Returns how many more of the client's confirmed messages are lost in ten seconds. */
 static int64_t vanish(struct world *world, const char *client)
 {
     char metric[40];
@@ -210,7 +214,8 @@ static void a_short_fault_leaves_nothing_behind(void **unused)
     close_cluster(world);
 }
 
-/* Whoever is restarted has the queue in its tables again; the queue's own node brings it to all. */
+/* A restarted node has the queue in its tables again, and restarting the queue's own node
+ * restores it on all nodes. */
 static void after_a_long_fault_the_cluster_stays_split(void **unused)
 {
     (void)unused;
@@ -248,8 +253,8 @@ static void one_that_stood_still_for_long_is_split_off_too(void **unused)
     }
 }
 
-/* mq3 reaches both, and yet loses one of them: who noticed first deleted the queue in its tables,
- * and leaves it. */
+/* mq3 reaches both nodes but still loses one of them: the node that noticed the partition first
+ * deleted the queue from its tables and disconnects. */
 static void one_lost_connection_splits_three(void **unused)
 {
     (void)unused;
@@ -268,7 +273,8 @@ static void one_lost_connection_splits_three(void **unused)
     close_cluster(world);
 }
 
-/* Raft needs no tables: two go on, and the third is with them again soon after the fault. */
+/* Raft does not depend on those tables, so two nodes continue and the third rejoins soon after
+ * the fault. */
 static void a_quorum_queue_heals_by_itself(void **unused)
 {
     (void)unused;
@@ -300,7 +306,7 @@ static void all_handle_by(struct world *world, const char *how)
     }
 }
 
-/* It refuses its clients, and is whole again ten seconds after the network. */
+/* The minority node rejects its clients, and recovers ten seconds after the network does. */
 static void the_minority_pauses(void **unused)
 {
     (void)unused;
@@ -323,7 +329,7 @@ static void the_minority_pauses(void **unused)
     }
 }
 
-/* One of two is no majority. */
+/* One node of two is not a majority. */
 static void of_two_nodes_both_pause(void **unused)
 {
     (void)unused;
@@ -340,7 +346,7 @@ static void of_two_nodes_both_pause(void **unused)
     close_cluster(world);
 }
 
-/* The part with fewer clients starts anew, and loses none of its messages. */
+/* The side with fewer clients restarts and loses none of its messages. */
 static void autoheal_restarts_the_smaller_part(void **unused)
 {
     (void)unused;
@@ -370,7 +376,7 @@ static void autoheal_restarts_the_smaller_part(void **unused)
     }
 }
 
-/* By hand: the app, and not the process. */
+/* The manual fix restarts the RabbitMQ application, not the process. */
 static void stop_app_and_start_app_mend_a_split(void **unused)
 {
     (void)unused;

@@ -1,10 +1,10 @@
 /*
- * What an engineer on call does to a store, and what becomes of its clients: CLIENT PAUSE and KILL,
- * FAILOVER, lists.  How the answers read stands in tests/redis_replies.
+ * Tests the Redis commands that an on-call engineer uses and their effect on clients: CLIENT PAUSE,
+ * CLIENT KILL, FAILOVER and lists. The exact replies are in tests/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
-/* `cache` with the replica `copy`, and a client that writes 200 times a second. */
+/* Opens `cache` with the replica `copy`, and a client that writes 200 times a second. */
 static struct world *copied_world(const char *more)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
@@ -26,7 +26,7 @@ static void a_pause_keeps_writes_and_loses_none(void **unused)
     int64_t before = plain_metric(world, "orders.acked");
     run_more_ms(world, 300);
     assert_true(plain_metric(world, "orders.acked") <= before + 1);
-    answers(world, "GET none", "(nil)"); /* reads go on */
+    answers(world, "GET none", "(nil)"); /* Reads continue. */
     answers(world, "SET a 1", "(it waits: the answer will stand in the log)");
     run_more_ms(world, 300);
     assert_true(plain_metric(world, "orders.acked") >= before + 100);
@@ -37,7 +37,7 @@ static void a_pause_keeps_writes_and_loses_none(void **unused)
     plain_close(world);
 }
 
-/* All means all: UNPAUSE, too, waits for the end (redis-server 7.0.15 does the same). */
+/* CLIENT PAUSE ALL also blocks UNPAUSE until the pause ends, as in redis-server 7.0.15. */
 static void a_pause_of_all_keeps_its_own_end_waiting(void **unused)
 {
     (void)unused;
@@ -67,11 +67,13 @@ static void a_failover_by_hand_loses_nothing(void **unused)
     assert_non_null(strstr(plain_answer(world, "tell copy ROLE"), "\"master\""));
     assert_non_null(strstr(ask(world, "ROLE"), "\"slave\""));
     same(world, "cache.master_link_status", 0);
-    same(world, "cache.sync_full", plain_metric(world, "copy.sync_full") + 1); /* no new copy */
+    /* No additional full sync. */
+    same(world, "cache.sync_full", plain_metric(world, "copy.sync_full") + 1);
     assert_true(logged(world, " is synced, failing over."));
-    assert_true(plain_metric(world, "orders.refused") > 0); /* it still writes to the old one */
+    /* The client still writes to the old master. */
+    assert_true(plain_metric(world, "orders.refused") > 0);
     plain_say(world, "set orders to=copy");
-    ask(world, "CLIENT KILL TYPE normal"); /* it keeps its connections as long as it can */
+    ask(world, "CLIENT KILL TYPE normal"); /* The client keeps its connections as long as it can. */
     run_more_ms(world, 1000);
     same(world, "orders.acked_lost", 0);
     assert_true(plain_metric(world, "orders.acked") > 700);
@@ -79,7 +81,7 @@ static void a_failover_by_hand_loses_nothing(void **unused)
     plain_close(world);
 }
 
-/* A replica that cannot be reached never catches up: clients wait, and then go on. */
+/* An unreachable replica never catches up, so clients wait and then continue. */
 static void a_failover_that_cannot_end_is_given_up(void **unused)
 {
     (void)unused;
@@ -118,7 +120,7 @@ static void who_is_killed_comes_back(void **unused)
     plain_close(world);
 }
 
-/* Each push made `used_memory` of redis-server 7.0.15 grow by so much. */
+/* The expected values are the growth of `used_memory` in redis-server 7.0.15 after each push. */
 static void a_list_takes_the_memory_that_it_takes_in_redis(void **unused)
 {
     static const struct {
@@ -148,7 +150,7 @@ static void a_list_takes_the_memory_that_it_takes_in_redis(void **unused)
     plain_close(world);
 }
 
-/* A queue of jobs outlives a crash, is on the replica, and a full store takes no more of them. */
+/* A job queue survives a crash and is replicated, and a full Redis accepts no more jobs. */
 static void a_queue_is_kept_copied_and_refused_when_full(void **unused)
 {
     (void)unused;
@@ -180,7 +182,7 @@ static void a_queue_is_kept_copied_and_refused_when_full(void **unused)
     plain_close(world);
 }
 
-/* REMOVE and MONITOR last over a restart; clients that ask a Sentinel go where it says. */
+/* REMOVE and MONITOR survive a restart, and clients that ask a Sentinel follow its answer. */
 static void a_sentinel_that_was_pointed_elsewhere_stays_so(void **unused)
 {
     (void)unused;
@@ -192,7 +194,7 @@ static void a_sentinel_that_was_pointed_elsewhere_stays_so(void **unused)
     run_more_ms(world, 1000);
     int64_t before = plain_metric(world, "users.acked");
     run_more_ms(world, 1000);
-    same(world, "users.acked", before); /* nobody tells them where the master is */
+    same(world, "users.acked", before); /* No Sentinel tells them where the master is. */
     plain_say(world, "kill s1");
     plain_say(world, "start s1");
     run_more_ms(world, 1000);

@@ -1,6 +1,6 @@
 /*
- * What people do with a cluster: clients and servers that know the slots, a failover by hand, cuts,
- * starts, spare replicas, and mistakes.
+ * Tests Redis Cluster in use: cluster-aware clients and servers, manual failover, partitions,
+ * restarts, spare replicas and mistakes.
  */
 #include "tests/unit/fixtures/cluster_fixture.h"
 
@@ -16,14 +16,15 @@ static void clients_spread_and_follow(void **unused)
     same(world, "orders.refused", 0);
     between(world, "n1.keys", 1900, 2300);
     between(world, "n2.keys", 1900, 2300);
-    between(world, "lost.refused", 180, 220); /* to= knows no other node: MOVED is a refusal */
+    /* With to=, the client knows no other node, so MOVED is an error. */
+    between(world, "lost.refused", 180, 220);
     assert_true(word_is(world, "n5", "replicaof", "n2") && word_is(world, "n2", "replicaof", ""));
     plain_say(world, "tell n5 CLUSTER FAILOVER");
     run_more_ms(world, 1000);
     assert_true(role_is(world, "n5", "master") && role_is(world, "n2", "replica"));
     assert_true(word_is(world, "n2", "replicaof", "n5") && word_is(world, "n5", "replicaof", ""));
     run_more_ms(world, 5000);
-    between(world, "orders.moved", 1, 200); /* until it has the new table */
+    between(world, "orders.moved", 1, 200); /* Until it has the new slot map. */
     same(world, "orders.refused", 0);
     same(world, "orders.acked_lost", 0);
     between(world, "orders.throughput", 590, 610);
@@ -47,7 +48,7 @@ static void servers_find_the_node_of_each_key(void **unused)
     assert_true(plain_metric(world, "web.calls_failed") > 0);
     int64_t failed = plain_metric(world, "web.calls_failed");
     run_more_ms(world, 3000);
-    same(world, "web.calls_failed", failed); /* it goes to the promoted one */
+    same(world, "web.calls_failed", failed); /* It now calls the promoted replica. */
     same(world, "users.acked_lost", 0);
     plain_check(world);
     plain_close(world);
@@ -64,7 +65,7 @@ static bool role_after(struct world *world, const char *order, const char *role)
     return role_is(world, "n4", role) && role_is(world, "n5", role);
 }
 
-/* Two of three masters are gone: nobody can be elected, by hand neither. */
+/* With two of three masters down, no election can succeed, not even a manual one. */
 static void a_takeover_needs_no_votes(void **unused)
 {
     (void)unused;
@@ -85,7 +86,8 @@ static void a_takeover_needs_no_votes(void **unused)
     between(world, "orders.throughput", 250, 350);
     assert_string_equal(plain_answer(world, "tell n4 CLUSTER FAILOVER TAKEOVER"),
                         "(error) ERR You should send CLUSTER FAILOVER to a replica");
-    plain_say(world, "power-on redis-1"); /* the old master finds its slots under a newer epoch */
+    /* The old master finds that a newer epoch owns its slots. */
+    plain_say(world, "power-on redis-1");
     plain_try(world, "start n1");
     run_more_ms(world, 15000);
     assert_true(role_is(world, "n4", "master") && role_is(world, "n1", "replica"));
@@ -94,7 +96,8 @@ static void a_takeover_needs_no_votes(void **unused)
     plain_close(world);
 }
 
-/* Writes wait for a failover by hand and for a shutdown: they run when neither is under way. */
+/* Both a manual failover and a shutdown pause writes, which resume only when neither is in
+ * progress. */
 static void writes_wait_for_two_reasons(void **unused)
 {
     (void)unused;
@@ -103,21 +106,22 @@ static void writes_wait_for_two_reasons(void **unused)
                      "connections=200 timeout=20s");
     run_more_ms(world, 1000);
     plain_say(world, "tell n5 CLUSTER FAILOVER");
-    plain_say(world, "pause n5"); /* n2 hears of the failover, and waits for the last writes */
+    plain_say(world, "pause n5"); /* n2 learns of the failover and waits for the last writes. */
     run_more_ms(world, 100);
     int64_t keys = plain_metric(world, "n2.keys");
     plain_answer(world, "tell n2 SHUTDOWN");
     run_more_ms(world, 100);
     assert_string_equal(plain_answer(world, "tell n2 SHUTDOWN ABORT"), "OK");
     run_more_ms(world, 100);
-    same(world, "n2.keys", keys); /* the failover still holds them */
+    same(world, "n2.keys", keys); /* The failover still pauses the writes. */
     run_more_ms(world, 10000);
     assert_true(plain_metric(world, "n2.keys") > keys + 1000);
     plain_check(world);
     plain_close(world);
 }
 
-/* It answers on until cluster-node-timeout, and what it took by then is lost. */
+/* An isolated master keeps responding until cluster-node-timeout, and the writes that it accepts
+ * until then are lost. */
 static void a_master_that_is_cut_off_stops(void **unused)
 {
     (void)unused;
@@ -163,7 +167,7 @@ static void a_start_reads_nodes_conf(void **unused)
         plain_try(world, line);
     }
     run_more_ms(world, 1000);
-    same(world, "n1.cluster_state", 0); /* a master waits for news first */
+    same(world, "n1.cluster_state", 0); /* A master first waits to hear from the others. */
     run_more_ms(world, 4000);
     same(world, "n1.cluster_state", 1);
     same(world, "n6.cluster_slots_ok", 16384);
@@ -192,7 +196,8 @@ static void a_spare_replica_goes_where_none_is(void **unused)
         plain_say(world, line);
     }
     plain_run_ms(world, 100);
-    plain_say(world, "cluster create n1,n2,n3 replicas=n4,n5,n6,n7"); /* n1 has n4 and n7 */
+    /* n1 has the replicas n4 and n7. */
+    plain_say(world, "cluster create n1,n2,n3 replicas=n4,n5,n6,n7");
     run_more_ms(world, 3000);
     plain_say(world, "kill n5");
     run_more_ms(world, 15000);

@@ -1,12 +1,12 @@
 /*
- * An hour of random faults on a cluster of six nodes in three zones, and two clients that know its
- * slots.
+ * Runs an hour of random faults on a Redis Cluster of six nodes in three zones, with two
+ * cluster-aware clients.
  *
- * Whatever happened: the ledger adds up, a copy made on the way goes the same way, and two masters
- * answer for one slot no longer than the smaller side of a cut needs to notice.  When all is healed
- * and quiet each slot has one master, and what the clients lost is what the keys say.
+ * The ledger must always add up, a world copied mid-run must behave identically, and two masters
+ * may serve one slot only for as long as the minority side of a partition needs to notice. Once
+ * everything has recovered, each slot has one master, and the clients' losses match the keys.
  *
- * test_cluster_faults COUNT [FIRST]: so many seeds, from the first on.
+ * Usage: test_cluster_faults COUNT [FIRST] runs COUNT seeds starting at FIRST.
  */
 #include "sim/net/slot.h"
 #include "sim/redis/store_state.h"
@@ -108,7 +108,7 @@ static void run_to(struct world *world, uint64_t until_ns)
     }
 }
 
-/* --- two masters for one slot ----------------------------------------------------------------- */
+/* --- Two masters for one slot ----------------------------------------------------------------- */
 
 static bool serves(const struct world *world, uint32_t id, uint32_t slot)
 {
@@ -118,7 +118,8 @@ static bool serves(const struct world *world, uint32_t id, uint32_t slot)
            cluster_refuses(world, id, slot, false, false, &to) == RESP_OK;
 }
 
-/* For how many milliseconds by now; one slot of each third is looked at. */
+/* Tracks how many milliseconds a slot has had two masters, sampling one slot in each third of
+ * the range. */
 static void watch_twins(struct world *world, uint32_t *twin_ms, uint32_t *longest_ms)
 {
     for (unsigned third = 0; third < 3; third++) {
@@ -151,7 +152,7 @@ static uint32_t run_faults(struct world *world, uint64_t draws, uint64_t until_n
     return longest_ms;
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Final checks ----------------------------------------------------------------------------- */
 
 static void heal(struct world *world)
 {

@@ -1,6 +1,6 @@
 /*
- * Hashes and sets: the table under them against a plain array, their sizes as redis-server 7.0.15
- * has them, and what becomes of them in files and on replicas.  How the answers read stands in
+ * Tests hashes and sets: the underlying table against a plain array, their sizes against
+ * redis-server 7.0.15, and their persistence and replication. The exact replies are in
  * tests/redis_replies.
  */
 #include "tests/unit/fixtures/dice.h"
@@ -8,18 +8,17 @@
 
 #include "sim/redis/object/dict.h"
 
-/* --- the table ---------------------------------------------------------------------------------
- */
+/* --- The hash table --------------------------------------------------------------------------- */
 
 #define WORDS 3000u
 
-/* The naive one: all words that can be in it, and their values. */
+/* The reference model, with every possible member and its value. */
 struct model {
     struct region *region;
     struct dict dict;
     bool is[WORDS];
     uint64_t values[WORDS];
-    uint32_t order[WORDS]; /* of those that are in it, as they came */
+    uint32_t order[WORDS]; /* The present members, in insertion order. */
     uint32_t count;
 };
 
@@ -72,7 +71,7 @@ static void model_check(const struct model *model)
     }
 }
 
-/* It fills and empties by turns: tables grow and shrink while words come and go. */
+/* Alternately fills and empties the table, so that it grows and shrinks. */
 static void model_run(struct region *region, uint64_t seed, uint32_t words, bool ordered)
 {
     static struct model model;
@@ -94,7 +93,7 @@ static void model_run(struct region *region, uint64_t seed, uint32_t words, bool
     assert_true(dict_settle(region, &model.dict));
     model_check(&model);
     dict_clear(region, &model.dict);
-    assert_true(region->arena_live == live); /* it gave back all that it took */
+    assert_true(region->arena_live == live); /* All memory was freed. */
 }
 
 static void a_table_holds_what_an_array_holds(void **unused)
@@ -111,7 +110,7 @@ static void a_table_holds_what_an_array_holds(void **unused)
 /* --- HSCAN -------------------------------------------------------------------------------------
  */
 
-/* The fields of an answer of HSCAN are noted; returns its cursor. */
+/* Records the fields of an HSCAN reply and returns its cursor. */
 static uint32_t note_seen(const char *answer, bool seen[WORDS])
 {
     unsigned cursor = 0;
@@ -121,7 +120,7 @@ static uint32_t note_seen(const char *answer, bool seen[WORDS])
     return cursor;
 }
 
-/* Fields 0 to 599 stay; others come and go between the steps. */
+/* Fields 0 to 599 stay, while others are added and removed between the steps. */
 static void a_scan_misses_no_field_that_stays(void **unused)
 {
     (void)unused;
@@ -150,8 +149,7 @@ static void a_scan_misses_no_field_that_stays(void **unused)
     plain_close(world);
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
 #define TEN  "xxxxxxxxxx"
 #define LONG TEN TEN TEN TEN TEN TEN TEN TEN TEN TEN
@@ -159,12 +157,12 @@ static void a_scan_misses_no_field_that_stays(void **unused)
 struct measured {
     const char *command;
     uint32_t count, first;
-    const char *member, *value; /* # stands for its number */
+    const char *member, *value; /* # is replaced by the member's number. */
     int64_t usage;              /* MEMORY USAGE ... SAMPLES 0 */
-    int64_t used, rdb, aof;     /* growth of used_memory, of dump.rdb, of a rewritten log */
+    int64_t used, rdb, aof;     /* Growth of used_memory, dump.rdb and a rewritten AOF. */
 };
 
-/* redis-server 7.0.15 with rdbcompression=no and aof-use-rdb-preamble=no. */
+/* Measured on redis-server 7.0.15 with rdbcompression=no and aof-use-rdb-preamble=no. */
 static const struct measured rows[] = {
     {"HSET", 10, 0, "f#", "value-#", 208, 216, 144, 235},
     {"HSET", 512, 1, "f#", "value-#", 10288, 10296, 8502, 12792},
@@ -229,7 +227,7 @@ static void collections_take_what_they_take_in_redis(void **unused)
         char usage[40];
         int64_t before = plain_metric(world, "cache.used_memory");
         fill(world, &rows[i]);
-        run_more_ms(world, 1100); /* the log's buffer is written */
+        run_more_ms(world, 1100); /* Let the AOF buffer be written. */
         assert_int_equal(plain_metric(world, "cache.used_memory") - before, rows[i].used);
         snprintf(usage, sizeof usage, "(integer) %lld", (long long)rows[i].usage);
         answers(world, "MEMORY USAGE abc SAMPLES 0", usage);
@@ -241,8 +239,7 @@ static void collections_take_what_they_take_in_redis(void **unused)
     plain_close(world);
 }
 
-/* --- files and replicas ------------------------------------------------------------------------
- */
+/* --- Persistence and replication -------------------------------------------------------------- */
 
 static void collections_are_kept_and_copied(void **unused)
 {

@@ -1,6 +1,6 @@
 /*
- * An app's connection: how it begins, what it can ask of itself, and how it ends.  The bytes are
- * those of redis-server 7.0.15.
+ * Tests an app's Redis connection: the handshake, the commands about the connection itself, and
+ * closing. The expected bytes are those of redis-server 7.0.15.
  */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
@@ -21,7 +21,7 @@ static void a_connection_chooses_its_protocol(void **unused)
          GREETING("%7", "3", "3", "$6\r\nmaster"));
     gets(world, 1, "GET none", "_\r\n");
     gets(world, 1, "CLIENT GETNAME", "$4\r\nshop\r\n");
-    gets(world, 2, "GET none", "$-1\r\n"); /* another connection has its own */
+    gets(world, 2, "GET none", "$-1\r\n"); /* Another connection has its own protocol. */
     gets(world, 2, "CLIENT ID", ":4\r\n");
     gets(world, 1, "RESET", "+RESET\r\n");
     gets(world, 1, "CLIENT GETNAME", "$-1\r\n");
@@ -55,7 +55,7 @@ static void there_is_one_user_and_one_database(void **unused)
     plain_close(world);
 }
 
-/* Who turned answers off still writes. */
+/* A client that has turned replies off can still write. */
 static void answers_can_be_turned_off(void **unused)
 {
     (void)unused;
@@ -67,11 +67,11 @@ static void answers_can_be_turned_off(void **unused)
     sends(world, 1, "SET a 2");
     gets(world, 1, "CLIENT REPLY ON", "+OK\r\n");
     gets(world, 1, "GET a", "$1\r\n2\r\n");
-    same(world, "app.in_flight", 0); /* it waits for none that never comes */
+    same(world, "app.in_flight", 0); /* It does not wait for suppressed replies. */
     plain_close(world);
 }
 
-/* What was said behind QUIT is not done. */
+/* Commands sent after QUIT are not executed. */
 static void a_connection_ends_after_its_answer(void **unused)
 {
     (void)unused;
@@ -82,7 +82,7 @@ static void a_connection_ends_after_its_answer(void **unused)
     run_more_ms(world, 10);
     assert_true(guest_heard[1].closed);
     gets(world, 2, "GET a", "$-1\r\n");
-    gets(world, 3, "CLIENT KILL TYPE normal", ":1\r\n"); /* not itself */
+    gets(world, 3, "CLIENT KILL TYPE normal", ":1\r\n"); /* It does not kill itself. */
     run_more_ms(world, 10);
     assert_true(guest_heard[2].closed && !guest_heard[3].closed);
     gets(world, 3, "CLIENT KILL ID 5", ":0\r\n");

@@ -1,4 +1,7 @@
-/* Lists: what stands in them after any edits, and who gets what when several wait for elements. */
+/*
+ * Tests lists: their contents after random edits, and which client gets which element when several
+ * are blocked.
+ */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 #include "tests/unit/fixtures/region_fixture.h"
@@ -7,13 +10,12 @@
 #include "sim/redis/object/elements.h"
 #include "sim/redis/commands/query.h"
 
-/* --- the value -----------------------------------------------------------------------------------
- */
+/* --- List contents ---------------------------------------------------------------------------- */
 
 #define MOST_ELEMENTS 4000u
 #define LONG_BYTES    9000u
 
-/* A list as a plain array: elements are numbers and how long they are. */
+/* The reference model is a plain array, in which each element is a number and a length. */
 struct plain_element {
     uint32_t number, bytes;
 };
@@ -24,7 +26,7 @@ static struct string plain_word(struct plain_element element, char *room)
 {
     memset(room, 'a' + (int)(element.number % 3), element.bytes);
     room[element.bytes] = '\0';
-    if (element.bytes == 0) /* a number is kept as one */
+    if (element.bytes == 0) /* An integer is stored as an integer. */
         sprintf(room, "%u", element.number);
     return string_of(room);
 }
@@ -47,7 +49,7 @@ static bool plain_equal(struct plain_element a, struct plain_element b)
     return string_equals(plain_word(a, one), plain_word(b, other));
 }
 
-/* LREM. */
+/* The model's version of LREM. */
 static void plain_remove_equal(int64_t count, struct plain_element element)
 {
     uint32_t found = 0, most = (uint32_t)(count < 0 ? -count : count);
@@ -75,7 +77,7 @@ static void edit_list(struct region *region, struct object *list, enum edit_op o
     list_kind.edit(region, list, &edit);
 }
 
-/* One random edit of both; none leaves the list empty. */
+/* Applies one random edit to both the list and the model. No edit leaves the list empty. */
 static void edit_both(struct region *region, struct object *list, struct dice *dice)
 {
     static char room[LONG_BYTES + 1];
@@ -107,7 +109,7 @@ static void edit_both(struct region *region, struct object *list, struct dice *d
     }
 }
 
-/* Elements, nodes and sums, all counted anew. */
+/* Recounts the elements, nodes and totals, and compares them. */
 static void assert_same(const struct region *region, const struct object *list)
 {
     static char room[LONG_BYTES + 1];
@@ -169,8 +171,7 @@ static void a_list_is_what_a_plain_array_would_be(void **unused)
     }
 }
 
-/* --- waiting -------------------------------------------------------------------------------------
- */
+/* --- Blocking commands ------------------------------------------------------------------------ */
 
 #define KEY_AND(key, element) "*2\r\n$1\r\n" key "\r\n$1\r\n" element "\r\n"
 
@@ -181,7 +182,7 @@ static uint32_t waiting_count(const struct world *world)
     return visitors->waiting.count;
 }
 
-/* Sends it, and the store has it. */
+/* Sends a blocking command and waits until Redis has received it. */
 static void waits(struct world *world, uint32_t number, const char *line)
 {
     uint32_t before = waiting_count(world);
@@ -206,7 +207,7 @@ static void who_waited_longest_is_served_first(void **unused)
     gets(world, 5, "RPUSH b 1", ":1\r\n");
     heard(world, 1, KEY_AND("b", "1"));
     assert_int_equal(waiting_count(world), 3);
-    gets(world, 5, "RPUSH a 2 3 4 5", ":4\r\n"); /* before others took some */
+    gets(world, 5, "RPUSH a 2 3 4 5", ":4\r\n"); /* The length before the blocked clients pop. */
     heard(world, 2, KEY_AND("a", "5"));
     heard(world, 3, "$1\r\n4\r\n");
     heard(world, 4, "*2\r\n$1\r\na\r\n*2\r\n$1\r\n2\r\n$1\r\n3\r\n");
@@ -248,7 +249,7 @@ static void a_time_that_is_over_answers_as_redis_does(void **unused)
     waits(world, 6, "BLPOP a 0.2");
     run_more_ms(world, 150);
     assert_int_equal(waiting_count(world), 6);
-    run_more_ms(world, 160); /* cron looks ten times a second */
+    run_more_ms(world, 160); /* The server's cron runs ten times a second. */
     for (uint32_t i = 0; i < 5; i++)
         heard(world, i + 1, "*-1\r\n");
     heard(world, 6, "_\r\n");
@@ -256,7 +257,7 @@ static void a_time_that_is_over_answers_as_redis_does(void **unused)
     plain_close(world);
 }
 
-/* What an app sends behind a command that waits is answered after it, and in its order. */
+/* Commands sent after a blocking command are answered after it, in order. */
 static void what_comes_behind_has_to_wait_too(void **unused)
 {
     (void)unused;
@@ -270,7 +271,7 @@ static void what_comes_behind_has_to_wait_too(void **unused)
     waits(world, 2, "BLPOP a 0");
     gets(world, 3, "RPUSH a 1", ":1\r\n");
     heard(world, 1, KEY_AND("a", "1") "+PONG\r\n");
-    gets(world, 3, "RPUSH a 2 3", ":2\r\n"); /* the second waits longer for it now */
+    gets(world, 3, "RPUSH a 2 3", ":2\r\n"); /* Client 2 has now waited longer. */
     heard(world, 2, KEY_AND("a", "2"));
     heard(world, 1, KEY_AND("a", "1") "+PONG\r\n" KEY_AND("a", "3") "$1\r\nx\r\n");
     gets(world, 1, "PING", "+PONG\r\n");
@@ -328,8 +329,7 @@ static void a_new_replica_sends_away_who_waits(void **unused)
     plain_close(world);
 }
 
-/* --- copies --------------------------------------------------------------------------------------
- */
+/* --- Persistence and replication -------------------------------------------------------------- */
 
 static void a_start_and_a_replica_have_the_same_list(void **unused)
 {

@@ -1,6 +1,6 @@
 /*
- * Pub/Sub of a store, packet by packet: who is served when, and one order for all (TRUTH
- * queue.pubsub.*).
+ * Tests Redis Pub/Sub packet by packet: the order in which subscribers are served, and that all see
+ * messages in the same order (TRUTH queue.pubsub.*).
  */
 #include "tests/unit/fixtures/plain_world.h"
 
@@ -8,7 +8,8 @@
 
 #define SERVERS 20
 
-/* `servers` of them listen, `speakers` clients talk, each in a room of its own that all hear of. */
+/* Opens a chat with SERVERS servers and `speakers` clients. Each client sends to its own room,
+ * whose messages all subscribers receive. */
 static struct world *chat(unsigned speakers, const char *rate)
 {
     char line[200];
@@ -47,7 +48,8 @@ static void note_served(void *user, struct world *world, const struct wire_segme
     served->to[served->count++] = segment->to;
 }
 
-/* "queue.pubsub.serving-order.1": the publisher, then who subscribed last, down to the first. */
+/* "queue.pubsub.serving-order.1": the publisher is served first, then the subscribers from the
+ * newest to the oldest. */
 static void the_last_that_subscribed_is_served_first(void **unused)
 {
     (void)unused;
@@ -69,7 +71,7 @@ static void the_last_that_subscribed_is_served_first(void **unused)
 
 #define HEARD 4000u
 struct heard {
-    uint32_t first; /* component of v0 */
+    uint32_t first; /* The component ID of v0. */
     uint32_t count[SERVERS];
     uint64_t message[SERVERS][HEARD];
 };
@@ -85,7 +87,8 @@ static void note_heard(void *user, struct world *world, const struct record *rec
         heard->message[i][heard->count[i]++] = record->a << 32 | record->b;
 }
 
-/* "queue.pubsub.order.1": messages of four publishers come to all in the same order. */
+/* "queue.pubsub.order.1": the messages of four publishers reach all subscribers in the same
+ * order. */
 static void all_hear_the_same_order(void **unused)
 {
     (void)unused;
@@ -103,7 +106,7 @@ static void all_hear_the_same_order(void **unused)
     unsigned switches = 0;
     for (unsigned i = 1; i < heard.count[0]; i++)
         switches += (uint32_t)heard.message[0][i] != (uint32_t)heard.message[0][i - 1];
-    assert_true(switches > 500); /* they do take turns */
+    assert_true(switches > 500); /* The publishers really do interleave. */
     for (unsigned i = 1; i < SERVERS; i++) {
         assert_int_equal(heard.count[i], heard.count[0]);
         assert_memory_equal(heard.message[i], heard.message[0],

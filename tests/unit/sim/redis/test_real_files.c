@@ -1,6 +1,7 @@
 /*
- * The files of a store in the formats of Redis: as long as the simulated ones, torn and damaged
- * where those are.  tests/serve/files has redis-server read them.
+ * Tests exporting the simulated files in Redis's real formats. They must have the simulated
+ * lengths, and be torn or corrupt in the same places. tests/serve/files makes redis-server read
+ * them.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
@@ -27,7 +28,7 @@ static void *packed(const struct world *world)
     return bytes;
 }
 
-/* The bytes of a file; the world is the same after it. */
+/* Returns the bytes of a file, and checks that exporting it leaves the world unchanged. */
 static const struct written *file_of(struct world *world, const char *name)
 {
     static struct written written;
@@ -53,7 +54,7 @@ static bool has(const struct written *written, const char *words)
     return memmem(written->bytes, written->count, words, strlen(words)) != NULL;
 }
 
-/* Values of each kind, in both encodings. */
+/* Writes values of each type in both encodings. */
 static void fill(struct world *world)
 {
     static const char *const said[] = {"SET number -70000",
@@ -107,7 +108,8 @@ static void files_are_as_long_as_the_simulated_ones(void **unused)
     plain_close(world);
 }
 
-/* What a client wrote says which write it was; a snapshot has the keys of its time. */
+/* A client's value identifies its write, which shows that a snapshot has the values from the
+ * time it was taken. */
 static void a_snapshot_is_of_its_time(void **unused)
 {
     (void)unused;

@@ -1,6 +1,8 @@
-/* Answers of `tell`, word for word: tests/redis_replies holds what redis-server 7.0.15 and its
- * Sentinel said to the same commands in the same order (tests/redis_replies/compare-with-redis asks
- * them again). */
+/*
+ * Tests the exact replies of `tell`. tests/redis_replies contains the replies of redis-server
+ * 7.0.15 and its Sentinel to the same commands in the same order, and
+ * tests/redis_replies/compare-with-redis runs them against the real programs again.
+ */
 #include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/commands/query.h"
@@ -16,7 +18,7 @@ static void tell(struct world *world, const char *part, const char *words, struc
         fail_msg("`%s` is an error of the lab", line);
 }
 
-/* Each "> COMMAND" and the lines behind it. */
+/* Runs each "> COMMAND" of the file and compares the reply with the lines that follow it. */
 static void answers_as_in(const char *name, struct world *world, const char *part)
 {
     static char expected[1 << 16], said[1 << 16];
@@ -52,7 +54,7 @@ static struct world *guarded_world(void)
 {
     struct world *world =
         store_world("save= enable-debug-command=no config-file=/etc/redis/redis.conf");
-    run_more_ms(world, 1000); /* a time of 1 ms is past */
+    run_more_ms(world, 1000); /* So that a timestamp of 1 ms is in the past. */
     return world;
 }
 
@@ -165,7 +167,7 @@ static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
     answers_as_in("monitor.txt", world, "s1");
 }
 
-/* What Redis has and the lab has not is neither done nor denied. */
+/* A real Redis command that the lab lacks is neither executed nor reported as unknown. */
 static void what_is_not_simulated_is_said(void **unused)
 {
     (void)unused;
@@ -200,7 +202,7 @@ static void a_time_may_lie_behind_the_end_of_the_world(void **unused)
     plain_close(world);
 }
 
-/* A search halves the table: a row out of order is not found. */
+/* The lookup is a binary search, so a row that is out of order would not be found. */
 static void each_command_is_found_by_its_name(void **unused)
 {
     (void)unused;

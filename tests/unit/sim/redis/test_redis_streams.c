@@ -1,4 +1,4 @@
-/* Streams of Redis when the store fails: what is delivered twice, what is lost, what comes back. */
+/* Tests Redis Streams under faults: which entries are delivered twice, lost or restored. */
 #include "tests/unit/fixtures/store_fixture.h"
 
 static const char next_job[] = "XREADGROUP GROUP g ann COUNT 1 STREAMS jobs >";

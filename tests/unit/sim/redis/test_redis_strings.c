@@ -1,13 +1,12 @@
 /*
- * Strings that grow, numbers, and keys that get other names: what they take in memory and in files,
- * and that a log and a replica bring them back.  How the answers read stands in
- * tests/redis_replies.
+ * Tests growing strings, numbers and renamed keys: their size in memory and in files, and that the
+ * AOF and a replica reproduce them. The exact replies are in tests/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
 #include "sim/redis/object/decimal.h"
 
-/* A command, and by how many bytes it made the log of redis-server 7.0.15 longer. */
+/* A command, and how many bytes it added to the AOF of redis-server 7.0.15. */
 struct logged {
     const char *words;
     int64_t bytes;
@@ -59,7 +58,7 @@ static void all_is_as_it_was_said(struct world *world, const char *part)
     for (unsigned i = 0; i < sizeof asked / sizeof *asked; i++) {
         char line[100];
         if (i == 3 && strcmp(part, "copy") == 0)
-            continue; /* a replica is not written to */
+            continue; /* A replica does not accept writes. */
         snprintf(line, sizeof line, "tell %s %s", part, asked[i][0]);
         assert_string_equal(plain_answer(world, line), asked[i][1]);
     }
@@ -101,7 +100,7 @@ static void each_command_is_in_the_log_and_comes_back(void **unused)
     plain_close(world);
 }
 
-/* What MEMORY USAGE of redis-server 7.0.15 said after each. */
+/* The expected values are MEMORY USAGE in redis-server 7.0.15 after each command. */
 static void a_string_that_grows_takes_what_it_takes_in_redis(void **unused)
 {
     static const struct logged rows[] = {
@@ -141,7 +140,7 @@ static void a_string_that_grows_takes_what_it_takes_in_redis(void **unused)
     plain_close(world);
 }
 
-/* And by how much they made its snapshot longer. */
+/* The expected values are the growth of the snapshot of redis-server 7.0.15. */
 static void a_string_that_grew_is_saved_as_in_redis(void **unused)
 {
     static const struct logged rows[] = {{"APPEND num 12", 7},     {"APPEND num 3", 0},
@@ -165,7 +164,8 @@ static void a_string_that_grew_is_saved_as_in_redis(void **unused)
     plain_close(world);
 }
 
-/* A scan that began before keys came and went has all that were there all the time, once. */
+/* While keys are added and removed, a scan returns every key that existed throughout exactly
+ * once. */
 static void a_scan_misses_no_key(void **unused)
 {
     (void)unused;
@@ -198,7 +198,7 @@ static void a_scan_misses_no_key(void **unused)
     plain_close(world);
 }
 
-/* Against strtold and printf of the C library, which Redis calls. */
+/* Compares with the C library's strtold and printf, which Redis uses. */
 static void decimals_are_those_of_a_long_double(void **unused)
 {
     static const char *const rows[][3] = {{"10.5", "0.1", "10.6"},

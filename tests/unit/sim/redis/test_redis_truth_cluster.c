@@ -1,5 +1,6 @@
 /*
- * What six real nodes did (TRUTH redis.cluster-*): texts exactly, times within what was measured.
+ * Compares with a real six-node cluster (TRUTH redis.cluster-*). Texts must match exactly, and
+ * times must be within the measured range.
  */
 #include "sim/net/slot.h"
 #include "tests/unit/fixtures/cluster_fixture.h"
@@ -82,8 +83,8 @@ static int by_number(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-/* The replica of a killed master serves its slots after cluster-node-timeout and `least_ms` to
- * `most_ms`, half of the times within `middle_ms`; and all nodes know it. */
+/* Asserts that a killed master's replica serves its slots between `min_ms` and `max_ms` after
+ * cluster-node-timeout, with the median within `middle_ms`, and that all nodes know it. */
 static void takes_over(const char *each, uint64_t timeout_ms)
 {
     const uint64_t least_ms = 500, middle_ms = 3500, most_ms = 4500;
@@ -150,7 +151,7 @@ static void a_gap_stops_all_or_only_itself(void **unused)
     plain_close(part);
 }
 
-/* "redis.cluster-coverage.1": nobody may vote */
+/* "redis.cluster-coverage.1": no election can reach a majority. */
 static void two_of_three_masters_are_too_many(void **unused)
 {
     (void)unused;
@@ -168,7 +169,7 @@ static void two_of_three_masters_are_too_many(void **unused)
     }
 }
 
-/* "redis.cluster-splitbrain.1": milliseconds, not Sentinel's ten seconds */
+/* "redis.cluster-splitbrain.1": this takes milliseconds, not ten seconds as with Sentinel. */
 static void a_master_that_wakes_up_hears_it_at_once(void **unused)
 {
     (void)unused;

@@ -1,16 +1,16 @@
-/* EVAL in a store that fails: logs, replicas, refusals, and scripts that do not end. */
+/* Tests EVAL under faults: the AOF, replicas, rejected scripts and scripts that never end. */
 #include "lab/lua/engine.h"
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
 #define LOG      "appendonly.aof.1.incr.aof"
 #define TRANSFER "EVAL \"redis.call('decr', 'a') return redis.call('incr', 'b')\" 0"
-#define ONE      "e0e1f9fabfc9d4800c877a703b823ac0578ff8db" /* of "return 1" */
+#define ONE      "e0e1f9fabfc9d4800c877a703b823ac0578ff8db" /* The SHA-1 of "return 1". */
 #define NOSCRIPT "-NOSCRIPT No matching script. Please use EVAL.\r\n"
 #define BUSY                                                                                       \
     "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.\r\n"
 
-/* Lua with a limit that an endless script reaches at once. */
+/* Runs Lua with a limit that an endless script reaches immediately. */
 static enum script_end run_briefly(struct script_job *job, const struct script_host *host)
 {
     job->instruction_limit = 1000000;
@@ -69,7 +69,7 @@ static void without_an_engine_eval_says_so(void **unused)
     plain_close(world);
 }
 
-/* --- logs and replicas ------------------------------------------------------------------------ */
+/* --- The AOF and replicas --------------------------------------------------------------------- */
 
 static void the_log_has_a_script_as_one_transaction(void **unused)
 {
@@ -85,7 +85,7 @@ static void the_log_has_a_script_as_one_transaction(void **unused)
     gets(world, 1, TRANSFER, ":3\r\n");
     run_more_ms(world, 1200);
     plain_say(world, "kill cache");
-    plain_say(world, "truncate-file cache aof 180"); /* behind the last DECR */
+    plain_say(world, "truncate-file cache aof 180"); /* after the last DECR */
     back_again(world);
     answers(world, "MGET a b", "1) \"0\"\n2) \"2\"");
     plain_close(world);
@@ -124,7 +124,7 @@ static void a_replica_gets_the_writes_but_not_the_script(void **unused)
     plain_close(world);
 }
 
-/* --- what a script may do --------------------------------------------------------------------- */
+/* --- What a script may do --------------------------------------------------------------------- */
 
 static void a_script_that_has_written_goes_on_without_memory(void **unused)
 {
@@ -175,7 +175,7 @@ static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
     plain_close(world);
 }
 
-/* --- endless scripts -------------------------------------------------------------------------- */
+/* --- Endless scripts -------------------------------------------------------------------------- */
 
 static void clients_wait_then_hear_busy_until_the_kill(void **unused)
 {
@@ -284,7 +284,7 @@ static void sentinel_kills_a_script_or_replaces_its_master(void **unused)
     plain_close(world);
 }
 
-/* Few instructions, but each command has much to do. */
+/* The script has few instructions, but each command does a lot of work. */
 static void the_work_of_its_commands_ends_a_script_too(void **unused)
 {
     (void)unused;

@@ -1,6 +1,6 @@
 /*
- * What an app asks of the server itself: its files, its settings, its replicas.  The forms are
- * those of redis-server 7.0.15.
+ * Tests the server commands that an app uses for persistence, settings and replicas. The reply
+ * formats are those of redis-server 7.0.15.
  */
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
@@ -39,7 +39,7 @@ static void info_has_lines_and_sections(void **unused)
     plain_close(world);
 }
 
-/* All wait for SAVE, and the answer comes when the file is there. */
+/* SAVE blocks all clients and replies once the file is written. */
 static void a_save_is_answered_when_it_is_done(void **unused)
 {
     (void)unused;
@@ -68,13 +68,13 @@ static void an_app_waits_for_replicas(void **unused)
     (void)unused;
     struct world *world = guest_world("save= repl-diskless-sync-delay=0");
     gets(world, 1, "WAIT 0 10", ":0\r\n");
-    gets(world, 1, "WAIT 1 20", ":0\r\n"); /* nobody is there: its time is over */
+    gets(world, 1, "WAIT 1 20", ":0\r\n"); /* There is no replica, so it times out. */
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=");
     run_more_ms(world, 3000);
     gets(world, 1, "SET a 1", "+OK\r\n");
     sends(world, 1, "WAIT 1 0");
-    sends(world, 1, "GET a"); /* behind it */
+    sends(world, 1, "GET a"); /* queued behind WAIT */
     run_more_ms(world, 200);
     assert_string_equal(guest_heard[1].at, ":1\r\n$1\r\n1\r\n");
     plain_say(world, "pause copy");
@@ -87,7 +87,7 @@ static void an_app_waits_for_replicas(void **unused)
     plain_close(world);
 }
 
-/* An app outside reaches a part at 127.0.0.1 and its own port. */
+/* An external app reaches a component at 127.0.0.1 and the component's served port. */
 static void addresses_lead_to_served_ports(void **unused)
 {
     (void)unused;
@@ -109,12 +109,12 @@ static void addresses_lead_to_served_ports(void **unused)
     gets(world, 2, "REPLICAOF NO ONE", "+OK\r\n");
     gets(world, 2, "SET a 1", "+OK\r\n");
     gets(world, 2, "REPLICAOF 127.0.0.1 16379", "+OK\r\n");
-    assert_null(strstr(ask(world, "ROLE"), "127.0.0.1")); /* people see the world's own */
+    assert_null(strstr(ask(world, "ROLE"), "127.0.0.1")); /* `tell` shows the simulated address. */
     plain_check(world);
     plain_close(world);
 }
 
-/* foo is in slot 12182: n3 has it, and n6 copies n3. */
+/* foo is in slot 12182, which n3 owns, and n6 is n3's replica. */
 static void a_connection_reads_from_a_replica_when_it_says_so(void **unused)
 {
     (void)unused;

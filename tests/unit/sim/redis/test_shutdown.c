@@ -1,7 +1,9 @@
-/* SHUTDOWN and its words: who waits, who gives up, who ends all the same. */
+/*
+ * Tests SHUTDOWN and its options: when Redis waits, when it aborts, and when it exits regardless.
+ */
 #include "tests/unit/fixtures/store_fixture.h"
 
-/* Its replica stands still, so `cache` has something to wait for. */
+/* Opens a world whose replica is frozen, so that `cache` has to wait for it. */
 static struct world *waiting_world(void)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
@@ -32,7 +34,7 @@ static void it_waits_for_a_replica_or_not(void **unused)
     }
 }
 
-/* Writes that were held meanwhile get their answers. */
+/* Writes that were paused in the meantime get their replies. */
 static void an_abort_lets_it_go_on(void **unused)
 {
     (void)unused;
@@ -68,7 +70,7 @@ static void only_force_ends_it_without_room_to_save(void **unused)
     plain_close(world);
 }
 
-/* Half of the data must not be saved over all of it. */
+/* A partly loaded dataset must not overwrite the complete file. */
 static void while_it_loads_it_ends_and_saves_nothing(void **unused)
 {
     (void)unused;

@@ -1,7 +1,7 @@
 /*
- * Sorted sets: scores beside the C library's, the order against a plain array, sizes as
- * redis-server 7.0.15 has them, and what becomes of them in files and on replicas.  How the answers
- * read stands in tests/redis_replies.
+ * Tests sorted sets: scores against the C library, ordering against a plain array, sizes against
+ * redis-server 7.0.15, and their persistence and replication. The exact replies are in
+ * tests/redis_replies.
  */
 #include <errno.h>
 #include <math.h>
@@ -12,8 +12,7 @@
 
 #include "sim/redis/object/zset.h"
 
-/* --- scores ------------------------------------------------------------------------------------
- */
+/* --- Scores ----------------------------------------------------------------------------------- */
 
 static void reads_as_strtod(const char *text)
 {
@@ -96,7 +95,7 @@ static void single_scores_are_read_as_strtod_does(void **unused)
         reads_as_strtod(texts[i]);
 }
 
-/* Digits with a point among them, and perhaps an exponent. */
+/* Generates digits with a decimal point and an optional exponent. */
 static void random_text(struct dice *dice, char text[64])
 {
     uint32_t digits = 1 + draw(dice, 40), point = draw(dice, digits), used = 0;
@@ -110,7 +109,7 @@ static void random_text(struct dice *dice, char text[64])
         snprintf(text + used, 64 - used, "e%d", (int)draw(dice, 700) - 350);
 }
 
-/* Half way between two doubles, and a little more. */
+/* Parses values halfway between two doubles, and slightly above that. */
 static void reads_halves(struct dice *dice)
 {
     static char text[1500];
@@ -134,7 +133,7 @@ static void scores_are_exact_to_the_last_digit(void **unused)
         uint64_t bits = (uint64_t)draw(&dice, UINT32_MAX) << 32 | draw(&dice, UINT32_MAX);
         double decimals = draw(&dice, UINT32_MAX) / 1000.0;
         writes_as_printf(bits);
-        writes_as_printf(bits >> draw(&dice, 63)); /* small ones, down to the smallest */
+        writes_as_printf(bits >> draw(&dice, 63)); /* Small values, down to the smallest. */
         memcpy(&bits, &decimals, sizeof bits);
         writes_as_printf(bits);
         random_text(&dice, text);
@@ -144,8 +143,7 @@ static void scores_are_exact_to_the_last_digit(void **unused)
     }
 }
 
-/* --- the order ---------------------------------------------------------------------------------
- */
+/* --- Ordering --------------------------------------------------------------------------------- */
 
 #define WORDS 1500u
 
@@ -196,7 +194,7 @@ static void remove_word(struct region *region, struct object *zset, struct strin
     zset_kind.edit(region, zset, &edit);
 }
 
-/* Few different scores, so that many members share one. */
+/* Uses few distinct scores, so that many members share one. */
 static void members_stand_in_their_order(void **unused)
 {
     static struct model model;
@@ -222,14 +220,13 @@ static void members_stand_in_their_order(void **unused)
     }
     order_check(region, &zset, &model);
     zset_clear(region, &zset);
-    assert_true(region->arena_live == live); /* it gave back all that it took */
+    assert_true(region->arena_live == live); /* All memory was freed. */
     plain_close(world);
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
-/* value-0, value-1, ... with the scores 0, 1, ..., or 0.1, 1.1, ... */
+/* Adds value-0, value-1, ... with the scores 0, 1, ... or 0.1, 1.1, ... */
 static void fill(struct world *world, int members, bool decimals)
 {
     char words[COMMAND_BYTES];
@@ -242,7 +239,7 @@ static void fill(struct world *world, int members, bool decimals)
     }
 }
 
-/* The height of a node in the skip list is drawn, so its memory differs from server to server. */
+/* The height of a skip list node is random, so memory use differs from server to server. */
 static void they_take_what_they_take_in_redis(void **unused)
 {
     static const struct {
@@ -276,8 +273,7 @@ static void they_take_what_they_take_in_redis(void **unused)
     plain_close(world);
 }
 
-/* --- files and replicas ------------------------------------------------------------------------
- */
+/* --- Persistence and replication -------------------------------------------------------------- */
 
 static void they_come_back_from_files_and_reach_replicas(void **unused)
 {

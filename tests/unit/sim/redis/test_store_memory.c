@@ -1,5 +1,6 @@
 /*
- * What a store keeps in memory besides its keys' values, and how it gets rid of it.
+ * Tests Redis's memory beyond the values themselves, and how it is freed: expiry, eviction, buffers
+ * and maxclients.
  */
 #include "tests/unit/fixtures/plain_world.h"
 
@@ -18,7 +19,7 @@ static struct world *open_store(const char *parameters)
     return world;
 }
 
-/* So many keys with a time to live. */
+/* Sets `count` keys with a TTL. */
 static void set_keys(struct world *world, const char *prefix, unsigned count, const char *until)
 {
     for (unsigned i = 0; i < count; i++) {
@@ -28,11 +29,10 @@ static void set_keys(struct world *world, const char *prefix, unsigned count, co
     }
 }
 
-/* --- expired keys ------------------------------------------------------------------------------
- */
+/* --- Expired keys ----------------------------------------------------------------------------- */
 
-/* Redis 7.0.15: of 190 that ran out among 2,190 with a time, 150 are there after 1.5 s, 59 after 5
- * s, and none after 10. */
+/* In Redis 7.0.15, of 190 expired keys among 2,190 with a TTL, 150 remain after 1.5 s, 59 after
+ * 5 s and none after 10 s. */
 static void few_expired_keys_go_slowly(void **unused)
 {
     (void)unused;
@@ -49,7 +49,7 @@ static void few_expired_keys_go_slowly(void **unused)
     plain_close(world);
 }
 
-/* Where most of them are over, the search goes on until they are not. */
+/* If most sampled keys have expired, the expiry cycle repeats until they no longer have. */
 static void many_expired_keys_go_at_once(void **unused)
 {
     (void)unused;
@@ -61,7 +61,7 @@ static void many_expired_keys_go_at_once(void **unused)
     plain_close(world);
 }
 
-/* Nobody sees one that is over: who asks for it deletes it. */
+/* An expired key is never visible, because accessing it deletes it. */
 static void an_expired_key_is_gone_for_who_asks(void **unused)
 {
     (void)unused;
@@ -78,22 +78,22 @@ static void an_expired_key_is_gone_for_who_asks(void **unused)
 /* --- maxmemory ---------------------------------------------------------------------------------
  */
 
-/* Redis 7.0.15: 100,000 keys, maxmemory 10mb by CONFIG SET: 47,862 are left a second later, without
- * any command. */
+/* In Redis 7.0.15 with 100,000 keys, 47,862 remain one second after CONFIG SET maxmemory 10mb,
+ * without any further command. */
 static void a_lowered_limit_evicts_at_once(void **unused)
 {
     (void)unused;
     struct world *world = open_store("maxmemory-policy=allkeys-lru");
     plain_say(world, "tell cache DEBUG POPULATE 100000 key 100");
     plain_say(world, "tell cache CONFIG SET maxmemory 10mb");
-    assert_true(plain_metric(world, "cache.keys") > 90000); /* a bit at a time */
+    assert_true(plain_metric(world, "cache.keys") > 90000); /* Eviction is incremental. */
     plain_run_ms(world, 2000);
     between(world, "cache.keys", 46000, 50000);
     assert_true(plain_metric(world, "cache.used_memory") <= 10 << 20);
     plain_close(world);
 }
 
-/* Without a policy nothing goes: reads go on, writes are refused. */
+/* Without an eviction policy, no key is evicted. Reads continue and writes are rejected. */
 static void a_lowered_limit_refuses_writes(void **unused)
 {
     (void)unused;
@@ -109,12 +109,11 @@ static void a_lowered_limit_refuses_writes(void **unused)
     plain_close(world);
 }
 
-/* --- which keys go ------------------------------------------------------------------------------
- */
+/* --- Eviction policies ------------------------------------------------------------------------ */
 
 #define KEYS 2000u
 
-/* One key in five is hot; every second one has a time to live, half of them a short one. */
+/* One key in five is hot. Every second key has a TTL, and half of those TTLs are short. */
 static bool is_hot(unsigned key)
 {
     return key / 4 % 5 == 0;
@@ -140,7 +139,7 @@ static bool is_over_late(unsigned key)
     return key % 4 == 3;
 }
 
-/* One command for 20 keys: it is quicker.  TOUCH counts as a GET of each. */
+/* Sends one command per 20 keys, which is faster. TOUCH counts as a GET of each key. */
 static void say_keys(struct world *world, const char *command, const char *value,
                      bool (*chosen)(unsigned key))
 {
@@ -171,8 +170,8 @@ static unsigned percent_left(const struct world *world, bool (*chosen)(unsigned 
     return left * 100 / all;
 }
 
-/* The hot keys are read ten times, and two seconds later all others once.  Then maxmemory takes a
- * quarter of the memory away. */
+/* Reads the hot keys ten times and, two seconds later, all others once. Then lowers maxmemory by
+ * a quarter. */
 static struct world *open_with_hot_keys(const char *policy)
 {
     char line[200], value[102] = " ";
@@ -198,7 +197,8 @@ static struct world *open_with_hot_keys(const char *policy)
     return world;
 }
 
-/* Of 100 keys of each group Redis 7.0.15 keeps so many (the median of 25 runs). */
+/* The expected values are how many of every 100 keys in each group Redis 7.0.15 keeps (the
+ * median of 25 runs). */
 static void each_policy_keeps_what_redis_keeps(void **unused)
 {
     (void)unused;
@@ -226,8 +226,9 @@ static void each_policy_keeps_what_redis_keeps(void **unused)
     }
 }
 
-/* Redis 7.0.15: SET, 20 GETs: 25 with factor 0, and one less with each minute; the mean of 100 keys
- * after 100 GETs: 9.4 with factor 10.  A key of the time before LFU has 0. */
+/* In Redis 7.0.15, the LFU counter is 25 after a SET and 20 GETs with factor 0, and drops by one
+ * each minute. With factor 10, the mean of 100 keys after 100 GETs is 9.4. A key from before LFU
+ * was enabled has 0. */
 static void a_counter_grows_slowly_and_fades(void **unused)
 {
     (void)unused;
@@ -261,10 +262,9 @@ static void a_counter_grows_slowly_and_fades(void **unused)
     plain_close(world);
 }
 
-/* --- buffers -----------------------------------------------------------------------------------
- */
+/* --- Buffers ---------------------------------------------------------------------------------- */
 
-/* Redis 7.0.15: 200 answers of 1 MiB that nobody reads: used_memory 212 MB. */
+/* In Redis 7.0.15, 200 unread replies of 1 MiB raise used_memory to 212 MB. */
 static struct world *open_with_slow_readers(const char *parameters)
 {
     struct world *world = open_store(parameters);
@@ -318,7 +318,8 @@ static struct world *open_with_replica(const char *parameters)
     return world;
 }
 
-/* Redis 7.0.15: 1000 SETs of 100 KB with a silent replica: used_memory from 1.0 to 104.7 MB. */
+/* In Redis 7.0.15, 1000 SETs of 100 KB with an unresponsive replica raise used_memory from 1.0
+ * to 104.7 MB. */
 static void a_stream_that_waits_is_memory(void **unused)
 {
     (void)unused;
@@ -332,7 +333,7 @@ static void a_stream_that_waits_is_memory(void **unused)
     plain_close(world);
 }
 
-/* It is no reason to evict keys, but for the backlog's size. */
+/* The replication buffer does not cause evictions, apart from the backlog's size. */
 static void a_stream_that_waits_evicts_nothing(void **unused)
 {
     (void)unused;
@@ -344,7 +345,7 @@ static void a_stream_that_waits_evicts_nothing(void **unused)
     plain_close(world);
 }
 
-/* Redis 7.0.15: a limit of 1mb with a backlog of 64mb drops the replica at 67 MB. */
+/* In Redis 7.0.15, a limit of 1mb with a backlog of 64mb drops the replica at 67 MB. */
 static void a_limit_below_the_backlog_is_its_size(void **unused)
 {
     (void)unused;

@@ -1,16 +1,17 @@
-/* MULTI, EXEC and WATCH of an app: all of it or nothing, also in the files after a power cut. */
+/*
+ * Tests that an app's MULTI, EXEC and WATCH are atomic, including in the files after a power cut.
+ */
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
-/* A connection that did not hear of the server's end is given up, and opened anew. */
+/* Abandons a connection that has not noticed the server's crash, and opens a new one. */
 static void connect_again(struct world *world, uint32_t number)
 {
     world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_CLOSES, .number = number});
     guest_heard[number].open = false;
 }
 
-/* --- what is done ------------------------------------------------------------------------------
- */
+/* --- Execution -------------------------------------------------------------------------------- */
 
 static void exec_runs_what_was_queued(void **unused)
 {
@@ -36,7 +37,7 @@ static void exec_runs_what_was_queued(void **unused)
     gets(world, 1, "MULTI", "+OK\r\n");
     gets(world, 1, "BGSAVE", "+QUEUED\r\n");
     gets(world, 1, "EXEC", "*1\r\n+Background saving scheduled\r\n");
-    answers(world, "MULTI", "OK"); /* each `tell` is a connection of its own */
+    answers(world, "MULTI", "OK"); /* Each `tell` is a separate connection. */
     answers(world, "EXEC", "(error) ERR EXEC without MULTI");
     plain_check(world);
     plain_close(world);
@@ -83,7 +84,7 @@ static void exec_that_writes_is_refused_with_the_reason(void **unused)
     plain_close(world);
 }
 
-/* b and 3 are in two slots of n1, a is another node's. */
+/* The keys b and 3 are in two slots of n1, and a belongs to another node. */
 static void a_transaction_stays_in_one_slot(void **unused)
 {
     (void)unused;
@@ -109,8 +110,7 @@ static void a_transaction_stays_in_one_slot(void **unused)
     plain_close(world);
 }
 
-/* --- in the files ------------------------------------------------------------------------------
- */
+/* --- Persistence ------------------------------------------------------------------------------ */
 
 /* TRUTH: the sizes are those of redis-server 7.0.15. */
 static void the_log_frames_more_than_one_write(void **unused)
@@ -154,7 +154,7 @@ static void a_torn_log_has_none_of_a_transaction(void **unused)
         transfer(world, "50", "50");
         gets(world, 1, "EXEC", "*3\r\n+OK\r\n+OK\r\n:2\r\n");
         assert_true(file_length(world, log) > before + 110);
-        run_more_ms(world, 1200); /* fsync */
+        run_more_ms(world, 1200); /* Wait for the fsync. */
         plain_say(world, cut % 2 == 1 ? "kill cache" : "power-cut redis-1");
         snprintf(line, sizeof line, "truncate-file cache aof %lld",
                  (long long)(file_length(world, log) - cut));
@@ -172,7 +172,7 @@ static void a_torn_log_has_none_of_a_transaction(void **unused)
     plain_close(world);
 }
 
-/* The power goes while the disk has some of the values and not the others. */
+/* The power is cut while the disk has only some of the values. */
 static void a_power_cut_takes_all_of_a_transaction(void **unused)
 {
     (void)unused;

@@ -1,4 +1,7 @@
-/* Redis steps keep their books, and leave nothing behind after faults at random moments. */
+/*
+ * Tests that a route's Redis steps keep their counters consistent and leak nothing after faults at
+ * random moments.
+ */
 #include "sim/redis/store.h"
 #include "sim/sim.h"
 #include "tests/unit/fixtures/build_fixture.h"

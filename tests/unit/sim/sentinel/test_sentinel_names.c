@@ -1,8 +1,11 @@
-/* What a Sentinel calls a master after a failover, what it writes into redis.conf, and the events
- * that it tells. */
+/*
+ * Tests the name that Sentinel uses for a master after a failover, what it writes to redis.conf,
+ * and the events that it logs.
+ */
 #include "tests/unit/fixtures/store_fixture.h"
 
-/* A master, two replicas, three sentinels: all is found after 15 s. */
+/* Opens a master, two replicas and three Sentinels, which have all discovered each other after
+ * 15 s. */
 static struct world *watched_world(const char *parameters)
 {
     static const char *const machines[] = {"m-1", "m-2", "m-3", "s-1", "s-2", "s-3"};
@@ -45,7 +48,8 @@ static const char *hear(struct world *world, const char *words)
     return said;
 }
 
-/* The sentinels' master by its old name; each `name` in what they say is that one. */
+/* Asserts that the Sentinels report the master at `address` under its original name, in every
+ * reply. */
 static void assert_master_named(struct world *world, const char *address)
 {
     char line[100];
@@ -86,7 +90,7 @@ static void a_master_keeps_its_name_over_failovers(void **unused)
     plain_close(world);
 }
 
-/* SENTINEL RESET: the next INFO and hellos bring the others back. */
+/* After SENTINEL RESET, the next INFO and hello messages rediscover the other instances. */
 static void a_reset_finds_all_again(void **unused)
 {
     (void)unused;
@@ -105,8 +109,8 @@ static void a_reset_finds_all_again(void **unused)
     plain_close(world);
 }
 
-/* A failover, and then all stores start again from their files, with no Sentinel to correct them.
- */
+/* Performs a failover and then restarts all Redis servers from their files, with no Sentinel to
+ * correct them. */
 static struct world *restarted_world(const char *parameters)
 {
     struct world *world = watched_world(parameters);
@@ -129,7 +133,7 @@ static struct world *restarted_world(const char *parameters)
     return world;
 }
 
-/* Redis's CONFIG REWRITE writes all that the process goes by, not the new master alone. */
+/* Redis's CONFIG REWRITE writes all current settings, not only the new master. */
 static void a_failover_rewrites_the_files_of_those_it_turns(void **unused)
 {
     (void)unused;
@@ -143,7 +147,7 @@ static void a_failover_rewrites_the_files_of_those_it_turns(void **unused)
     plain_close(world);
 }
 
-/* As in worlds that name no file. */
+/* This applies to worlds that name no configuration file. */
 static void without_a_file_only_the_master_is_kept(void **unused)
 {
     (void)unused;
@@ -155,7 +159,7 @@ static void without_a_file_only_the_master_is_kept(void **unused)
     plain_close(world);
 }
 
-/* Where these words stand one after the other in the log of one of the sentinels. */
+/* Returns true if these texts appear in order in the log of one of the Sentinels. */
 static bool says_in_order(struct world *world, const char *const *words)
 {
     static char log[65536];
@@ -174,7 +178,7 @@ static bool says_in_order(struct world *world, const char *const *words)
     return false;
 }
 
-/* r3 is told of the new master, and cannot reach it. */
+/* r3 is reconfigured to follow the new master but cannot reach it. */
 static void a_failover_that_runs_out_of_time_ends_all_the_same(void **unused)
 {
     (void)unused;

@@ -1,12 +1,13 @@
 /*
- * Properties over random chats: servers that share their rooms by a store, by Sentinels' master, by
- * a cluster, by an exchange, by a log, or that are split in two, and faults of all of them, drawn.
+ * Property tests on random chats with faults in every component. The servers share their rooms
+ * through Redis, a Sentinel-managed master, a Redis Cluster, a RabbitMQ exchange or Kafka, or are
+ * split into two tiers.
  *
- * Whatever happens, each delivery ends once, and when all faults are over, a message reaches
- * everybody again.
+ * Each delivery must end exactly once, and once all faults are over, a message must reach every
+ * member again.
  *
- * test_bus_random [COUNT [FIRST]]: so many seeds, from the first on; of one seed what is done is
- * told.
+ * Usage: test_bus_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single seed, it
+ * prints the commands.
  */
 #define SEEDS 1
 #include "tests/unit/fixtures/random_faults.h"
@@ -17,7 +18,7 @@
 
 enum bus { BY_STORE, BY_SENTINELS, BY_CLUSTER, BY_REPLICA, BY_EXCHANGE, BY_TOPIC, BUSES };
 
-/* hub, hub2 and hub3: a store, its copies, or a cluster. */
+/* Adds hub, hub2 and hub3 as one Redis, a master with replicas, or a cluster. */
 static const char *build_bus(struct world *world, enum bus bus)
 {
     static const char *const names[BUSES] = {"hub", "s1,s2,s3", "hub2",
@@ -80,7 +81,7 @@ static void build(struct world *world, uint64_t seed, enum bus *bus)
             (unsigned)(draw(4) == 0 ? 20000 : 100));
 }
 
-/* Some do not fit the moment. */
+/* Injects a random fault. Some do not apply in the current state. */
 static void break_something(struct world *world)
 {
     static const char *const lines[] = {"kill v1",
@@ -155,7 +156,8 @@ static void silence(struct world *world)
     struct text text = TEXT(words);
     plain_say(world, "set c0 send=0/s");
     plain_say(world, "set c1 send=0/s");
-    run_more_ms(world, 1000000); /* what waits for a machine that went without a word, too */
+    /* Long enough for waits on a machine that vanished silently to time out. */
+    run_more_ms(world, 1000000);
     plain_check(world);
     text_clear(&text);
     deliveries_report(world, &text, LANGUAGE_EN);
@@ -163,7 +165,7 @@ static void silence(struct world *world)
         print_message("%s", words);
 }
 
-/* Each one that was due is made or missed.  Returns how many are missed. */
+/* Asserts that each due delivery was either made or missed, and returns the number missed. */
 static int64_t account(struct world *world)
 {
     int64_t missed = 0;
@@ -191,7 +193,7 @@ static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
             break_something(world);
         }
         mend(world);
-        if (bus == BY_SENTINELS) /* hub may be no master of the others any more */
+        if (bus == BY_SENTINELS) /* hub may no longer be the master. */
             plain_try(world, "set v1 subscribe=s1,s2,s3");
         run_more_ms(world, 60000);
         silence(world);

@@ -1,6 +1,6 @@
 /*
- * A server with several calls and a cache, under random faults and changes: its books agree all the
- * time, and when all is well again no thread is left waiting.
+ * Tests a server with several calls and a cache under random faults and changes. Its counters must
+ * always be consistent, and after recovery no thread may be left waiting.
  */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
@@ -21,7 +21,7 @@ static const char *const begin[] = {
      "query_time=20ms connectionTimeout=1s socketTimeout=2s restart=always restart_by=docker"),
     "add client users on users-1 to=shop op=http rate=100/s connections=100 timeout=3s"};
 
-/* One that does not fit the moment is refused. */
+/* A command that does not apply in the current state is rejected. */
 static const char *const events[] = {
     "kill shop",
     "pause shop for 700ms",
@@ -76,7 +76,7 @@ static void one_world(uint64_t seed)
     }
     run_more_ms(world, 3000);
     plain_try(world, "start db");
-    plain_say(world, "set shop calls_at_start=\"\""); /* an INCR there may fail for ever */
+    plain_say(world, "set shop calls_at_start=\"\""); /* An INCR at startup could fail forever. */
     plain_say(world, "set users rate=0/s");
     run_more_ms(world, 120000);
     books_agree(world, seed);

@@ -84,7 +84,7 @@ static struct history_gap phone_gap(const struct world *world)
     return history_gap_of(world, component_find(world, "talker"), 2);
 }
 
-/* --- catching up ------------------------------------------------------------------------------ */
+/* --- Catching up ------------------------------------------------------------------------------ */
 
 static void a_full_page_is_followed_by_another_request(void **unused)
 {
@@ -249,7 +249,7 @@ static void routes_get_the_room_and_the_member(void **unused)
     chat_close(world);
 }
 
-/* --- resending -------------------------------------------------------------------------------- */
+/* --- Resending -------------------------------------------------------------------------------- */
 
 static void the_next_message_waits_for_the_acknowledgment(void **unused)
 {
@@ -300,7 +300,7 @@ static void a_message_without_a_row_has_no_id_to_drop_it_by(void **unused)
     chat_close(world);
 }
 
-/* --- settings and metrics --------------------------------------------------------------------- */
+/* --- Settings and metrics --------------------------------------------------------------------- */
 
 static void wrong_targets_are_errors(void **unused)
 {

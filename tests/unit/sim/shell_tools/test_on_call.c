@@ -1,7 +1,10 @@
-/* What an engineer on call reads: how users suffer, and what the machines' own tools say. */
+/*
+ * Tests what an on-call engineer reads: the impact on users, and the output of the machines' own
+ * tools.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
-/* --- dark seconds ---------------------------------------------------------------------------- */
+/* --- Downtime (the `dark` metric) ------------------------------------------------------------- */
 
 static struct world *a_store_and_an_app(void)
 {
@@ -26,7 +29,7 @@ static void seconds_without_answers_are_dark(void **unused)
     plain_say(world, "kill cache");
     plain_run_ms(world, 14000);
     same(world, "users.dark", 4 * (int64_t)SECOND_NS);
-    same(world, "few.dark", 0); /* in every other second nothing was due */
+    same(world, "few.dark", 0); /* In every other second, no request was due. */
     same(world, "world.dark", 4 * (int64_t)SECOND_NS);
     plain_say(world, "start cache");
     plain_run_ms(world, 20000);
@@ -48,7 +51,7 @@ static void who_waits_in_the_closed_loop_sits_in_the_dark(void **unused)
     between(world, "patient.dark", 27 * (int64_t)SECOND_NS, 29 * (int64_t)SECOND_NS);
     plain_run_ms(world, 70000);
     between(world, "patient.dark", 28 * (int64_t)SECOND_NS, 30 * (int64_t)SECOND_NS);
-    plain_say(world, "pause patient for 10s"); /* nobody asks */
+    plain_say(world, "pause patient for 10s"); /* A paused client sends no requests. */
     int64_t before = plain_metric(world, "patient.dark");
     plain_run_ms(world, 90000);
     same(world, "patient.dark", before);
@@ -73,7 +76,7 @@ static void connections_that_should_stand_count(void **unused)
     plain_close(world);
 }
 
-/* --- pointing a client elsewhere ------------------------------------------------------------- */
+/* --- Redirecting a client --------------------------------------------------------------------- */
 
 static void what_stands_in_the_first_store_is_not_lost(void **unused)
 {
@@ -83,18 +86,18 @@ static void what_stands_in_the_first_store_is_not_lost(void **unused)
     plain_say(world, "tell spare REPLICAOF redis-1 6379");
     plain_run_ms(world, 10000);
     plain_say(world, "tell spare REPLICAOF NO ONE");
-    plain_run_ms(world, 15000); /* 500 jobs that only the first one has */
+    plain_run_ms(world, 15000); /* 500 jobs exist only on the first server. */
     plain_say(world, "set jobs to=spare");
     plain_run_ms(world, 20000);
     same(world, "jobs.acked_lost", 0);
     same(world, "world.acked_lost", 0);
-    plain_say(world, "tell cache REPLICAOF redis-2 6379"); /* now they go */
+    plain_say(world, "tell cache REPLICAOF redis-2 6379"); /* Now they are lost. */
     plain_run_ms(world, 30000);
     between(world, "jobs.acked_lost", 400, 600);
     plain_close(world);
 }
 
-/* --- what balancers and histograms count ------------------------------------------------------ */
+/* --- What balancers and histograms count ------------------------------------------------------ */
 
 static void users_see_the_servers_errors_and_the_balancers(void **unused)
 {
@@ -105,9 +108,10 @@ static void users_see_the_servers_errors_and_the_balancers(void **unused)
     plain_say(world, "add client users on app-1 to=lb op=http rate=20/s");
     plain_run_ms(world, 5000);
     same(world, "lb.responses_5xx", 0);
-    plain_say(
-        world,
-        "kill cache"); /* the server answers 500 until its check fails, then the balancer 503 */
+    plain_say(world,
+              /* The server returns 500 until its health check fails, and then the balancer returns
+               * 503. */
+              "kill cache");
     plain_run_ms(world, 20000);
     assert_true(plain_metric(world, "lb.errors") > 0);
     assert_true(plain_metric(world, "lb.responses_5xx") > plain_metric(world, "lb.errors"));
@@ -115,7 +119,7 @@ static void users_see_the_servers_errors_and_the_balancers(void **unused)
     plain_close(world);
 }
 
-/* --- logs and tools ------------------------------------------------------------------------- */
+/* --- Logs and tools --------------------------------------------------------------------------- */
 
 static void has(struct world *world, const char *line, const char *words)
 {
@@ -124,7 +128,7 @@ static void has(struct world *world, const char *line, const char *words)
         fail_msg("`%s` says no `%s`:\n%s", line, words, answer);
 }
 
-/* How many lines of a part's log have these words. */
+/* Returns how many lines of a component's log contain this text. */
 static unsigned logged(struct world *world, const char *name, const char *words)
 {
     struct log_line line;
@@ -140,7 +144,7 @@ static void apps_log_the_real_error_once(void **unused)
     struct world *world = a_store_and_an_app();
     plain_say(world, "add client users on app-1 to=cache rate=500/s");
     plain_run_ms(world, 1000);
-    assert_int_equal(logged(world, "users", ""), 0); /* nothing failed */
+    assert_int_equal(logged(world, "users", ""), 0); /* Nothing failed. */
     plain_say(world, "tell cache CONFIG SET maxmemory 1mb");
     plain_run_ms(world, 3000);
     assert_int_equal(logged(world, "users", "OOM command not allowed"), 1);
@@ -199,11 +203,11 @@ static void a_balancer_holds_back_what_a_server_may_not_have(void **unused)
     plain_run_ms(world, 5000);
     same(world, "users.refused", 0);
     has(world, "tell lb show servers state", "3 back 1 api 10.0.0.1 2 0 1 1 5 15 3 4 6 ");
-    plain_say(world, "tell lb set maxconn server back/api 2"); /* 20 requests a second */
+    plain_say(world, "tell lb set maxconn server back/api 2"); /* 20 requests per second */
     plain_run_ms(world, 10000);
     between(world, "lb.most_connections", 2, 2);
     between(world, "users.throughput", 18, 20);
-    assert_true(plain_metric(world, "users.refused") > 50); /* 503 after a second in the queue */
+    assert_true(plain_metric(world, "users.refused") > 50); /* 503 after one second in the queue */
     plain_say(world, "tell lb set maxconn server back/api 0");
     plain_run_ms(world, 13000);
     between(world, "users.throughput", 35, 65);

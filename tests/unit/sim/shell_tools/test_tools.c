@@ -1,10 +1,13 @@
-/* The tools of a machine: in the words of the real ones (tests/shell_output), and true of the
- * world. */
+/*
+ * Tests that a machine's tools print the same text as the real ones (tests/shell_output) and report
+ * the world's true state.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include <ctype.h>
 
-/* As tests/shell_output/record has it: host-2 answers, host-3 has no power, host-4 is cut off. */
+/* As in tests/shell_output/record, host-2 responds, host-3 has no power and host-4 is
+ * partitioned. */
 static struct world *four_hosts(void)
 {
     static const char *const lines[] = {"network latency=1ms",
@@ -28,14 +31,15 @@ static struct world *four_hosts(void)
     return world;
 }
 
-/* A number becomes #, a run of blanks one; the date goes, and what curl says only into a pipe. */
+/* Normalizes output: each number becomes #, runs of spaces become one, and the date and the
+ * lines that curl prints only to a pipe are removed. */
 static void mask(const char *from, char *to)
 {
     for (const char *begin = to; *from != 0;)
         if (strncmp(from, ";; WHEN", 7) == 0 || strncmp(from, "{ [", 3) == 0 ||
             strncmp(from, "* Connection #0", 15) == 0 || strncmp(from, "Linux ", 6) == 0) {
             from += strcspn(from, "\n");
-        } else if (strncmp(from, "redis   ", 8) == 0) { /* `make` starts Redis as root */
+        } else if (strncmp(from, "redis   ", 8) == 0) { /* `make` starts Redis as root. */
             memcpy(to, "root", 4);
             to += 4;
             from += 5;
@@ -52,7 +56,8 @@ static void mask(const char *from, char *to)
     *to = 0;
 }
 
-/* The first `lines` of a real text begin the answer; with 0 it is all of it. */
+/* Asserts that the output starts with the first `lines` lines of a real tool's output, or equals
+ * all of it if `lines` is 0. */
 static void as_real(struct world *world, const char *name, const char *line, unsigned lines)
 {
     static char path[4096], read[8192], real[8192], said[8192];
@@ -187,7 +192,7 @@ static void ping_sees_the_line_and_leaves_the_world_as_it_is(void **unused)
     plain_say(world, "set host-1~host-2 loss=30%");
     uint64_t digest = trace_digest(world), ways = world->links.count;
     const char *said = strstr(plain_answer(world, "tell host-1 ping -qc 1000 host-2"), "ted, ");
-    assert_in_range(strtoul(said + 5, NULL, 10), 430, 550); /* 0.7 there and 0.7 back */
+    assert_in_range(strtoul(said + 5, NULL, 10), 430, 550); /* 0.7 each way gives about 49%. */
     has(world, "tell host-4 redis-cli -h cache PING", "PONG");
     assert_int_equal(trace_digest(world), digest);
     assert_int_equal(world->links.count, ways);

@@ -64,7 +64,7 @@ static int64_t metric_of(const char *component, const char *name)
     return value.number;
 }
 
-/* --- steps as text ---------------------------------------------------------------------------- */
+/* --- Steps as text ---------------------------------------------------------------------------- */
 
 static char *word, *rest;
 
@@ -198,7 +198,7 @@ static const char *ask(struct session *s, const char *step)
     return answer != NULL ? answer : "waits";
 }
 
-/* --- measured interleavings ------------------------------------------------------------------- */
+/* --- Measured interleavings ------------------------------------------------------------------- */
 
 struct script {
     char id[LINE_BYTES], tables[2][LINE_BYTES], setup[LINE_BYTES], text[LINE_BYTES];
@@ -305,7 +305,7 @@ static void measured_interleavings_give_the_same_results(void **unused)
     assert_int_equal(runs, 305);
 }
 
-/* --- cases that were not measured ------------------------------------------------------------- */
+/* --- Cases that were not measured ------------------------------------------------------------- */
 
 #define ASK(session, step, expected) assert_string_equal(ask(&sessions[session], step), expected)
 
@@ -365,7 +365,7 @@ static void foreign_keys_protect_both_sides(void **unused)
     }
 }
 
-/* --- random interleavings --------------------------------------------------------------------- */
+/* --- Random interleavings --------------------------------------------------------------------- */
 
 #define INITIAL_ROWS 6
 #define MIN_KEY      (-2)

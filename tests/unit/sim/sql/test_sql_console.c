@@ -1,4 +1,4 @@
-/* What people ask a database and do to it: `tell`, and the verbs that hold locks. */
+/* Tests the SQL that users send to a database with `tell`, and the commands that hold locks. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
 #include "sim/sql/sql.h"
@@ -15,7 +15,8 @@ static struct world *open_with(const char *kind, const char *more)
     return world;
 }
 
-/* Sessions 1 to 3 are the users', 4 is a report, 5 an ALTER behind it; all wait since 2 s. */
+/* Sessions 1 to 3 belong to the users, 4 is a report, and 5 is an ALTER queued behind it. All
+ * have been waiting for 2 s. */
 static struct world *open_stuck(const char *kind)
 {
     struct world *world = open_with(kind, "");
@@ -136,7 +137,8 @@ static void either_of_the_two_can_be_ended(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct world *world = open_stuck(cases[i].kind);
-        told(world, i < 3 ? "SELECT pg_cancel_backend(4)" : "KILL QUERY 4"); /* it runs nothing */
+        /* Session 4 is idle, so this has no effect. */
+        told(world, i < 3 ? "SELECT pg_cancel_backend(4)" : "KILL QUERY 4");
         run_more_ms(world, 100);
         same(world, "db.waiting", 4);
         told(world, cases[i].sql);
@@ -349,7 +351,7 @@ static const char *const words[] = {"SELECT",
                                     "pg_size_pretty(",
                                     "--"};
 
-/* Words of right statements change places; then come very long and very deep ones. */
+/* Shuffles the words of valid statements, and then tries very long and deeply nested ones. */
 static void odd_statements_get_an_answer_or_an_error(void **state)
 {
     static const char *const beginnings[] = {"", "SELECT", "SELECT * FROM pg_stat_activity WHERE",

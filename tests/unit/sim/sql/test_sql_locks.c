@@ -1,4 +1,4 @@
-/* The locks of a database alone, beside a plain list of who has what. */
+/* Tests a database's lock manager in isolation, against a plain list of lock holders. */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
 #include "sim/sql/lock_view.h"
@@ -7,14 +7,14 @@
 #define SESSIONS 9u
 #define TABLES   2u
 #define KEYS     20u
-#define THINGS   (TABLES * (KEYS + 1)) /* a table, then its rows */
+#define THINGS   (TABLES * (KEYS + 1)) /* Each table, followed by its rows. */
 
 struct bench {
     struct world *world;
     uint32_t id;
     uint8_t has[SESSIONS][THINGS]; /* enum lock_mode */
     struct {
-        uint8_t mode; /* 0: it waits for nothing */
+        uint8_t mode; /* 0 if the session is not waiting. */
         uint32_t thing;
         uint64_t since_ns, order;
     } wants[SESSIONS];
@@ -87,7 +87,7 @@ static void wait_ends(struct bench *bench, uint32_t session, enum lock_end end)
     bench->ends[end]++;
 }
 
-/* Only the locks hear of time: the sessions are the test's own. */
+/* Advances time for the lock manager only, because the test owns the sessions. */
 static void passes(struct bench *bench, uint64_t ns)
 {
     struct world *world = bench->world;
@@ -150,7 +150,8 @@ static void step(struct bench *bench, struct dice *dice)
     assert_int_equal(sql_of(bench->world, bench->id)->locks.waiting, waiting);
 }
 
-/* When all who can go on do so, nobody is left waiting: no wake-up and no deadlock was missed. */
+/* Finishes every session that can proceed and asserts that none is left waiting, so no wakeup or
+ * deadlock was missed. */
 static void all_finish(struct bench *bench)
 {
     const struct locks *locks = &sql_of(bench->world, bench->id)->locks;
@@ -188,7 +189,7 @@ static void random_sessions_never_share_and_never_hang(void **state)
     }
 }
 
-/* "db.deadlock": A has row 1 and wants 2; later B has 2 and wants 1. */
+/* "db.deadlock": A holds row 1 and requests row 2, and later B holds row 2 and requests row 1. */
 static void deadlocks_have_the_measured_victims(void **state)
 {
     enum { A = 1, B };
@@ -223,7 +224,7 @@ static void deadlocks_have_the_measured_victims(void **state)
     }
 }
 
-/* A reader stands between two ALTERs, and the first gives up. */
+/* A reader is queued between two ALTERs, and the first ALTER gives up. */
 static void mysql_lets_a_later_alter_go_first(void **state)
 {
     struct bench bench;
@@ -270,7 +271,8 @@ static void screens_see_who_waits_for_whom(void **state)
     plain_close(world);
 }
 
-/* Whatever happens to the process meanwhile, every person goes in the end and leaves no lock. */
+/* Whatever happens to the process, every lock-holding command ends eventually and leaves no
+ * lock. */
 static void people_leave_nothing_behind(void **state)
 {
     static const char *const kinds[] = {"add postgres db on m", "add mysql db on m",

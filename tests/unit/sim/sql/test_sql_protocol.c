@@ -1,7 +1,9 @@
 /*
- * A database at its port, message by message: refusals, transactions after an error, time-outs.
+ * Tests a database's protocol message by message: refused connections, transactions after an error,
+ * and timeouts.
  *
- * The program is a paused store: it hears of no socket, so the test reads and writes in its name.
+ * The client process is a paused Redis, which gets no socket events, so the test can read and write
+ * on its behalf.
  */
 #include "tests/unit/fixtures/plain_world.h"
 
@@ -31,7 +33,7 @@ static int close_world(void **unused)
     return 0;
 }
 
-/* Type 0: none came in that time. */
+/* Returns the next message, or one of type 0 if none arrives within `ms`. */
 static struct message hear(uint32_t socket, uint64_t ms)
 {
     struct message answer = {0};
@@ -179,7 +181,8 @@ static void a_lock_wait_undoes_one_statement_in_innodb(void **unused)
     }
 }
 
-/* Four that share two cores take twice as long, and what is cancelled takes no more of them. */
+/* Four statements that share two cores take twice as long, and a cancelled statement stops using
+ * CPU. */
 static void statements_share_the_cores_until_their_time_is_over(void **unused)
 {
     (void)unused;
@@ -249,7 +252,7 @@ static void a_full_disk_and_a_missing_table_have_their_words(void **unused)
     ANSWERS(a, SQL_SELECT, 0, 0, "42P01 ERROR:  relation \"data\" does not exist");
 }
 
-/* With 3 MB/s a max_wal_size of 32 MB is reached many times. */
+/* At 3 MB/s, a max_wal_size of 32 MB is reached many times. */
 static void checkpoints_bound_the_log(void **unused)
 {
     (void)unused;

@@ -1,10 +1,11 @@
 /*
- * Properties over random worlds of one database: its dialect, its settings and its faults, drawn.
+ * Property tests on one database with a random dialect, settings and faults.
  *
- * A fault takes exactly the commits that were said to be at risk; with safe settings nothing but a
- * lost disk takes any; and at the end the table has each insert that the ledger finds there.
+ * A fault loses exactly the commits that were reported as at risk. With safe settings, only a lost
+ * disk loses any. In the end, the table has every insert that the ledger expects.
  *
- * test_sql_random [COUNT [FIRST]]: so many seeds, from the first on; of one what is done is told.
+ * Usage: test_sql_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single seed, it
+ * prints the commands.
  */
 #define SEEDS 24
 #include "tests/unit/fixtures/random_faults.h"
@@ -64,7 +65,7 @@ static int64_t crash(struct world *world, uint64_t seed)
     return at_risk;
 }
 
-/* Some do not fit the moment, or the dialect. */
+/* Injects a random fault. Some do not apply in the current state or to this dialect. */
 static void break_something(struct world *world)
 {
     static const char *const lines[] = {"stop db",

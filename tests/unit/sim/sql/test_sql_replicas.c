@@ -1,10 +1,13 @@
-/* Standbys and backups of SQL databases, where the measured cases of tests/truth/db do not go. */
+/*
+ * Tests standbys and backups of SQL databases in cases that the measurements in tests/truth/db do
+ * not cover.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"
 
-/* `db` on a with 100 inserts/s; machines b, c and vault are empty. */
+/* Opens `db` on machine a with 100 inserts/s. The machines b, c and vault are empty. */
 static struct world *with(const char *kind_and_name, const char *settings)
 {
     char line[200];
@@ -227,7 +230,7 @@ static void archive_timeout_bounds_the_loss(void **unused)
     plain_say(world, "power-on a");
     after(world, "restore db from=archive until=7s", 3000);
     between(world, "w.acked_lost", 1099, 1101);
-    after(world, "restore db from=archive", 3000); /* that was too far back */
+    after(world, "restore db from=archive", 3000); /* The first restore went too far back. */
     between(world, "w.acked_lost", 299, 301);
     plain_close(world);
 }

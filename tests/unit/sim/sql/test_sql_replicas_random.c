@@ -1,24 +1,24 @@
 /*
- * Properties over random worlds of SQL databases: all dialects, standbys, pools, and faults,
- * promotions, backups and restores, drawn.
+ * Property tests on random SQL worlds with all dialects, standbys, pools, faults, promotions,
+ * backups and restores.
  *
- * At any time the ledger says of each write what the log of its database says.  When all faults are
- * over, a table has as many rows as its writer's books leave, and each standby has all of them.
- * With a synchronous copy the loss of the primary's machine loses nothing.
+ * At all times, the ledger's state of each write agrees with its database's log. Once all faults
+ * are over, a table's row count matches its writer's counters, and each standby has all rows. With
+ * a synchronous replica, losing the primary's machine loses nothing.
  *
- * test_sql_replicas_random [COUNT [FIRST]]: so many seeds, from the first on; of one seed what is
- * done is told.
+ * Usage: test_sql_replicas_random [COUNT [FIRST]] runs COUNT seeds starting at FIRST. With a single
+ * seed, it prints the commands.
  */
 #define SEEDS 6
 #include "tests/unit/fixtures/random_faults.h"
 
 #include "sim/sql/replica_state.h"
 
-#define MANY      6 /* so many meet every dialect, safe and not */
+#define MANY      6 /* This many seeds cover every dialect, both safe and unsafe. */
 #define FAULTS    30
 #define DATABASES 3u
 
-static bool safe; /* commits wait for a copy, and nobody takes data away */
+static bool safe; /* Commits wait for a replica, and no command removes data. */
 static enum sql_dialect dialect;
 
 #define try(world, ...)                                                                            \
@@ -85,7 +85,8 @@ static void point(struct world *world, unsigned to)
     try(world, "set shop calls=d%u", to);
 }
 
-/* A line with @ for a database's number and & for another's; some do not fit the moment. */
+/* Tries a command in which @ stands for one database's number and & for another's. Some do not
+ * apply in the current state. */
 static void try_drawn(struct world *world, const char *line, unsigned one)
 {
     char words[120];
@@ -160,7 +161,8 @@ static uint32_t database(const struct world *world, unsigned i)
     return component_find(world, name);
 }
 
-/* Each write that the database answers for is lost if, and only if, its log has no such row. */
+/* Asserts that each write for which the database is responsible is lost if and only if its log
+ * has no such row. */
 static void ledger_meets_log(struct world *world, uint64_t seed, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
@@ -197,7 +199,8 @@ static void all_start(struct world *world, unsigned from)
     run_more_ms(world, 3000);
     for (unsigned i = from; i < DATABASES; i++) {
         const struct sql *db = sql_of(world, database(world, i));
-        if (db->log.stalled || db->phase == SQL_ENDS) /* for room, for a standby: a minute */
+        /* Waiting for space or a standby takes up to a minute. */
+        if (db->log.stalled || db->phase == SQL_ENDS)
             run_more_ms(world, 61000);
     }
     for (unsigned i = from; i < DATABASES; i++)
@@ -205,7 +208,7 @@ static void all_start(struct world *world, unsigned from)
     run_more_ms(world, 8000);
 }
 
-/* One database takes over, and the others become new copies of it.  Returns its number. */
+/* Promotes one database and rebuilds the others as its replicas. Returns its number. */
 static unsigned mend(struct world *world, unsigned heir)
 {
     if (safe)
@@ -230,7 +233,7 @@ static unsigned mend(struct world *world, unsigned heir)
     try(world, "set rows rate=0/s");
     try(world, "set bank rate=0/s");
     try(world, "set users rate=0/s");
-    run_more_ms(world, 130000); /* TCP sends again what a cut line has held up */
+    run_more_ms(world, 130000); /* Let TCP retransmit what a partition held back. */
     for (unsigned s = 0; s < 600 && replication_lag(world, database(world, heir)).bytes != 0; s++)
         run_more_ms(world, 1000); /* A MySQL replica on a slow disk is still catching up. */
     return heir;
@@ -241,7 +244,7 @@ static int64_t rows_of(struct world *world, uint32_t id, const char *table)
     return (int64_t)sql_table_of(world, id, sql_table(world, table)).rows;
 }
 
-/* Rows that are there a second time: the write was tried again. */
+/* Counts the rows that exist twice because their write was retried. */
 static int64_t rows_again(struct world *world, uint32_t id, const char *table)
 {
     const struct sql *db = sql_of(world, id);
@@ -310,7 +313,8 @@ static void no_commit_is_unaccounted_for(void **unused)
         try(world, "dump d0 to=vault");
         try(world, "base-backup d0");
         for (unsigned i = 0; i < FAULTS; i++) {
-            /* often so soon that the last one is still at work; seldom beyond all time-outs */
+            /* The delay is often so short that the previous fault is still in effect, and rarely
+             * longer than all timeouts. */
             run_more_ms(world, draw(draw(3) == 0 ? 150 : draw(25) == 0 ? 70000 : 3000));
             plain_check(world);
             break_something(world);

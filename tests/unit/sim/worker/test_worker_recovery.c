@@ -90,7 +90,7 @@ static void a_rabbitmq_consumer_resumes(void **unused)
                                    "add client orders on app-1 to=mq op=publish rate=10/s count=5");
 }
 
-/* The broker's new process knows nothing of the JoinGroup, and the consumer sends nothing else. */
+/* The broker's new process has no record of the JoinGroup, and the consumer sends nothing else. */
 static void a_lost_join_times_out(void **unused)
 {
     struct world *world = create_world_with_broker(1, "kafka", "max-poll-interval=40s");

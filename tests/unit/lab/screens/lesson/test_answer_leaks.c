@@ -6,7 +6,7 @@
 
 #include "lab/app/commands/command.h"
 
-/* What is at risk now, as screens, commands and files write it. */
+/* Formats the amount currently at risk in the ways that screens, commands and files write it. */
 static void answer_of(struct lab *lab, char grouped[40], char plain[40])
 {
     struct metric_ref metric;
@@ -77,7 +77,7 @@ static void no_way_gives_the_second_lessons_answer_away(void **state)
         assert_not_given_away(lab, one);
         lab->model.overlay = OVERLAY_NONE;
     }
-    /* The same eyes see it once it is open. */
+    /* The same check finds the answer once it is no longer hidden. */
     char grouped[40], plain[40];
     session_hide(lab->model.session, NULL);
     assert_true(model_command(&lab->model, "print cache.at_risk_power"));
@@ -99,7 +99,7 @@ static void a_shared_run_holds_no_answer(void **state)
     snprintf(line, sizeof line, "share %s", path);
     assert_true(model_command(&lab->model, line));
     close(file);
-    file = open(path, O_RDONLY); /* a new file took the place of the old one */
+    file = open(path, O_RDONLY); /* A new file has replaced the old one. */
     ssize_t bytes = read(file, text, sizeof text - 1);
     assert_true(bytes > 0);
     text[bytes] = 0;

@@ -1,4 +1,4 @@
-/* Chats as call programs copy them, pasted at each field of a meeting. */
+/* Tests pasting chat logs from video call programs into each field of a meeting. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/messenger/paste_preview.h"
@@ -111,7 +111,7 @@ static void a_click_on_the_button_uses_the_guesses(void **state)
     close_lab(lab);
 }
 
-/* Where no field reads a chat, its letters, digits and newlines press nothing. */
+/* Where no field accepts a chat, its letters, digits and newlines must not act as keys. */
 static void assert_presses_nothing(struct lab *lab)
 {
     const struct screen *screen = lab->model.screen;

@@ -1,9 +1,11 @@
-/* The lesson that `outage new lesson` writes is the first one that an author plays: from the first
- * key to the last page nothing is refused and nothing fails. */
+/*
+ * Tests that the lesson created by `outage new lesson`, which is the first that an author plays,
+ * runs from the first key to the last page without any error.
+ */
 #include "tests/unit/fixtures/flow_steps.h"
 #include "lab/app/commands/command.h"
 
-/* No line of the lesson's own files is named as wrong, and nothing of the lesson is refused. */
+/* Asserts that no line of the lesson's files is reported as invalid and no command is rejected. */
 static void assert_no_trouble(struct lab *lab)
 {
     if (strstr(lab->model.message, ".lab:") || strstr(lab->model.message, ".md:"))
@@ -35,7 +37,8 @@ static void the_skeleton_is_played_to_its_end(void **state)
     folder_close(&folder);
 }
 
-/* What the world itself would tell is left out while a guess is open; it goes on all the same. */
+/* While a guess is open, the output of the world's own lines is suppressed, but the run
+ * continues. */
 static void a_worlds_own_lines_do_not_tell_and_do_not_stop(void **state)
 {
     (void)state;
@@ -56,7 +59,8 @@ static void a_worlds_own_lines_do_not_tell_and_do_not_stop(void **state)
     folder_close(&folder);
 }
 
-/* A question may ask how much something grew since the world's mark, though no line of it does. */
+/* A question may ask how much a metric grew since the world's mark, even if no line of the world
+ * uses that form. */
 static void an_answer_counts_from_the_mark(void **state)
 {
     (void)state;

@@ -113,7 +113,8 @@ static void check_at_every_size(struct lab *lab)
     }
 }
 
-/* A row that fails must show a goal that it misses, and every place in its `why` has a value. */
+/* A row that fails must show a goal that it misses, and every placeholder in its `why` must have
+ * a value. */
 static void assert_explained(struct lab *lab)
 {
     const struct fix_table *table = table_of(lab);
@@ -140,7 +141,7 @@ static void assert_frozen_with_no_change(struct lab *lab)
                      trial->now_ns < moment_ns ? trial->now_ns : moment_ns);
 }
 
-/* Leaves out only the replay, which prints the events and has no say in the verdict. */
+/* Omits only the replay, which prints the events and does not affect the verdict. */
 static void check_plain_option(struct lab *lab, uint32_t option)
 {
     FILE *out = stdout;
@@ -172,7 +173,7 @@ static void check_plain(struct lab *lab)
             report(lab, "the replay differs", table->columns[i].metric.path);
 }
 
-/* An `expect` has no say in the verdict, so it is read from the replay. */
+/* An `expect` does not affect the verdict, so it is read from the replay. */
 static void check_expects_of_row(struct lab *lab)
 {
     free(play_plain(lab, "\n"));

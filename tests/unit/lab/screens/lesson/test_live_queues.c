@@ -197,7 +197,7 @@ static void a_picture_without_its_components_draws_the_map(void **state)
     static struct stage stage;
     static const struct {
         const struct picture *picture;
-        unsigned lessons; /* Those whose first system has its components. */
+        unsigned lessons; /* The lessons whose first system has the picture's components. */
     } rows[] = {{&picture_orders, IN(QUEUE)},    {&picture_mails, IN(QUEUE)},
                 {&picture_queue, IN(QUEUE)},     {&picture_readers, 0},
                 {&picture_waits, IN(ALARM)},     {&picture_resolved, IN(ALARM)},

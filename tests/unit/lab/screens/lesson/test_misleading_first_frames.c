@@ -1,5 +1,7 @@
-/* What would mislead at first sight: a hidden number shown as 0, a second case that gives the
- * answer away, and building that looks like a fault. */
+/*
+ * Tests against misleading first frames: a hidden number shown as 0, a second case that reveals the
+ * answer, and an addition that looks like a fault.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/menu_fixture.h"
 

@@ -1,5 +1,7 @@
-/* What a lesson's screens say while the clock stands: each number against the world itself, in
- * which the fault is carried out. */
+/*
+ * Tests the numbers on a paused lesson's screens by comparing each with a copy of the world in
+ * which the fault is actually injected.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/why_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
@@ -9,7 +11,7 @@
 #include "lab/session/snapshot/metric_history.h"
 #include "lab/app/view/picture.h"
 
-#define SLICES 12 /* of work, between two stops */
+#define SLICES 12 /* Slices of work between two pauses. */
 
 static struct lab *watch(uint32_t lesson, uint32_t question)
 {
@@ -29,7 +31,7 @@ static int64_t large_number(struct lab *lab)
     return tally.number;
 }
 
-/* Some work, not up to the end of a frame; then Space stops the clock. */
+/* Does some work without finishing a frame, and then pauses the clock with Space. */
 static void stop_soon(struct lab *lab)
 {
     for (int i = 0; i < SLICES && drive_moving(&lab->model.drive); i++) {
@@ -40,7 +42,7 @@ static void stop_soon(struct lab *lab)
         type(lab, " ");
 }
 
-/* What the fault would take now: it is carried out in a copy of the world. */
+/* Returns the writes that the fault would lose now, by injecting it into a copy of the world. */
 static int64_t taken_by(struct lab *lab, uint32_t variant, const char *const *fault)
 {
     struct error error;
@@ -56,7 +58,7 @@ static int64_t taken_by(struct lab *lab, uint32_t variant, const char *const *fa
     return lost.number;
 }
 
-#define UNDER_WAY 3 /* OKs that come after the fault: nobody has got them yet */
+#define UNDER_WAY 3 /* OKs still in flight, which arrive after the fault. */
 #define BACK      "run until orders.unreachable == 0 max 1min"
 
 static void the_orders_at_risk_are_those_that_the_fault_takes(void **state)
@@ -87,7 +89,8 @@ static void the_count_is_never_zero_while_the_store_loads(void **state)
     close_lab(lab);
 }
 
-/* Stops and jumps leave no sample that is longer than the others: the load is 1,000 a second. */
+/* Pauses and jumps must not produce a sample that is longer than the others. The load is
+ * 1,000/s. */
 static void a_stop_makes_no_peak(void **state)
 {
     (void)state;
@@ -114,7 +117,7 @@ static void a_stop_makes_no_peak(void **state)
     close_lab(lab);
 }
 
-/* Each write waits for an fsync that takes longer than the app does. */
+/* Each write waits for an fsync that takes longer than the app's timeout. */
 static void an_outage_does_not_look_calm(void **state)
 {
     (void)state;
@@ -137,7 +140,7 @@ static void an_outage_does_not_look_calm(void **state)
     close_lab(lab);
 }
 
-/* Each OK waits for its fsync, so the cut takes only writes without one. */
+/* Each OK waits for its fsync, so the power cut loses only unacknowledged writes. */
 static void no_loss_is_told_where_nobody_lost_a_write(void **state)
 {
     (void)state;
@@ -161,7 +164,7 @@ static void no_loss_is_told_where_nobody_lost_a_write(void **state)
     }
 }
 
-/* Of three clusters the goal speaks of the worst. */
+/* With three variants, the goal reports the worst one. */
 static void a_goal_says_what_the_worst_variant_has(void **state)
 {
     (void)state;

@@ -13,7 +13,8 @@
 
 static const int sizes[][2] = {{23, 80}, {PHONE_ROWS, PHONE_COLUMNS}, {40, 120}};
 
-/* Characters without blanks, marks and borders, so a text that is wrapped is found again. */
+/* Appends the text without spaces, style marks and borders, so that wrapped text can still be
+ * found. */
 static void add_signs(char *to, size_t *used, const char *text)
 {
     for (; *text; text++)
