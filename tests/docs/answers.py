@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""answers.py OUTAGE: docs/answers.md and its Korean twin hold the tables that the program prints today.
+"""answers.py OUTAGE: docs/answers.md, docs/reference/all-answers.md and their Korean twins hold the tables that the program prints today.
 
 Everything after a page's marker is generated, and OUTAGE_GOLDEN=update writes it again.
 """
@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = {"en": "docs/answers.md", "ko": "docs/answers.ko.md"}
+SUFFIXES = {"en": ".md", "ko": ".ko.md"}
 MARKER = "<!-- tests/docs/answers.py generates the rest of this page. -->\n"
 EXPERIMENTS = ROOT / "lessons/experiments"
 OTHERS = {"en": "More questions", "ko": "그 밖의 질문"}
@@ -24,33 +24,54 @@ def list_questions(path: Path) -> list[tuple[str, dict[str, str]]]:
             for name, en, ko, included, file in re.findall(QUESTION_LINE, path.read_text())]
 
 
-def list_other_questions(core: list[str], language: str) -> str:
-    rows = (f"- {wording[language]} `outage explore {path.stem} --question {name}`\n"
-            for path in sorted(EXPERIMENTS.glob("*.lab")) if path.stem not in core for name, wording in list_questions(path))
-    return f"\n## {OTHERS[language]}\n\n{''.join(rows)}"
-
-
-def print_tables(outage: str, language: str) -> str:
-    core = [line for line in (EXPERIMENTS / "order").read_text().splitlines() if line and not line.startswith("#")]
+def print_answer(outage: str, language: str, experiment: str, question: str) -> str:
     # A developer's own page address would otherwise end up in the links.
     environment = {key: value for key, value in os.environ.items() if not key.startswith("OUTAGE_")}
-    commands = ([outage, "--lang", language, "explore", name, "--question", question, "--markdown"]
-                for name in core for question, _ in list_questions(EXPERIMENTS / f"{name}.lab"))
-    tables = "".join("\n" + subprocess.check_output(command, encoding="utf-8", env=environment) for command in commands)
-    return tables + list_other_questions(core, language)
+    command = [outage, "--lang", language, "explore", experiment, "--question", question, "--markdown"]
+    return "\n" + subprocess.check_output(command, encoding="utf-8", env=environment)
+
+
+def drop_notes(answer: str) -> str:
+    """The notes are the list that ends an answer."""
+    return re.sub(r"\n(?:- .*\n)+\Z", "", answer)
+
+
+def make_anchor(heading: str) -> str:
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+
+
+def print_pages(outage: str, language: str) -> dict[str, str]:
+    """The short page has the first question of each main experiment, and links to all the others."""
+    core = [line for line in (EXPERIMENTS / "order").read_text().splitlines() if line and not line.startswith("#")]
+    others = sorted(path.stem for path in EXPERIMENTS.glob("*.lab") if path.stem not in core)
+    short, full, links = "", "", ""
+    for name in core + others:
+        for index, (question, wording) in enumerate(list_questions(EXPERIMENTS / f"{name}.lab")):
+            if name not in core:
+                links += f"- {wording[language]} `outage explore {name} --question {question}`\n"
+                continue
+            answer = print_answer(outage, language, name, question)
+            full += answer
+            if index == 0:
+                short += drop_notes(answer)
+            else:
+                links += f"- [{wording[language]}](reference/all-answers{SUFFIXES[language]}#{make_anchor(wording[language])})\n"
+    return {"docs/answers": f"{short}\n## {OTHERS[language]}\n\n{links}", "docs/reference/all-answers": full}
 
 
 def main() -> int:
     is_stale = False
-    for language, name in PAGES.items():
-        old = (ROOT / name).read_text()
-        new = old[:old.index(MARKER)] + MARKER + print_tables(sys.argv[1], language)
-        if os.environ.get("OUTAGE_GOLDEN") == "update":
-            (ROOT / name).write_text(new)
-        elif new != old:
-            is_stale = True
-            print(*difflib.unified_diff(old.splitlines(), new.splitlines(), name, "today", lineterm="", n=0), sep="\n")
-            print(f"{name} is stale. Write it again: OUTAGE_GOLDEN=update tests/docs/answers.py {sys.argv[1]}")
+    for language, suffix in SUFFIXES.items():
+        for stem, text in print_pages(sys.argv[1], language).items():
+            name = stem + suffix
+            old = (ROOT / name).read_text()
+            new = old[:old.index(MARKER)] + MARKER + text
+            if os.environ.get("OUTAGE_GOLDEN") == "update":
+                (ROOT / name).write_text(new)
+            elif new != old:
+                is_stale = True
+                print(*difflib.unified_diff(old.splitlines(), new.splitlines(), name, "today", lineterm="", n=0), sep="\n")
+                print(f"{name} is stale. Write it again: OUTAGE_GOLDEN=update tests/docs/answers.py {sys.argv[1]}")
     return int(is_stale)
 
 
