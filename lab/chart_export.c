@@ -17,7 +17,7 @@ static bool is_hidden(void *user, const char *metric)
 }
 
 /* Draws the status bar and copies its text, so that the chart and the screen always agree. */
-static void status_take_words(struct chart_world *to, struct stage *stage)
+static void chart_copy_status_text(struct chart_world *to, struct stage *stage)
 {
     static const enum status_field fields[CHART_VITALS] = {STATUS_LOST, STATUS_LATENCY,
                                                            STATUS_THROUGHPUT};
@@ -37,26 +37,26 @@ static void status_take_words(struct chart_world *to, struct stage *stage)
     canvas_release(&row);
 }
 
-static void shown_take(struct chart_world *to, struct stage *stage, int rows)
+static void chart_draw_status_and_map(struct chart_world *to, struct stage *stage, int rows)
 {
     const struct map_options options = {.hosts = true};
-    status_take_words(to, stage);
+    chart_copy_status_text(to, stage);
     if (canvas_init(&to->parts, map_height(stage, CHART_WORLD_COLUMNS, rows, &options),
                     CHART_WORLD_COLUMNS))
         map_show(stage, &to->parts, ui_whole(&to->parts), &options);
 }
 
-static void take(struct chart_world *to, struct world *world, enum language language,
-                 const struct session *hides, int rows)
+static void chart_capture_world(struct chart_world *to, struct world *world, enum language language,
+                                const struct session *hides, int rows)
 {
     struct model *model = xcalloc(1, sizeof *model);
     struct stage *stage = xmalloc(sizeof *stage);
     model->language = language;
     keepers_init(model);
     look_take(&model->look, world, is_hidden, &hides);
-    stage_take(stage, model);
+    stage_init(stage, model);
     if (look_has_process(&model->look))
-        shown_take(to, stage, rows);
+        chart_draw_status_and_map(to, stage, rows);
     look_release(&model->look);
     keepers_release(model);
     free(stage);
@@ -65,5 +65,5 @@ static void take(struct chart_world *to, struct world *world, enum language lang
 
 void charts_show_worlds(void)
 {
-    chart_world_take = take;
+    chart_world_take = chart_capture_world;
 }

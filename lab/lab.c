@@ -30,7 +30,8 @@ struct app {
     struct serve *serve; /* ports for apps outside; NULL none */
     uint16_t port;       /* that the first of them is to have */
     struct screen_loop screen;
-    char link[LINK_MOST + 1]; /* the last one of `share`: in the shell it is copied in one piece */
+    char link[LINK_MAX_CHARS +
+              1]; /* the last one of `share`: in the shell it is copied in one piece */
 };
 
 static struct app *app_of(void *screen)
@@ -45,7 +46,7 @@ static void on_hears(void *user, const struct external_app_output *output)
 {
     struct app *app = app_of(user);
     if (app->serve)
-        serve_hears(app->serve, output);
+        serve_handle_output(app->serve, output);
 }
 
 static void on_stop_serving(void *user)
@@ -63,7 +64,7 @@ static void on_served(void *user)
     if (app->serve && !serve_turn(app->serve))
         on_stop_serving(user);
     serving_of(&app->screen.model)->deaf =
-        app->serve ? serve_deaf(app->serve) : (struct serve_deaf){0};
+        app->serve ? serve_half_open(app->serve) : (struct serve_half_open){0};
 }
 
 static void on_news(void *user, const char *words)
@@ -102,7 +103,7 @@ static void serve_follow(struct app *app)
         serve_begin(app);
     if (!app->serve)
         return;
-    serve_stand(app->serve, !app->screen.model.drive.playing);
+    serve_set_paused(app->serve, !app->screen.model.drive.playing);
     on_served(&app->screen);
 }
 
@@ -155,7 +156,7 @@ static void on_ended(void *user)
         on_stop_serving(user);
     app->screen.model.stop_serving = NULL;
     bool unsaved =
-        building_rescue(&app->screen.model); /* before a closed terminal can end the program */
+        building_autosave(&app->screen.model); /* before a closed terminal can end the program */
     screen_loop_close(&app->screen);
     if (app->link[0])
         printf("%s\n", app->link);
@@ -242,7 +243,7 @@ int lab_main(const struct lab_options *options)
 {
     struct lab_options told = *options;
     struct address address;
-    if (!options->file || !address_is(options->file))
+    if (!options->file || !address_is_link(options->file))
         return lab_run(options, NULL);
     address_read(options->file, &address);
     address.embed = address.embed && !options->plain; /* lines have no picture */

@@ -177,7 +177,7 @@ static int lab(int argc, char **argv, struct told told)
     for (int i = 1; i < argc; i++)
         if (argv[i][0] == '-' && argv[i][1])
             return batch_usage(argv[i], "", language);
-    if (argc > 1 && !address_is(argv[1]) && !place_is_known(argv[1]))
+    if (argc > 1 && !address_is_link(argv[1]) && !content_exists(argv[1]))
         return help_report_unknown(argv + 1, language);
     unsigned finding = finding_of(argc, argv);
     int words = finding > 0 ? 3 : 2;

@@ -42,7 +42,7 @@ static bool open_lesson(struct model *model, const char *folder)
 
 static bool is_lesson(const char *folder)
 {
-    char text[PLACE_BYTES + 8];
+    char text[CONTENT_PATH_BYTES + 8];
     snprintf(text, sizeof text, "%s/en.md", folder);
     return file_type_of(text) != FILE_TYPE_MISSING;
 }
@@ -51,14 +51,14 @@ static bool is_lesson(const char *folder)
 static char *open_resolve_word(const char *word, enum shelf *shelf)
 {
     struct address address;
-    if (address_is(word)) {
+    if (address_is_link(word)) {
         address_read(word, &address);
         return address.run || address.embed || address.meets || address.explore[0]
                    ? NULL
-                   : address_place(&address, shelf);
+                   : address_content_path(&address, shelf);
     }
     char *path =
-        place_is_path(word) || strchr(word, '/') ? NULL : content_paths_look_up(word, shelf);
+        content_is_path(word) || strchr(word, '/') ? NULL : content_paths_look_up(word, shelf);
     if (path)
         return path;
     *shelf = SHELVES;
@@ -118,7 +118,7 @@ bool open_word(struct model *model, const char *word)
 {
     enum shelf shelf;
     char *path = open_resolve_word(word, &shelf);
-    if (path && shelf == SHELF_EXPERIMENTS && !address_is(word)) {
+    if (path && shelf == SHELF_EXPERIMENTS && !address_is_link(word)) {
         free(path);
         return explore_open_from_request(model, &(struct explore_request){.name = word});
     }
@@ -131,12 +131,12 @@ bool open_word(struct model *model, const char *word)
 
 /* --- addresses -------------------------------------------------------------------------------- */
 
-static void say_unknown(struct model *model, const char *name)
+static void report_unknown_address(struct model *model, const char *name)
 {
     char near[ADDRESS_NAME_BYTES] = "";
     struct text nearest = TEXT(near), words = TEXT(model->message);
     const char *const arguments[4] = {name, near};
-    places_nearest(name, &nearest);
+    content_paths_append_nearest(name, &nearest);
     text_clear(&words);
     text_add_template(&words,
                       tr(model->language, "No lesson, world or incident has the address #{0}.",
@@ -153,12 +153,12 @@ static bool open_embedded(struct model *model, const struct address *address)
 {
     enum shelf shelf = SHELVES;
     uint32_t at = 0;
-    char *path = address->run ? NULL : address_place(address, &shelf);
+    char *path = address->run ? NULL : address_content_path(address, &shelf);
     bool lesson = path && shelf == SHELF_LESSONS && home_folder(model, path, &at);
     if (address->run)
         linked_run_open(model, address);
     else if (!path)
-        say_unknown(model, address->name);
+        report_unknown_address(model, address->name);
     else if (shelf_has_files(shelf))
         model_open_file(model, path);
     else if (shelf == SHELF_ON_CALL)
@@ -173,7 +173,7 @@ static bool open_embedded(struct model *model, const struct address *address)
     return model->session != NULL;
 }
 
-static void say_version(struct model *model, const struct address *address)
+static void warn_version_mismatch(struct model *model, const struct address *address)
 {
     struct text words = TEXT(model->message);
     if (!address->version[0] || strcmp(address->version, OUTAGE_VERSION) == 0)
@@ -235,7 +235,7 @@ bool open_address(struct model *model, const struct address *address)
             linked_run_follow(model);
         return opened;
     }
-    char *path = address_place(address, &shelf);
+    char *path = address_content_path(address, &shelf);
     if (path && shelf == SHELF_EXPERIMENTS && !address->meets) {
         struct address link = *address;
         text_add(&TEXT(link.explore), address->name);
@@ -244,14 +244,14 @@ bool open_address(struct model *model, const struct address *address)
     }
     bool opened = address->meets           ? invited_open(model, address->lessons)
                   : !path                  ? !address->name[0]
-                  : shelf == SHELF_ON_CALL ? on_call_open_night(model, path, address->seed)
+                  : shelf == SHELF_ON_CALL ? on_call_open_with_seed(model, path, address->seed)
                                            : open_path(model, path);
     if (opened && model->slices)
         location_restore(model, address);
     if (opened)
-        say_version(model, address);
+        warn_version_mismatch(model, address);
     else if (!path && !address->meets)
-        say_unknown(model, address->name);
+        report_unknown_address(model, address->name);
     free(path);
     return opened;
 }
@@ -281,7 +281,7 @@ static const struct list {
              {"summary", "summary", {{"Meeting summary", "모임 요약"}}},
              {0}};
 
-static const struct list *open_list(const struct model *model)
+static const struct list *current_list_screen(const struct model *model)
 {
     const struct list *list = lists;
     while (list->name && strcmp(list->screen, model->screen->name) != 0)
@@ -289,7 +289,7 @@ static const struct list *open_list(const struct model *model)
     return list->name ? list : NULL;
 }
 
-static const struct oncall *open_incident(const struct model *model)
+static const struct oncall *current_incident(const struct model *model)
 {
     return word_listed(model->screen->name, "phone call retro") ? on_call_of(model)->oncall : NULL;
 }
@@ -309,14 +309,14 @@ static bool is_own_lesson(const struct flow *flow)
 
 /* Appends the world's address. A world has one only if looking up its name leads back to its
  * file. */
-static bool world_add(struct text *to, const struct model *model)
+static bool append_world_address(struct text *to, const struct model *model)
 {
     /* Cached, because the lookup reads folders. */
     static char file[LINE_BYTES], word[ADDRESS_NAME_BYTES];
     if (strcmp(file, model->file) != 0) {
         enum shelf shelf;
         memcpy(file, model->file, sizeof file);
-        place_word(file, &TEXT_CLEARED(word));
+        content_short_name(file, &TEXT_CLEARED(word));
         char *path = content_paths_look_up(word, &shelf);
         if (!path || shelf != SHELF_WORLDS || strcmp(path, file) != 0)
             word[0] = 0;
@@ -338,11 +338,11 @@ static void append_tour_stop(struct text *to, const struct model *model)
 bool location_address_add(struct text *to, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    const struct oncall *oncall = open_incident(model);
+    const struct oncall *oncall = current_incident(model);
     if (oncall) {
         text_printf(to, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
-    } else if (open_list(model)) {
-        text_printf(to, "#list=%s", open_list(model)->name);
+    } else if (current_list_screen(model)) {
+        text_printf(to, "#list=%s", current_list_screen(model)->name);
     } else if (meeting_is_on(model) || model->screen == &discussion_screen) {
         text_add(to, "#list=meeting&step=" RESUME_STEP);
     } else if (!flow->lesson && explore_is_shown(model)) {
@@ -357,7 +357,7 @@ bool location_address_add(struct text *to, const struct model *model)
         append_tour_stop(to, model);
     } else if (model->screen != model->screens[0]) {
         return invited_address_add(to, model) ||
-               (model->session && !flow->lesson && world_add(to, model));
+               (model->session && !flow->lesson && append_world_address(to, model));
     }
     return true;
 }
@@ -386,11 +386,11 @@ bool location_append_place(struct text *to, const struct model *model)
 void location_title_add(struct text *to, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    if (open_incident(model))
+    if (current_incident(model))
         text_printf(to, "%s %.2s", tr(model->language, "On call", "온콜"),
-                    oncall_incident(open_incident(model))->id);
-    else if (open_list(model))
-        text_add(to, model_say(model, &open_list(model)->title));
+                    oncall_incident(current_incident(model))->id);
+    else if (current_list_screen(model))
+        text_add(to, model_say(model, &current_list_screen(model)->title));
     else if (flow->lesson)
         text_printf(to, "%s · %s", flow_text(model)->title,
                     model_say(model, &steps[shown_step(flow)].title));
@@ -485,7 +485,7 @@ static bool leave_screen(struct model *model)
     /* Esc saves what a group has typed. Two presses are needed when a note is open over a field. */
     for (int i = 0; i < 2 && model->asking && flow_of(model)->group; i++)
         actions_press(model, &(struct key){.code = KEY_CODE_ESCAPE});
-    building_rescue(model);
+    building_autosave(model);
     keys_home(model);
     return model->screen == model->screens[0];
 }

@@ -22,7 +22,7 @@
 
 #define BLOCK_MIN_COLUMNS 30 /* A block of At work is wider than any key on the key line. */
 
-static bool is_well(const struct canvas *canvas, int row, int column)
+static bool is_field_background(const struct canvas *canvas, int row, int column)
 {
     return column >= 0 && column < canvas->columns &&
            canvas->cells[row * canvas->columns + column].background == STYLE_SURFACE;
@@ -66,9 +66,9 @@ static void write_field(struct json *json, struct model *model, const struct can
         json_null(json, "field");
         return;
     }
-    while (is_well(canvas, row, first - 1))
+    while (is_field_background(canvas, row, first - 1))
         first--;
-    while (is_well(canvas, row, end))
+    while (is_field_background(canvas, row, end))
         end++;
     if (first == end) {
         first -= canvas_width(field->text) - canvas_width(field->text + field->cursor);

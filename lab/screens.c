@@ -18,7 +18,7 @@ const struct screen *const screens[] = {
     /* On call. */
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
     /* Analyses. */
-    &project_screen, &spof_screen_screen, &limit_screen,
+    &project_screen, &spof_report_screen, &limit_screen,
     /* Experiments. */
     &experiment_screen,
     /* Lessons. */

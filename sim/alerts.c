@@ -10,7 +10,7 @@
 
 /* Copies the command and turns its expression into a key=value pair: alert NAME expr=EXPR
  * for=... Returns false if the result does not fit. */
-static bool with_pair(const struct command *command, struct command *pairs)
+static bool copy_with_expr_pair(const struct command *command, struct command *pairs)
 {
     memset(pairs, 0, sizeof *pairs);
     pairs->line = command->line;
@@ -42,7 +42,7 @@ bool act_alert(struct world *world, const struct command *command, struct text *
         if (strchr(word, '=') == NULL || word[0] == '=')
             return error_set(error, ERROR_EXTRA_WORD, i, word, usage);
     }
-    if (!with_pair(command, &pairs))
+    if (!copy_with_expr_pair(command, &pairs))
         return need_room(world, error);
     if (build(world, KIND_ALERT, 0, &pairs, 1, 2, error) != 0)
         return true;

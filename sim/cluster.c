@@ -9,8 +9,8 @@ static const char usage[] = "cluster create A,B,C [replicas=D,E,F]";
 
 /* Appends the Redis servers in a list of names to `stores`. Returns false and sets the error if
  * a name is invalid or there are too many. */
-static bool stores_read(struct world *world, const char *names, uint16_t word, uint32_t *stores,
-                        unsigned *count, struct error *error)
+static bool parse_cluster_nodes(struct world *world, const char *names, uint16_t word,
+                                uint32_t *stores, unsigned *count, struct error *error)
 {
     char name[NAME_BYTES];
     while (text_list_next(&names, name, sizeof name)) {
@@ -20,7 +20,7 @@ static bool stores_read(struct world *world, const char *names, uint16_t word, u
         if (component_at(world, id)->kind != KIND_STORE)
             return error_set(error, ERROR_CLUSTER_STORES, word, name,
                              component_kind(world, id)->name);
-        if (*count == CLUSTER_NODES_MOST)
+        if (*count == REDIS_CLUSTER_NODES_MAX)
             return error_set(error, ERROR_EXTRA_WORD, word, name, usage);
         stores[(*count)++] = id;
     }
@@ -31,20 +31,20 @@ bool act_cluster(struct world *world, const struct command *command, struct text
                  struct error *error)
 {
     static const char prefix[] = "replicas=";
-    uint32_t nodes[CLUSTER_NODES_MOST];
+    uint32_t nodes[REDIS_CLUSTER_NODES_MAX];
     struct cluster_plan plan = {.nodes = nodes};
     (void)answer;
     if (!need_count(command, 3, 4, usage, error))
         return false;
     if (strcmp(command_word(command, 1), "create") != 0)
         return error_set(error, ERROR_EXTRA_WORD, 1, command_word(command, 1), usage);
-    const char *copies = command->count > 3 ? command_word(command, 3) : "";
-    if (copies[0] != 0 && strncmp(copies, prefix, sizeof prefix - 1) != 0)
-        return error_set(error, ERROR_EXTRA_WORD, 3, copies, usage);
-    copies += copies[0] != 0 ? sizeof prefix - 1 : 0;
-    if (!stores_read(world, command_word(command, 2), 2, nodes, &plan.count, error))
+    const char *replica_names = command->count > 3 ? command_word(command, 3) : "";
+    if (replica_names[0] != 0 && strncmp(replica_names, prefix, sizeof prefix - 1) != 0)
+        return error_set(error, ERROR_EXTRA_WORD, 3, replica_names, usage);
+    replica_names += replica_names[0] != 0 ? sizeof prefix - 1 : 0;
+    if (!parse_cluster_nodes(world, command_word(command, 2), 2, nodes, &plan.count, error))
         return false;
     plan.master_count = plan.count;
-    return stores_read(world, copies, 3, nodes, &plan.count, error) &&
+    return parse_cluster_nodes(world, replica_names, 3, nodes, &plan.count, error) &&
            cluster_create(world, &plan, error);
 }

@@ -11,9 +11,9 @@
     {                                                                                              \
         name, UNIT_SECONDS, 0, 3600 * SECOND_NS, NULL, NULL, true, NULL, NULL                      \
     }
-#define COUNT(name, least)                                                                         \
+#define COUNT(name, minimum)                                                                       \
     {                                                                                              \
-        name, UNIT_COUNT, least, REPLICAS_MOST, NULL, NULL, true, NULL, NULL                       \
+        name, UNIT_COUNT, minimum, REPLICAS_MOST, NULL, NULL, true, NULL, NULL                     \
     }
 
 /* In the order of enum fleet_setting. */
@@ -48,7 +48,7 @@ static struct fleet *need_fleet(struct world *world, const struct command *comma
 
 /* Returns the rollout setting that a key=value argument names, or FLEET_SETTINGS if it names
  * none. */
-static unsigned setting_of(const char *words)
+static unsigned find_rollout_setting(const char *words)
 {
     char key[64];
     unsigned row = 0;
@@ -58,21 +58,21 @@ static unsigned setting_of(const char *words)
     return strchr(words, '=') != NULL ? row : FLEET_SETTINGS;
 }
 
-static bool setting_read(struct world *world, const struct command *command, unsigned word,
-                         uint64_t *values, struct error *error)
+static bool parse_rollout_setting(struct world *world, const struct command *command, unsigned word,
+                                  uint64_t *values, struct error *error)
 {
     const char *words = command_word(command, word), *value = strchr(words, '=') + 1;
-    unsigned row = setting_of(words);
+    unsigned row = find_rollout_setting(words);
     size_t bytes = strlen(value);
-    bool share = row <= FLEET_UNAVAILABLE && bytes > 1 && value[bytes - 1] == '%';
+    bool is_percent = row <= FLEET_UNAVAILABLE && bytes > 1 && value[bytes - 1] == '%';
     char number[64];
-    text_add_bytes(&TEXT(number), value, bytes - share);
+    text_add_bytes(&TEXT(number), value, bytes - is_percent);
     if (!parameter_parse(world, &settings[row], number, &values[row], error)) {
         error->word = (uint16_t)word;
         error->byte = (uint16_t)(value - words);
         return false;
     }
-    values[row] |= share && values[row] != 0 ? SURGE_PERCENT : 0;
+    values[row] |= is_percent && values[row] != 0 ? SURGE_PERCENT : 0;
     return true;
 }
 
@@ -93,17 +93,17 @@ static bool version_check(struct world *world, uint32_t id, ref base, const stru
 }
 
 /* Parses the arguments of `deploy`. Rollout settings that are omitted are set to NOT_GIVEN. */
-static bool deploy_read(struct world *world, const struct command *command,
-                        const struct fleet *fleet, uint64_t *given, struct pairs *pairs,
-                        struct error *error)
+static bool parse_deploy_arguments(struct world *world, const struct command *command,
+                                   const struct fleet *fleet, uint64_t *given, struct pairs *pairs,
+                                   struct error *error)
 {
     bool none[2];
     for (unsigned i = 0; i < FLEET_SETTINGS; i++)
         given[i] = NOT_GIVEN;
     for (unsigned word = 2; word < command->count; word++) {
         const char *words = command_word(command, word);
-        if (setting_of(words) < FLEET_SETTINGS
-                ? !setting_read(world, command, word, given, error)
+        if (find_rollout_setting(words) < FLEET_SETTINGS
+                ? !parse_rollout_setting(world, command, word, given, error)
                 : !pair_read(world, catalog[KIND_SERVER], command, word, words, pairs, error))
             return false;
     }
@@ -118,7 +118,7 @@ static void roll_out(struct world *world, struct fleet *fleet)
 {
     fleet->rolls = 1;
     trace(world, fleet->first, TRACE_ROLLS_OUT, fleet->now.number, 0);
-    fleet_settle(world, fleet);
+    fleet_reconcile(world, fleet);
 }
 
 bool act_deploy(struct world *world, const struct command *command, struct text *answer,
@@ -132,7 +132,7 @@ bool act_deploy(struct world *world, const struct command *command, struct text 
     if (!need_count(command, 2, COMMAND_WORDS, "deploy SERVER [key=value ...]", error))
         return false;
     struct fleet *fleet = need_fleet(world, command, &id, error);
-    if (id == 0 || !deploy_read(world, command, fleet, given, &pairs, error) ||
+    if (id == 0 || !parse_deploy_arguments(world, command, fleet, given, &pairs, error) ||
         !version_check(world, id, fleet ? fleet->now.values : component_at(world, id)->file,
                        command, &pairs, error)) {
         pairs_give(world, kind, &pairs);

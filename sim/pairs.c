@@ -174,7 +174,7 @@ static bool value_read(struct world *world, const struct kind *kind, unsigned ro
 {
     static const char counted[] = "on-failure:"; /* Docker's way to give two of our values */
     if (row == restart_first_row(kind) && strncmp(words, counted, sizeof counted - 1) == 0) {
-        unsigned most = row + RESTART_MOST;
+        unsigned most = row + RESTART_MAX_RETRIES;
         pairs->given[most] =
             parameter_parse(world, &kind->parameters[most], words + sizeof counted - 1,
                             &pairs->values[most], error);

@@ -39,8 +39,8 @@ struct reachability world_reach(const struct world *world, uint32_t id)
     return (struct reachability){REACHABILITY_ANSWERS, 0};
 }
 
-void reachability_add(struct text *text, const struct world *world, uint32_t id,
-                      enum reachability_end end)
+void reachability_append_error(struct text *text, const struct world *world, uint32_t id,
+                               enum reachability_end end)
 {
     static const char *const reasons[] = {[REACHABILITY_NO_ROUTE] = "No route to host",
                                           [REACHABILITY_TIMED_OUT] = "Connection timed out",

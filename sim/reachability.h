@@ -30,7 +30,7 @@ struct reachability world_reach(const struct world *world, uint32_t id);
 /* Appends the error as the real client prints it. For example, redis-cli prints "Could not
  * connect to Redis at redis-1:6379: No route to host". Appends nothing for REACHABILITY_ANSWERS
  * and REACHABILITY_SILENT. */
-void reachability_add(struct text *text, const struct world *world, uint32_t id,
-                      enum reachability_end end);
+void reachability_append_error(struct text *text, const struct world *world, uint32_t id,
+                               enum reachability_end end);
 
 #endif

@@ -67,7 +67,7 @@ static const struct row {
 struct list {
     const struct world *world;
     uint32_t id;
-    struct wall_sight *at;
+    struct resource_usage *at;
     unsigned count;
 };
 
@@ -78,23 +78,23 @@ static bool has_metric(const struct list *list, const char *name, struct value *
     return row >= 0 && metric_read((struct world *)list->world, list->id, (unsigned)row, value);
 }
 
-static uint64_t number_of(const struct list *list, const char *metric)
+static uint64_t read_metric_or_zero(const struct list *list, const char *metric)
 {
     struct value value;
     return has_metric(list, metric, &value) ? (uint64_t)value.number : 0;
 }
 
-static struct wall_sight *add(struct list *list, struct wall_sight sight)
+static struct resource_usage *append_resource_usage(struct list *list, struct resource_usage usage)
 {
-    struct wall_sight *to =
-        &list->at[list->count < WALL_SIGHTS_MOST ? list->count++ : list->count - 1];
-    *to = sight;
-    to->of = sight.of ? sight.of : "";
-    to->full = sight.used >= (sight.unit == UNIT_PERCENT ? CORE_FULL : sight.limit);
+    struct resource_usage *to =
+        &list->at[list->count < RESOURCE_USAGES_MAX ? list->count++ : list->count - 1];
+    *to = usage;
+    to->of = usage.of ? usage.of : "";
+    to->full = usage.used >= (usage.unit == UNIT_PERCENT ? CORE_FULL : usage.limit);
     return to;
 }
 
-static void table_take(struct list *list)
+static void collect_metric_limits(struct list *list)
 {
     unsigned kind = component_at(list->world, list->id)->kind;
     for (const struct row *row = rows; row < rows + sizeof rows / sizeof *rows; row++) {
@@ -109,39 +109,40 @@ static void table_take(struct list *list)
                            parameter_by_name(list->world, list->id, "concurrency") != 0;
         if (limit == 0 || is_replaced) /* A limit of 0 means that none is set. */
             continue;
-        struct wall_sight *sight =
-            add(list, (struct wall_sight){.words = row->words,
+        struct resource_usage *usage = append_resource_usage(
+            list, (struct resource_usage){.words = row->words,
                                           .setting = row->setting,
                                           .used = (uint64_t)used.number,
                                           .limit = limit,
                                           .unit = used.unit,
-                                          .waiting = number_of(list, row->waiting),
-                                          .refused = number_of(list, row->refused)});
+                                          .waiting = read_metric_or_zero(list, row->waiting),
+                                          .refused = read_metric_or_zero(list, row->refused)});
         if (row->waiting)
-            sight->full = sight->full && sight->waiting != 0;
+            usage->full = usage->full && usage->waiting != 0;
         else if (sql_is_database(kind))
-            sight->full = sight->used + parameter_by_name(list->world, list->id,
+            usage->full = usage->used + parameter_by_name(list->world, list->id,
                                                           "superuser_reserved_connections") >=
                           limit;
     }
 }
 
-static void locks_take(struct list *list)
+static void collect_database_locks(struct list *list)
 {
     static const char *const words[] = {"active sessions and lock waits",
                                         "실행 중인 세션과 락 대기"};
-    add(list, (struct wall_sight){.words = words,
-                                  .setting = WALL_LOCKS,
-                                  .used = number_of(list, "active"),
-                                  .limit = NONE,
-                                  .waiting = number_of(list, "waiting"),
-                                  .refused = number_of(list, "lock_timeouts")})
-        ->full = number_of(list, "waiting") > 1;
+    append_resource_usage(
+        list, (struct resource_usage){.words = words,
+                                      .setting = WALL_LOCKS,
+                                      .used = read_metric_or_zero(list, "active"),
+                                      .limit = NONE,
+                                      .waiting = read_metric_or_zero(list, "waiting"),
+                                      .refused = read_metric_or_zero(list, "lock_timeouts")})
+        ->full = read_metric_or_zero(list, "waiting") > 1;
 }
 
 /* A lock is saturated when most runs wait for it.  Those that wait for a connection do not count,
  * because the lock's waiters may be holding the whole pool. */
-static void route_locks_take(struct list *list)
+static void collect_route_locks(struct list *list)
 {
     static const char *const words[] = {"runs in progress and lock waits",
                                         "진행 중인 실행과 락 대기"};
@@ -153,64 +154,67 @@ static void route_locks_take(struct list *list)
         active += lines[i].requests - lines[i].waiting[RUN_WAIT_POOL];
     }
     if (waiting != 0)
-        add(list, (struct wall_sight){.words = words,
-                                      .setting = WALL_ROUTE_LOCK,
-                                      .used = route->running,
-                                      .limit = NONE,
-                                      .waiting = waiting})
+        append_resource_usage(list, (struct resource_usage){.words = words,
+                                                            .setting = WALL_ROUTE_LOCK,
+                                                            .used = route->running,
+                                                            .limit = NONE,
+                                                            .waiting = waiting})
             ->full = waiting > 3 && 2 * waiting > active;
 }
 
-static void core_take(struct list *list)
+static void collect_redis_core(struct list *list)
 {
     static const char *const words[] = {"Redis's single thread", "Redis 싱글 스레드"};
     struct value used;
     if (has_metric(list, "cpu", &used))
-        add(list, (struct wall_sight){.words = words,
-                                      .setting = WALL_ONE_CORE,
-                                      .used = (uint64_t)used.number,
-                                      .limit = ALL,
-                                      .unit = UNIT_PERCENT})
+        append_resource_usage(list, (struct resource_usage){.words = words,
+                                                            .setting = WALL_ONE_CORE,
+                                                            .used = (uint64_t)used.number,
+                                                            .limit = ALL,
+                                                            .unit = UNIT_PERCENT})
             ->full = store_core_is_full(list->world, list->id);
 }
 
-static void ports_take(struct list *list)
+static void collect_ephemeral_ports(struct list *list)
 {
     static const char *const words[] = {"ephemeral ports (ip_local_port_range)",
                                         "임시 포트(ip_local_port_range)"};
     uint32_t machine = component_at(list->world, list->id)->machine;
     uint32_t all = tcp_ports_all(list->world, machine);
-    add(list, (struct wall_sight){.words = words,
-                                  .setting = "ip_local_port_range",
-                                  .used = all - tcp_ports_free(list->world, machine),
-                                  .limit = all});
+    append_resource_usage(
+        list, (struct resource_usage){.words = words,
+                                      .setting = "ip_local_port_range",
+                                      .used = all - tcp_ports_free(list->world, machine),
+                                      .limit = all});
 }
 
-static void workers_take(struct list *list)
+static void collect_worker_connections(struct list *list)
 {
     static const char *const words[] = {"connection limit (worker_connections)",
                                         "커넥션 한도(worker_connections)"};
     struct balancer_workers workers = balancer_workers_of(list->world, list->id);
     if (workers.limit != 0)
-        add(list, (struct wall_sight){.words = words,
-                                      .setting = "worker_connections",
-                                      .used = workers.used,
-                                      .limit = workers.limit,
-                                      .refused = number_of(list, "dropped")})
+        append_resource_usage(
+            list, (struct resource_usage){.words = words,
+                                          .setting = "worker_connections",
+                                          .used = workers.used,
+                                          .limit = workers.limit,
+                                          .refused = read_metric_or_zero(list, "dropped")})
             ->full = workers.scarce;
 }
 
-static void accept_queue_take(struct list *list)
+static void collect_accept_queue(struct list *list)
 {
     static const char *const words[] = {"accept queue", "accept 큐"};
     if (tcp_listening(list->world, list->id)) /* The queue holds backlog + 1 connections. */
-        add(list, (struct wall_sight){.words = words,
-                                      .setting = "acceptCount",
-                                      .used = tcp_accept_queue(list->world, list->id),
-                                      .limit = tcp_backlog(list->world, list->id) + 1ull});
+        append_resource_usage(
+            list, (struct resource_usage){.words = words,
+                                          .setting = "acceptCount",
+                                          .used = tcp_accept_queue(list->world, list->id),
+                                          .limit = tcp_backlog(list->world, list->id) + 1ull});
 }
 
-static void server_take(struct list *list)
+static void collect_server_limits(struct list *list)
 {
     static const char *const settings[WALLS] = {[WALL_CONNECTIONS] = "maxConnections",
                                                 [WALL_FILES] = "nofile",
@@ -221,106 +225,107 @@ static void server_take(struct list *list)
     server_walls_of(list->world, list->id, &walls);
     for (unsigned i = 0; i < WALLS; i++)
         if (settings[i])
-            add(list, (struct wall_sight){.setting = i == WALL_THREADS ? walls.threads_setting
-                                                                       : settings[i],
-                                          .used = walls.of[i].used,
-                                          .limit = walls.of[i].limit,
-                                          .unit = walls.of[i].unit})
+            append_resource_usage(
+                list, (struct resource_usage){.setting = i == WALL_THREADS ? walls.threads_setting
+                                                                           : settings[i],
+                                              .used = walls.of[i].used,
+                                              .limit = walls.of[i].limit,
+                                              .unit = walls.of[i].unit})
                 ->full = walls.of[i].full;
 }
 
-static void calls_take(struct list *list)
+static void collect_outbound_pools(struct list *list)
 {
     static const char *const words[] = {"connection pool (calls_connections)",
                                         "커넥션 풀(calls_connections)"};
-    static const char *const places[POOL_CALLS] = {"bus", "sessions", "cache"};
+    static const char *const pool_names[POOL_CALLS] = {"bus", "sessions", "cache"};
     for (uint32_t i = 0; i < calls_of(list->world, list->id)->targets.count; i++) {
         const struct call_target *call =
             call_target_at(list->world, list->id, i < POOLS ? server_target_index(i) : i + 1);
         if (call->settings.sql || call->settings.connections == UINT32_MAX ||
             (call->connection_count == 0 && call->queued == 0))
             continue;
-        const char *of = i < POOL_CALLS ? places[i] : call->settings.name;
-        struct wall_sight *sight =
-            add(list, (struct wall_sight){.words = words,
-                                          .setting = "calls_connections",
-                                          .of = of,
-                                          .used = call->busy.in_use,
-                                          .limit = call->settings.connections,
-                                          .waiting = call->queued});
-        sight->full = sight->full && sight->waiting != 0;
+        const char *of = i < POOL_CALLS ? pool_names[i] : call->settings.name;
+        struct resource_usage *usage =
+            append_resource_usage(list, (struct resource_usage){.words = words,
+                                                                .setting = "calls_connections",
+                                                                .of = of,
+                                                                .used = call->busy.in_use,
+                                                                .limit = call->settings.connections,
+                                                                .waiting = call->queued});
+        usage->full = usage->full && usage->waiting != 0;
     }
 }
 
-static void pools_take(struct list *list)
+static void collect_database_pools(struct list *list)
 {
     static const char *const words[] = {"connection pool (maximumPoolSize)",
                                         "커넥션 풀(maximumPoolSize)"};
-    struct pool_sight pool;
-    for (uint32_t i = 0; pool_sight(list->world, list->id, i, &pool); i++) {
+    struct pool_status pool;
+    for (uint32_t i = 0; pool_status(list->world, list->id, i, &pool); i++) {
         if (pool.database == 0)
             continue;
-        struct wall_sight *sight =
-            add(list, (struct wall_sight){.words = words,
+        struct resource_usage *usage = append_resource_usage(
+            list, (struct resource_usage){.words = words,
                                           .setting = "maximumPoolSize",
                                           .of = component_at(list->world, pool.database)->name,
                                           .used = pool.active,
                                           .limit = pool.size != 0 ? pool.size : NONE,
                                           .waiting = pool.waiting});
-        sight->full = sight->full && sight->waiting != 0;
+        usage->full = usage->full && usage->waiting != 0;
     }
 }
 
-unsigned walls_of_part(const struct world *world, uint32_t id,
-                       struct wall_sight sights[WALL_SIGHTS_MOST])
+unsigned component_resource_usage(const struct world *world, uint32_t id,
+                                  struct resource_usage usages[RESOURCE_USAGES_MAX])
 {
-    struct list list = {world, id, sights, 0};
+    struct list list = {world, id, usages, 0};
     unsigned kind = component_at(world, id)->kind;
     if (kind == KIND_ROUTE)
-        route_locks_take(&list);
+        collect_route_locks(&list);
     if (kind == KIND_ROUTE || !component_at(world, id)->up)
         return list.count;
     if (kind == KIND_STORE)
-        core_take(&list);
-    table_take(&list);
+        collect_redis_core(&list);
+    collect_metric_limits(&list);
     if (sql_is_database(kind))
-        locks_take(&list);
+        collect_database_locks(&list);
     if (kind == KIND_BALANCER)
-        workers_take(&list);
+        collect_worker_connections(&list);
     if (kind == KIND_BALANCER || kind == KIND_CLIENT)
-        ports_take(&list);
+        collect_ephemeral_ports(&list);
     if (kind == KIND_SERVER) {
-        server_take(&list);
-        calls_take(&list);
+        collect_server_limits(&list);
+        collect_outbound_pools(&list);
     }
-    if (pools_are_in(world, id))
-        pools_take(&list);
-    accept_queue_take(&list);
+    if (pools_exist_in(world, id))
+        collect_database_pools(&list);
+    collect_accept_queue(&list);
     return list.count;
 }
 
 /* --- The report table ------------------------------------------------------------------------- */
 
-static void append_limit(struct text_table *table, const struct wall_sight *sight)
+static void append_limit(struct text_table *table, const struct resource_usage *usage)
 {
     enum language language = table->language;
-    server_walls_append_value(table, sight->used, sight->unit);
-    server_walls_append_value(table, sight->limit, sight->unit);
-    text_add(text_table_cell(table), sight->full ? tr(language, "saturated", "포화") : "");
+    server_walls_append_value(table, usage->used, usage->unit);
+    server_walls_append_value(table, usage->limit, usage->unit);
+    text_add(text_table_cell(table), usage->full ? tr(language, "saturated", "포화") : "");
     struct text *cell = text_table_cell(table);
-    text_printf(cell, "%s%s%s", sight->of, sight->of[0] ? ": " : "", sight->words[language]);
-    if (sight->waiting != 0)
-        text_printf(cell, tr(language, "; waiting: %s", ", 대기 %s"), GROUPED(sight->waiting));
-    if (sight->refused != 0)
+    text_printf(cell, "%s%s%s", usage->of, usage->of[0] ? ": " : "", usage->words[language]);
+    if (usage->waiting != 0)
+        text_printf(cell, tr(language, "; waiting: %s", ", 대기 %s"), GROUPED(usage->waiting));
+    if (usage->refused != 0)
         text_printf(cell, tr(language, "; failed so far: %s", ", 누적 실패 %s"),
-                    GROUPED(sight->refused));
+                    GROUPED(usage->refused));
     text_table_end_row(table);
 }
 
 static void append_component(struct text_table *table, const struct world *world, uint32_t id)
 {
-    struct wall_sight sights[WALL_SIGHTS_MOST];
-    unsigned count = walls_of_part(world, id, sights);
+    struct resource_usage usages[RESOURCE_USAGES_MAX];
+    unsigned count = component_resource_usage(world, id, usages);
     if (component_at(world, id)->kind == KIND_SERVER)
         server_walls_add(world, id, table);
     else if (count != 0)
@@ -330,11 +335,12 @@ static void append_component(struct text_table *table, const struct world *world
     if (count != 0)
         text_table_heading(table, tr(table->language, "used\tlimit", "사용\t한도"));
     for (unsigned i = 0; i < count; i++)
-        if (sights[i].words)
-            append_limit(table, &sights[i]);
+        if (usages[i].words)
+            append_limit(table, &usages[i]);
 }
 
-static void walls_add(const struct world *world, struct text *text, enum language language)
+static void append_saturation_report(const struct world *world, struct text *text,
+                                     enum language language)
 {
     static const enum role order[] = {ROLE_SERVICE, ROLE_RULES, ROLE_USER, ROLE_GROUND};
     struct text_table table = text_table_begin(text, language);
@@ -351,35 +357,35 @@ static void walls_add(const struct world *world, struct text *text, enum languag
     text_table_end(&table);
 }
 
-static const char *const given_away[] = {"connections",
-                                         "accepted",
-                                         "threads_busy",
-                                         "queued",
-                                         "heap_live",
-                                         "heap_used",
-                                         "gc_count",
-                                         "cpu",
-                                         "ram_used",
-                                         "disk_busy",
-                                         "connected_clients",
-                                         "used_memory",
-                                         "pool_active",
-                                         "pool_pending",
-                                         "busy",
-                                         "lag",
-                                         "waiting",
-                                         "active",
-                                         "sv_active",
-                                         "cl_waiting",
-                                         "ready",
-                                         "free_ports",
-                                         "dropped",
-                                         "rejected_connections",
-                                         NULL};
+static const char *const revealed_metrics[] = {"connections",
+                                               "accepted",
+                                               "threads_busy",
+                                               "queued",
+                                               "heap_live",
+                                               "heap_used",
+                                               "gc_count",
+                                               "cpu",
+                                               "ram_used",
+                                               "disk_busy",
+                                               "connected_clients",
+                                               "used_memory",
+                                               "pool_active",
+                                               "pool_pending",
+                                               "busy",
+                                               "lag",
+                                               "waiting",
+                                               "active",
+                                               "sv_active",
+                                               "cl_waiting",
+                                               "ready",
+                                               "free_ports",
+                                               "dropped",
+                                               "rejected_connections",
+                                               NULL};
 
 const struct kind_report walls_report = {"walls",
                                          "resource usage and limits of each component and host",
                                          "구성 요소와 호스트별 리소스 사용량과 한도",
-                                         walls_add,
-                                         given_away,
+                                         append_saturation_report,
+                                         revealed_metrics,
                                          NULL};

@@ -8,7 +8,7 @@
 #include "sim/engine/world.h"
 
 /* The usage of one limited resource of a component. */
-struct wall_sight {
+struct resource_usage {
     const char *const *words; /* the resource's label in each language */
     /* the parameter that raises the limit, or one of the WALL_* strings below */
     const char *setting;
@@ -25,12 +25,12 @@ struct wall_sight {
 #define WALL_ROUTE_LOCK "route locks"
 #define WALL_DISK       "disk"
 
-#define WALL_SIGHTS_MOST 64
+#define RESOURCE_USAGES_MAX 64
 
 /* Fills in the resources of a component or machine and returns their number. Entries that come
  * from a server's own table (server_walls_of) have no label. */
-unsigned walls_of_part(const struct world *world, uint32_t id,
-                       struct wall_sight sights[WALL_SIGHTS_MOST]);
+unsigned component_resource_usage(const struct world *world, uint32_t id,
+                                  struct resource_usage usages[RESOURCE_USAGES_MAX]);
 
 extern const struct kind_report walls_report;
 

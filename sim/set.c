@@ -188,7 +188,7 @@ bool act_tell(struct world *world, const struct command *command, struct text *a
     command_tail(&words, command, 2);
     if (tell(world, id, &words, answer, error)) {
         if (text_same_key(command_word(&words, 0), "stop") && words.count == 1)
-            restart_by_hand(world, id);
+            restart_note_manual_stop(world, id);
         return true;
     }
     error->word = (uint16_t)(error->word + 2);

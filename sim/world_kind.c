@@ -51,7 +51,7 @@ static bool read_failed(struct world *world, uint32_t id, struct value *value)
 static bool read_dark(struct world *world, uint32_t id, struct value *value)
 {
     (void)id;
-    return metric_result(value, outage_seconds_ns(world, outage_seconds_of_all(world)));
+    return metric_result(value, outage_seconds_ns(world, outage_seconds_total(world)));
 }
 
 static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)

@@ -106,7 +106,7 @@ static void visit_option_values(struct world_choice *choice, int argc, char **ar
 void earlier_world_substitute(int argc, char **argv, int file, const struct option *options,
                               enum language language)
 {
-    static char earlier_name[PLACE_BYTES];
+    static char earlier_name[CONTENT_PATH_BYTES];
     text_printf(&TEXT_CLEARED(earlier_name), "%s@" EARLIER_VERSION, argv[file]);
     struct world_choice choice = {0};
     choice.earlier = read_world_quietly(content_paths_find_versioned_world(earlier_name));

@@ -9,10 +9,11 @@
 #include "lab/tui/canvas/canvas.h"
 #include "lab/tui/term/sockets.h"
 
-#define PAGE_CELLS    80
-#define EXAMPLE_CELLS 37 /* The column at which an example's description starts in the overview.   \
-                          */
-#define COLUMN_CELLS 40  /* The width of each of the two columns of subcommands. */
+#define PAGE_CELLS 80
+#define EXAMPLE_CELLS                                                                              \
+    37                  /* The column at which an example's description starts in the overview.    \
+                         */
+#define COLUMN_CELLS 40 /* The width of each of the two columns of subcommands. */
 #define NAME_CELLS   13
 #define OPTION_CELLS 28
 
@@ -27,7 +28,7 @@ const struct manual_row manual[] = {
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
 
 /* Options that every subcommand accepts. main handles them before the subcommand runs. */
-static const struct manual_row everywhere[] = {
+static const struct manual_row global_options[] = {
     {MANUAL_OPTION, 0, "lang", "ko|en", "selects Korean or English", "표시 언어를 지정합니다"},
     {MANUAL_OPTION, 0, "help", NULL, "shows this help", "이 도움말을 출력합니다"},
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
@@ -37,25 +38,26 @@ static const char *words_of(const struct manual_row *row, enum language language
     return language == LANGUAGE_KO ? row->ko : row->en;
 }
 
-static bool is_head(const struct manual_row *row)
+static bool starts_manual_section(const struct manual_row *row)
 {
     return row->type <= MANUAL_PART || row->type == MANUAL_END;
 }
 
 bool manual_offers_serve(void)
 {
-    return sockets_exist();
+    return sockets_supported();
 }
 
 bool manual_offers(const struct manual_row *row)
 {
     const struct manual_row *of = row->type == MANUAL_EXAMPLE ? manual_find(row->name) : row;
-    return sockets_exist() || !of || of->type != MANUAL_COMMAND || strcmp(of->name, "serve") != 0;
+    return sockets_supported() || !of || of->type != MANUAL_COMMAND ||
+           strcmp(of->name, "serve") != 0;
 }
 
 const struct manual_row *manual_next(const struct manual_row *row)
 {
-    return is_head(row + 1) ? NULL : row + 1;
+    return starts_manual_section(row + 1) ? NULL : row + 1;
 }
 
 const struct manual_row *manual_find(const char *words)
@@ -79,38 +81,40 @@ const struct manual_row *manual_find(const char *words)
 /* Updates `best` if `name` is a closer match for the word. Names are short, so a different first
  * letter is allowed only at an edit distance of 1: `lesson` must not suggest `version`. A tie
  * goes to the name with the same last letter. */
-static void near_try(const char *word, const char *name, const char **best, unsigned *least)
+static void consider_suggestion(const char *word, const char *name, const char **best,
+                                unsigned *min_cost)
 {
     size_t bytes = strlen(word);
-    unsigned most = bytes < 4 ? 2 : (unsigned)bytes / 3, distance = text_distance(word, name, most);
+    unsigned max_distance = bytes < 4 ? 2 : (unsigned)bytes / 3,
+             distance = text_distance(word, name, max_distance);
     unsigned cost = 2 * distance + (bytes && word[bytes - 1] != name[strlen(name) - 1]);
-    if (distance > most || (distance > 1 && word[0] != name[0]) || cost >= *least)
+    if (distance > max_distance || (distance > 1 && word[0] != name[0]) || cost >= *min_cost)
         return;
-    *least = cost;
+    *min_cost = cost;
     *best = name;
 }
 
 const char *manual_nearest(const char *word)
 {
     const char *best = NULL;
-    unsigned least = 99;
+    unsigned min_cost = 99;
     for (const struct manual_row *row = manual; row->type != MANUAL_END; row++)
         if (row->type == MANUAL_COMMAND && manual_offers(row))
-            near_try(word, row->name, &best, &least);
+            consider_suggestion(word, row->name, &best, &min_cost);
     return best;
 }
 
 const char *manual_nearest_option(const char *word, const struct manual_row *command)
 {
     const char *best = NULL;
-    unsigned least = 99;
+    unsigned min_cost = 99;
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
-            near_try(word, row->name, &best, &least);
-    for (const struct manual_row *row = everywhere; row->type != MANUAL_END; row++)
-        near_try(word, row->name, &best, &least);
+            consider_suggestion(word, row->name, &best, &min_cost);
+    for (const struct manual_row *row = global_options; row->type != MANUAL_END; row++)
+        consider_suggestion(word, row->name, &best, &min_cost);
     if (command->type == MANUAL_LAB)
-        near_try(word, "version", &best, &least);
+        consider_suggestion(word, "version", &best, &min_cost);
     return best;
 }
 
@@ -212,7 +216,7 @@ void manual_page(struct text *text, const struct manual_row *command, enum langu
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
             option_add(text, row, language);
-    for (const struct manual_row *row = everywhere; row->type != MANUAL_END; row++)
+    for (const struct manual_row *row = global_options; row->type != MANUAL_END; row++)
         option_add(text, row, language);
 }
 
@@ -252,7 +256,7 @@ void manual_front(struct text *text, enum language language)
     for (const struct manual_row *row = manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
             option_add(text, row, language);
-    option_add(text, everywhere, language);
+    option_add(text, global_options, language);
     text_add(text, tr(language, "More: outage run --help, outage help power-cut\n",
                       "더 보기: outage run --help, outage help power-cut\n"));
 }
@@ -274,6 +278,6 @@ void manual_list(struct text *text, const struct manual_row *command, enum langu
     for (const struct manual_row *row = command ? command : manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
             columns_add(text, "--", row, language);
-    for (const struct manual_row *row = everywhere; row->type != MANUAL_END; row++)
+    for (const struct manual_row *row = global_options; row->type != MANUAL_END; row++)
         columns_add(text, "--", row, language);
 }

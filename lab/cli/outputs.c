@@ -6,11 +6,11 @@
 #include "lab/base/files/output_file.h"
 
 /* Commits the file, or discards it if the run did not complete. */
-static bool file_end(struct output_file *file, bool held, struct error *error)
+static bool file_end(struct output_file *file, bool completed, struct error *error)
 {
-    if (held)
-        return output_file_keep(file, error);
-    output_file_drop(file);
+    if (completed)
+        return output_file_commit(file, error);
+    output_file_discard(file);
     return true;
 }
 
@@ -19,10 +19,10 @@ static void trace_begin(struct outputs *outputs)
     trace_file_open(&outputs->trace, outputs->files[OUTPUT_trace], outputs->goes_back);
 }
 
-static bool trace_end(struct outputs *outputs, struct session *session, bool held,
+static bool trace_end(struct outputs *outputs, struct session *session, bool completed,
                       struct error *error)
 {
-    (void)held;
+    (void)completed;
     return trace_file_close(&outputs->trace, session, error);
 }
 
@@ -32,10 +32,10 @@ static void pcap_begin(struct outputs *outputs)
                    outputs->goes_back);
 }
 
-static bool pcap_end(struct outputs *outputs, struct session *session, bool held,
+static bool pcap_end(struct outputs *outputs, struct session *session, bool completed,
                      struct error *error)
 {
-    (void)held;
+    (void)completed;
     return pcap_file_close(&outputs->pcap, session, outputs->input, error);
 }
 
@@ -44,15 +44,15 @@ static void svg_begin(struct outputs *outputs)
     outputs->chart = run_chart_open(outputs->language);
 }
 
-static bool svg_end(struct outputs *outputs, struct session *session, bool held,
+static bool svg_end(struct outputs *outputs, struct session *session, bool completed,
                     struct error *error)
 {
     struct output_file *file = outputs->files[OUTPUT_svg];
-    if (held)
+    if (completed)
         run_chart_write(outputs->chart, session, file->stream);
     run_chart_close(outputs->chart);
     outputs->chart = NULL;
-    return file_end(file, held, error);
+    return file_end(file, completed, error);
 }
 
 static void openmetrics_begin(struct outputs *outputs)
@@ -60,16 +60,16 @@ static void openmetrics_begin(struct outputs *outputs)
     outputs->metrics = openmetrics_open();
 }
 
-static bool openmetrics_end(struct outputs *outputs, struct session *session, bool held,
+static bool openmetrics_end(struct outputs *outputs, struct session *session, bool completed,
                             struct error *error)
 {
     struct output_file *file = outputs->files[OUTPUT_openmetrics];
     (void)session;
-    if (held)
+    if (completed)
         openmetrics_write(outputs->metrics, file->stream);
     openmetrics_close(outputs->metrics);
     outputs->metrics = NULL;
-    return file_end(file, held, error);
+    return file_end(file, completed, error);
 }
 
 static void share_begin(struct outputs *outputs)
@@ -78,13 +78,13 @@ static void share_begin(struct outputs *outputs)
 }
 
 /* A run that did not complete cannot be replayed, so it is not shared. */
-static bool share_end(struct outputs *outputs, struct session *session, bool held,
+static bool share_end(struct outputs *outputs, struct session *session, bool completed,
                       struct error *error)
 {
     struct output_file *file = outputs->files[OUTPUT_share];
-    if (held)
+    if (completed)
         return session_share_output(session, file, outputs->no_values, error);
-    output_file_drop(file);
+    output_file_discard(file);
     return true;
 }
 
@@ -93,15 +93,16 @@ static void files_begin(struct outputs *outputs)
     (void)outputs; /* The simulated disks are read only after the run. */
 }
 
-static bool files_end(struct outputs *outputs, struct session *session, bool held,
+static bool files_end(struct outputs *outputs, struct session *session, bool completed,
                       struct error *error)
 {
-    return !held || disk_files_write(session, outputs->paths[OUTPUT_files], error);
+    return !completed || disk_files_write(session, outputs->paths[OUTPUT_files], error);
 }
 
 static const struct {
     void (*begin)(struct outputs *outputs);
-    bool (*end)(struct outputs *outputs, struct session *session, bool held, struct error *error);
+    bool (*end)(struct outputs *outputs, struct session *session, bool completed,
+                struct error *error);
 } rows[OUTPUTS] = {
 #define ROW(name) {name##_begin, name##_end},
     RUN_OUTPUTS(ROW)
@@ -115,8 +116,8 @@ bool outputs_begin(struct outputs *outputs, struct error *error)
         bool folder = i == OUTPUT_files;
         if (path && !folder)
             outputs->files[i] = output_file_open(path, outputs->input, error);
-        if (path && !(folder ? folder_is_free(path, error) : outputs->files[i] != NULL)) {
-            outputs_drop(outputs);
+        if (path && !(folder ? folder_can_export(path, error) : outputs->files[i] != NULL)) {
+            outputs_discard(outputs);
             return false;
         }
     }
@@ -183,7 +184,7 @@ void outputs_every(struct outputs *outputs, struct session *session)
         openmetrics_sample(outputs->metrics, session);
 }
 
-const char *outputs_full(const struct outputs *outputs)
+const char *outputs_failed_path(const struct outputs *outputs)
 {
     if (outputs->trace.base && ferror(outputs->trace.base))
         return outputs->paths[OUTPUT_trace];
@@ -194,27 +195,28 @@ const char *outputs_full(const struct outputs *outputs)
 
 /* --- After the run ---------------------------------------------------------------------------- */
 
-bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error)
+bool outputs_end(struct outputs *outputs, struct session *session, bool completed,
+                 struct error *error)
 {
     struct error later;
     bool good = true;
     for (unsigned i = 0; i < OUTPUTS; i++) {
-        bool asked = outputs->files[i] || (i == OUTPUT_files && outputs->paths[i]);
-        if (asked && !rows[i].end(outputs, session, held, good ? error : &later))
+        bool requested = outputs->files[i] || (i == OUTPUT_files && outputs->paths[i]);
+        if (requested && !rows[i].end(outputs, session, completed, good ? error : &later))
             good = false;
         outputs->files[i] = NULL;
     }
     return good;
 }
 
-void outputs_drop(struct outputs *outputs)
+void outputs_discard(struct outputs *outputs)
 {
     run_chart_close(outputs->chart);
     openmetrics_close(outputs->metrics);
     outputs->chart = NULL;
     outputs->metrics = NULL;
     for (unsigned i = 0; i < OUTPUTS; i++) {
-        output_file_drop(outputs->files[i]);
+        output_file_discard(outputs->files[i]);
         outputs->files[i] = NULL;
     }
 }

@@ -59,13 +59,14 @@ void outputs_sample(struct outputs *outputs, struct session *session);
 void outputs_every(struct outputs *outputs, struct session *session);
 
 /* Returns the path of an output that has had a write error (errno gives the reason), or NULL. */
-const char *outputs_full(const struct outputs *outputs);
+const char *outputs_failed_path(const struct outputs *outputs);
 
 /* Finishes the files after the run, leaving each either complete or unchanged. `completed` is
  * true if the script ran as written. Returns false and sets `error` to the first error. */
-bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error);
+bool outputs_end(struct outputs *outputs, struct session *session, bool completed,
+                 struct error *error);
 
 /* Discards all outputs when there was no run, leaving the files unchanged. */
-void outputs_drop(struct outputs *outputs);
+void outputs_discard(struct outputs *outputs);
 
 #endif

@@ -129,7 +129,7 @@ static void stop_when_full(struct run *run, const char *path)
     if (!path)
         return;
     not_written(run, path);
-    outputs_drop(&run->outputs);
+    outputs_discard(&run->outputs);
     exit(STATUS_WRONG);
 }
 
@@ -137,7 +137,7 @@ static void on_record(void *user, int variant, struct world *world, const struct
 {
     struct run *run = user;
     outputs_record(&run->outputs, variant, world, record);
-    stop_when_full(run, outputs_full(&run->outputs));
+    stop_when_full(run, outputs_failed_path(&run->outputs));
 }
 
 static void on_segment(void *user, int variant, struct world *world,
@@ -145,7 +145,7 @@ static void on_segment(void *user, int variant, struct world *world,
 {
     struct run *run = user;
     outputs_segment(&run->outputs, variant, world, segment);
-    stop_when_full(run, outputs_full(&run->outputs));
+    stop_when_full(run, outputs_failed_path(&run->outputs));
 }
 
 static void on_rewound(void *user, int variant, const struct world *world)
@@ -431,7 +431,7 @@ static int run_script(struct run *run, const char *script, size_t bytes)
     if (!rows_file_close(&run->rows))
         status = not_written(run, "--csv");
     if (!run->session)
-        outputs_drop(outputs);
+        outputs_discard(outputs);
     else if (!outputs_end(outputs, run->session, status <= STATUS_FAILED, &error)) {
         batch_error("outage", NULL, &error, run->language);
         status = STATUS_WRONG;

@@ -144,7 +144,7 @@ char *batch_read(const char *word, size_t *bytes, enum language language)
     struct error error;
     if (strcmp(word, "-") == 0)
         return batch_read_file(word, bytes, language);
-    char note[2 * PLACE_BYTES];
+    char note[2 * CONTENT_PATH_BYTES];
     struct text text = TEXT(note);
     if (content_paths_collision(word, language, &text))
         fprintf(stderr, "outage: %s\n", make_printable(note));

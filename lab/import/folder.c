@@ -19,7 +19,8 @@ bool import_is_project(const char *path)
     return file_type_of(path) == FILE_TYPE_FOLDER && file_type_of(own) == FILE_TYPE_MISSING;
 }
 
-static void *refuse(const char *file, struct error *error, uint32_t line, enum language language)
+static void *report_import_error(const char *file, struct error *error, uint32_t line,
+                                 enum language language)
 {
     error->line = line;
     error->column += line > 0 && error->column == 0;
@@ -45,7 +46,7 @@ static bool corrections_are_allowed(const struct import *import, const char *pat
             continue;
         struct error error;
         error_set(&error, ERROR_CORRECTION_COMMAND, 0, word);
-        return refuse(path, &error, number, import->language) != NULL;
+        return report_import_error(path, &error, number, import->language) != NULL;
     }
     return true;
 }
@@ -66,8 +67,8 @@ static void corrections_record(struct import *import, const char *text)
 
 /* Checks that the script builds. An error in the corrections is reported with its line number in
  * that file, rather than in the combined script. */
-static bool builds(const struct import *import, const char *script, const char *path,
-                   uint32_t imported_lines)
+static bool imported_script_builds(const struct import *import, const char *script,
+                                   const char *path, uint32_t imported_lines)
 {
     const struct session_options options = {
         .language = import->language, .file = path, .alone = true};
@@ -80,8 +81,9 @@ static bool builds(const struct import *import, const char *script, const char *
         error.column = language_column(session_failed_command(session), &error);
     }
     if (!is_built)
-        refuse(error.line > imported_lines ? path : import->file, &error,
-               error.line > imported_lines ? error.line - imported_lines : 0, import->language);
+        report_import_error(error.line > imported_lines ? path : import->file, &error,
+                            error.line > imported_lines ? error.line - imported_lines : 0,
+                            import->language);
     session_close(session);
     return is_built;
 }
@@ -99,12 +101,12 @@ static char *corrections_append(struct import *import, char *world)
     if (import->one_host && import_is_file(import, path)) {
         text = text_file_read(path, &bytes, &error);
         is_good = text ? corrections_are_allowed(import, path, text)
-                       : refuse(path, &error, 0, import->language) != NULL;
+                       : report_import_error(path, &error, 0, import->language) != NULL;
         import_file_read(import, path);
     }
     world = xrealloc(world, used + bytes + 2);
     snprintf(world + used, bytes + 2, "%s%s", text ? text : "", text ? "\n" : "");
-    if (!is_good || !builds(import, world, path, lines)) {
+    if (!is_good || !imported_script_builds(import, world, path, lines)) {
         free(world);
         world = NULL;
     } else if (text) {
@@ -133,13 +135,14 @@ static char *files_to_world(struct import *import, const char *folder)
     if (first &&
         (import->text = text = batch_read_file(first, &import->bytes, import->language)) != NULL) {
         import_file_read(import, first);
-        world = import_text_good(import, text, import->bytes) ? import_text_to_world(import, NULL)
-                                                              : NULL;
+        world = import_validate_text(import, text, import->bytes)
+                    ? import_text_to_world(import, NULL)
+                    : NULL;
     } else if (!first && project_has_spring_config(import->project)) {
         world = import_text_to_world(import, "spring");
     } else if (!first) {
         error_set(&error, ERROR_PROJECT_EMPTY, 0, NULL);
-        refuse(folder, &error, 0, import->language);
+        report_import_error(folder, &error, 0, import->language);
         project_ignored_note(import->project, import);
         for (uint32_t i = 0; i < import->facts.notes.count; i++)
             fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
@@ -163,7 +166,7 @@ char *import_folder_to_world(struct import *import, const char *folder)
     import->project = &project;
     if (!project.root || file_type_of(folder) != FILE_TYPE_FOLDER) {
         error_set(&error, ERROR_PROJECT_NO_FOLDER, 0, NULL);
-        refuse(folder, &error, 0, import->language);
+        report_import_error(folder, &error, 0, import->language);
     } else if (project_scan(&project, import, project.prefix)) {
         world = files_to_world(import, folder);
     }

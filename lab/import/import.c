@@ -128,7 +128,7 @@ static char *file_to_world(struct import *import, const char *as, char **typed)
     char *text = typed ? command_line_join(typed, &import->bytes)
                        : text_file_read(import->file, &import->bytes, &error);
     import->text = text;
-    bool is_text = text && import_text_good(import, text, import->bytes);
+    bool is_text = text && import_validate_text(import, text, import->bytes);
     bool is_lab_file = is_text && !as && is_world(import);
     if (is_text && !is_lab_file)
         script = import_text_to_world(import, as);

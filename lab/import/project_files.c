@@ -44,7 +44,7 @@ static bool is_default_name(const char *path)
     return fnmatch("compose.y*ml", name + (strncmp(name, "docker-", 7) == 0 ? 7 : 0), 0) == 0;
 }
 
-static unsigned count_of(const char *text, const char *word)
+static unsigned count_occurrences(const char *text, const char *word)
 {
     unsigned count = 0;
     for (; (text = strstr(text, word)) != NULL; text++)
@@ -119,23 +119,24 @@ static unsigned shared_services(const char *overlay, const char *other)
 static unsigned includes_count(const char *text)
 {
     const char *list = strncmp(text, "include:", 8) == 0 ? text : strstr(text, "\ninclude:");
-    return list && !strstr(text, "services:") ? count_of(list, ".yml") + count_of(list, ".yaml")
-                                              : 0;
+    return list && !strstr(text, "services:")
+               ? count_occurrences(list, ".yml") + count_occurrences(list, ".yaml")
+               : 0;
 }
 
 /* Scores a Compose file. A file that runs the apps ranks above one with only their backends,
  * production ranks above development, and a file for the whole system ranks above a single
  * service's own file. */
-static int score_of(const struct import *import, const char *path, const char *text)
+static int compose_file_score(const struct import *import, const char *path, const char *text)
 {
     const char *name = import_short_path(import, path);
-    unsigned services = count_of(text, "image:") + count_of(text, "build:"),
+    unsigned services = count_occurrences(text, "image:") + count_occurrences(text, "build:"),
              apps = apps_count(text) + includes_count(text);
     bool is_only_proxy = apps == 0 && services <= 2 && import_has(text, "nginx|traefik|caddy");
     bool is_production = import_has_word(name, "prod|production|prd") && !is_only_proxy;
     char dockerfile[4096];
     snprintf(dockerfile, sizeof dockerfile, "%.*sDockerfile", (int)(path_base(path) - path), path);
-    int score = (int)(services < 4 ? services : 4) - (int)count_of(name, "/");
+    int score = (int)(services < 4 ? services : 4) - (int)count_occurrences(name, "/");
     score += !is_default_name(path) ? 0 : apps > 0 && !strchr(name, '/') ? 7 : 3;
     score += is_production ? 40 : apps > 0 ? 20 : 0;
     score += 2 * (int)(apps < 5 ? apps : 5);
@@ -150,8 +151,8 @@ static int score_of(const struct import *import, const char *path, const char *t
         import->profile && import->profile[0] && import_has_word(name, import->profile) ? 70 : 0;
     /* Without --profile, a file in which every service has a profile starts nothing. */
     score -= !import->profile && !strstr(text, "PROFILE:-}") &&
-                     count_of(text, "profiles:") >= shared_services(text, text) &&
-                     count_of(text, "profiles:") > 0
+                     count_occurrences(text, "profiles:") >= shared_services(text, text) &&
+                     count_occurrences(text, "profiles:") > 0
                  ? 30
                  : 0;
     return score - (import_has_word(name, not_production) || is_for_tests(text) ? 70 : 0);
@@ -194,7 +195,7 @@ static void manifests_add(const struct import *import, const struct variables *m
     for (unsigned rank = 0; rank <= RANK_MAX; rank++)
         for (uint32_t i = 0; i < manifests->count; i++) {
             const char *name = import_short_path(import, manifests->rows[i].name);
-            unsigned own = count_of(name, "/") +
+            unsigned own = count_occurrences(name, "/") +
                            (import_has_word(name, "dev|development|local|staging|stage") ? 2 : 0);
             if (rank == (own < RANK_MAX ? own : RANK_MAX))
                 variables_add(files, manifests->rows[i].name, "");
@@ -299,7 +300,7 @@ static void compose_choose(struct import *import, const struct variables *candid
      */
     int best_score = project_has_spring_config(import->project) ? MIN_SCORE : INT_MIN;
     for (uint32_t i = 0; i < candidates->count; i++) {
-        int score = score_of(import, candidates->rows[i].name, candidates->rows[i].value);
+        int score = compose_file_score(import, candidates->rows[i].name, candidates->rows[i].value);
         if (is_for_development(import, &candidates->rows[i]) ||
             (score < MIN_SCORE && compose_is_overlay(candidates->rows[i].value)))
             continue;
@@ -402,7 +403,7 @@ void project_choose_files(struct import *import, struct variables *files)
         } else if (kubernetes_has_objects(text) && !strstr(text, "{{ ") && !strstr(text, "{{- ") &&
                    !import_has_word(name, not_production)) {
             variables_add(&manifests, path, "");
-            deployments += count_of(text, "kind: Deployment");
+            deployments += count_occurrences(text, "kind: Deployment");
             if (strstr(text, "kind: Deployment"))
                 variables_add(&workloads, path, "");
         }

@@ -17,12 +17,12 @@ struct script_call {
 
 struct script_call *script_call(void);
 /* Appends bytes to the reply. Does not return if the Lua heap is full. */
-void script_answer(const char *bytes, size_t length);
+void script_reply_append(const char *bytes, size_t length);
 
 /* Appends the value on top of the stack to the reply, and pops it. */
-void script_answer_value(lua_State *lua);
+void script_reply_append_value(lua_State *lua);
 /* Appends an error reply. `text` has no leading '-'. */
-void script_answer_error(const char *text);
+void script_reply_append_error(const char *text);
 /* Pushes a command's reply, converted to Lua values as Redis does. */
 void script_push_reply(lua_State *lua, struct script_bytes reply);
 /* Pushes {err = "CODE text"}. A text of one word gets the code ERR. */

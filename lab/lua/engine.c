@@ -15,13 +15,13 @@
 #include <string.h>
 #include <time.h>
 #ifdef __wasm__ /* The WebAssembly build has only one thread. */
-#define take_turn() (void)0
-#define end_turn()  (void)0
+#define lock_script_engine()   (void)0
+#define unlock_script_engine() (void)0
 #else
 #include <pthread.h>
-static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
-#define take_turn() pthread_mutex_lock(&turn)
-#define end_turn()  pthread_mutex_unlock(&turn)
+static pthread_mutex_t script_engine_mutex = PTHREAD_MUTEX_INITIALIZER;
+#define lock_script_engine()   pthread_mutex_lock(&script_engine_mutex)
+#define unlock_script_engine() pthread_mutex_unlock(&script_engine_mutex)
 #endif
 
 #define TEXT_OF(number) #number
@@ -29,11 +29,11 @@ static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
 
 enum {
     HOOK_STEP = 100,
-    STEPS_OF_A_PIECE = 10,
-    BYTES_OF_A_STEP = 64,
+    STEPS_PER_REPLY_APPEND = 10,
+    ALLOCATED_BYTES_PER_STEP = 64,
     IMAGES = 128,
-    LARGEST_IMAGE = 512 << 10,
-    LONGEST_SECONDS = 10
+    MAX_IMAGE_BYTES = 512 << 10,
+    MAX_SCRIPT_CPU_SECONDS = 10
 };
 enum escape { AT_LIMIT = 1, OUT_OF_MEMORY };
 
@@ -78,22 +78,22 @@ void script_need_room(uint64_t bytes)
 
 /* Lua's allocator. It counts steps but does not enforce their limit, because a longjmp out of
  * cjson would leak its buffers. */
-static void *resize(void *user, void *old, size_t old_size, size_t size)
+static void *reallocate_script_memory(void *user, void *old, size_t old_size, size_t size)
 {
     void *piece = lua_block_resize(user, old, old_size, size);
     if (size && !piece)
         longjmp(machine.escape, OUT_OF_MEMORY);
-    machine.memory_steps += size / BYTES_OF_A_STEP;
+    machine.memory_steps += size / ALLOCATED_BYTES_PER_STEP;
     return piece;
 }
 
-void script_answer(const char *bytes, size_t length)
+void script_reply_append(const char *bytes, size_t length)
 {
     struct script_call *call = &machine.call;
-    script_spend(STEPS_OF_A_PIECE);
+    script_spend(STEPS_PER_REPLY_APPEND);
     if (length >= call->room - call->length) {
         size_t room = call->length + call->length / 2 + length + 256;
-        call->answer = resize(machine.block, call->answer, call->room, room);
+        call->answer = reallocate_script_memory(machine.block, call->answer, call->room, room);
         call->room = room;
     }
     memcpy(call->answer + call->length, bytes, length);
@@ -115,7 +115,7 @@ static bool took_too_long(void)
 #endif
     if (machine.first_cpu_second < 0)
         machine.first_cpu_second = second;
-    return second - machine.first_cpu_second >= LONGEST_SECONDS;
+    return second - machine.first_cpu_second >= MAX_SCRIPT_CPU_SECONDS;
 }
 
 /* Coroutines inherit the hook. */
@@ -157,7 +157,7 @@ static int describe_error(lua_State *lua)
 static lua_State *compile(struct script_bytes text)
 {
     lua_block_clear(machine.block);
-    lua_State *lua = lua_newstate(resize, machine.block);
+    lua_State *lua = lua_newstate(reallocate_script_memory, machine.block);
     script_open_standard(lua);
     script_open_patterns(lua);
     script_open_json(lua);
@@ -167,8 +167,8 @@ static lua_State *compile(struct script_bytes text)
     script_seal_globals(lua);
     lua_pushcfunction(lua, describe_error);
     if (script_load_text(lua, text.at, text.bytes, "@user_script")) {
-        script_answer_error(lua_pushfstring(lua, "ERR Error compiling script (new function): %s",
-                                            lua_tostring(lua, -1)));
+        script_reply_append_error(lua_pushfstring(
+            lua, "ERR Error compiling script (new function): %s", lua_tostring(lua, -1)));
         return NULL;
     }
     lua_gc(lua, LUA_GCCOLLECT, 0);
@@ -190,7 +190,7 @@ static lua_State *new_state(struct script_bytes text)
     }
     lua_State *lua = compile(text);
     size_t used = lua_block_used(machine.block);
-    char *bytes = lua && used + text.bytes <= LARGEST_IMAGE ? malloc(used + text.bytes) : NULL;
+    char *bytes = lua && used + text.bytes <= MAX_IMAGE_BYTES ? malloc(used + text.bytes) : NULL;
     if (bytes) {
         memcpy(bytes, machine.block, used);
         memcpy(bytes + used, text.at, text.bytes);
@@ -200,8 +200,9 @@ static lua_State *new_state(struct script_bytes text)
     return lua;
 }
 
-static void set_words(lua_State *lua, const char *name, const struct script_bytes *words,
-                      uint32_t first, uint32_t count)
+static void set_string_array_global(lua_State *lua, const char *name,
+                                    const struct script_bytes *words, uint32_t first,
+                                    uint32_t count)
 {
     lua_getfield(lua, LUA_REGISTRYINDEX, SCRIPT_GLOBALS);
     lua_createtable(lua, (int)count, 0);
@@ -216,8 +217,8 @@ static void set_words(lua_State *lua, const char *name, const struct script_byte
 
 static enum script_end execute(lua_State *lua, const struct script_job *job)
 {
-    set_words(lua, "KEYS", job->words, 0, job->keys);
-    set_words(lua, "ARGV", job->words, job->keys, job->arguments);
+    set_string_array_global(lua, "KEYS", job->words, 0, job->keys);
+    set_string_array_global(lua, "ARGV", job->words, job->keys, job->arguments);
     machine.steps = machine.memory_steps = 0;
     machine.limit = job->instruction_limit;
     machine.second = time(NULL);
@@ -225,17 +226,17 @@ static enum script_end execute(lua_State *lua, const struct script_job *job)
     lua_sethook(lua, count_instructions, LUA_MASKCOUNT, HOOK_STEP);
     int failure = lua_pcall(lua, 0, 1, 1);
     if (!failure)
-        script_answer_value(lua);
+        script_reply_append_value(lua);
     else if (failure == LUA_ERRRUN)
-        script_answer_error(lua_tostring(lua, -1));
+        script_reply_append_error(lua_tostring(lua, -1));
     else
-        script_answer_error(lua_pushfstring(lua, "ERR Error running script %s, %s", job->sha,
-                                            lua_tostring(lua, -1)));
+        script_reply_append_error(lua_pushfstring(lua, "ERR Error running script %s, %s", job->sha,
+                                                  lua_tostring(lua, -1)));
     machine.call.job->instructions = machine.steps;
     return failure ? SCRIPT_FAILED : SCRIPT_DONE;
 }
 
-static enum script_end attempt(bool runs)
+static enum script_end run_within_limits(bool should_execute)
 {
     static const char full[] =
         "-ERR not enough memory: a script may use " TEXT(LUA_BLOCK_MB) " MB\r\n";
@@ -257,33 +258,36 @@ static enum script_end attempt(bool runs)
         longjmp(machine.escape, OUT_OF_MEMORY);
     lua_State *lua =
         new_state(call->job->text.bytes ? call->job->text : (struct script_bytes){"", 0});
-    enum script_end end = !lua ? SCRIPT_FAILED : runs ? execute(lua, call->job) : SCRIPT_DONE;
+    enum script_end end = !lua             ? SCRIPT_FAILED
+                          : should_execute ? execute(lua, call->job)
+                                           : SCRIPT_DONE;
     if (call->length)
         call->host->answer(call->host->user, call->answer, (uint32_t)call->length);
     return end;
 }
 
-static enum script_end in_turn(struct script_job *job, const struct script_host *host, bool runs)
+static enum script_end run_script_locked(struct script_job *job, const struct script_host *host,
+                                         bool should_execute)
 {
-    take_turn();
+    lock_script_engine();
     machine.call = (struct script_call){.job = job, .host = host, .protocol = 2};
     machine.steps = machine.memory_steps = 0;
     machine.limit = UINT64_MAX;
     job->instructions = 0;
     job->line = 1;
-    enum script_end end = attempt(runs);
-    end_turn();
+    enum script_end end = run_within_limits(should_execute);
+    unlock_script_engine();
     return end;
 }
 
 static bool check(struct script_job *job, const struct script_host *host)
 {
-    return in_turn(job, host, false) == SCRIPT_DONE;
+    return run_script_locked(job, host, false) == SCRIPT_DONE;
 }
 
 static enum script_end run(struct script_job *job, const struct script_host *host)
 {
-    return in_turn(job, host, true);
+    return run_script_locked(job, host, true);
 }
 
 const struct script_engine lua_script_engine = {check, run};

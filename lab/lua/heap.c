@@ -20,15 +20,15 @@ enum {
     SIZES = FINE / GRAIN + LARGE / COARSE_GRAIN + 1
 };
 
-struct hole {
-    struct hole *next;
+struct free_chunk {
+    struct free_chunk *next;
     size_t size;
 };
 
 struct lua_block {
     size_t used;
-    struct hole *small[SIZES];
-    struct hole *large; /* Sorted by address. */
+    struct free_chunk *small[SIZES];
+    struct free_chunk *large; /* Sorted by address. */
 };
 
 static size_t rounded(size_t size)
@@ -37,14 +37,14 @@ static size_t rounded(size_t size)
     return (size + grain - 1) & ~(grain - 1);
 }
 
-static struct hole **list_of(struct lua_block *block, size_t size)
+static struct free_chunk **size_class_free_list(struct lua_block *block, size_t size)
 {
     return &block->small[size <= FINE ? size / GRAIN : FINE / GRAIN + size / COARSE_GRAIN];
 }
 
 /* Reserves the block at an address whose low 32 bits are 0. Lua hashes a table that is used as a
  * key by those bits, so this gives `pairs` the same order in every run. */
-static void *reserve(void)
+static void *reserve_aligned_block(void)
 {
 #if UINTPTR_MAX > UINT32_MAX
     const size_t step = (size_t)1 << 32;
@@ -71,7 +71,7 @@ static void *reserve(void)
 
 struct lua_block *lua_block_new(void)
 {
-    struct lua_block *block = reserve();
+    struct lua_block *block = reserve_aligned_block();
     if (block)
         lua_block_clear(block);
     return block;
@@ -90,28 +90,29 @@ size_t lua_block_used(const struct lua_block *block)
 size_t lua_block_room(const struct lua_block *block)
 {
     size_t room = BLOCK_BYTES - block->used;
-    for (const struct hole *hole = block->large; hole; hole = hole->next)
-        if (hole->size > room)
-            room = hole->size;
+    for (const struct free_chunk *free_chunk = block->large; free_chunk;
+         free_chunk = free_chunk->next)
+        if (free_chunk->size > room)
+            room = free_chunk->size;
     return room;
 }
 
-static void *take(struct lua_block *block, size_t size)
+static void *allocate_block_chunk(struct lua_block *block, size_t size)
 {
-    if (size <= LARGE && *list_of(block, size)) {
-        struct hole *piece = *list_of(block, size);
-        *list_of(block, size) = piece->next;
-        return piece;
+    if (size <= LARGE && *size_class_free_list(block, size)) {
+        struct free_chunk *chunk = *size_class_free_list(block, size);
+        *size_class_free_list(block, size) = chunk->next;
+        return chunk;
     }
     if (size > LARGE || size > BLOCK_BYTES - block->used)
-        for (struct hole **link = &block->large; *link; link = &(*link)->next) {
-            struct hole *hole = *link;
-            if (hole->size < size)
+        for (struct free_chunk **link = &block->large; *link; link = &(*link)->next) {
+            struct free_chunk *free_chunk = *link;
+            if (free_chunk->size < size)
                 continue;
-            hole->size -= size;
-            if (!hole->size)
-                *link = hole->next;
-            return (char *)hole + hole->size;
+            free_chunk->size -= size;
+            if (!free_chunk->size)
+                *link = free_chunk->next;
+            return (char *)free_chunk + free_chunk->size;
         }
     if (size > BLOCK_BYTES - block->used)
         return NULL;
@@ -119,23 +120,23 @@ static void *take(struct lua_block *block, size_t size)
     return (char *)block + block->used - size;
 }
 
-static void give_large(struct lua_block *block, struct hole *piece, size_t size)
+static void free_large_chunk(struct lua_block *block, struct free_chunk *chunk, size_t size)
 {
-    struct hole **link = &block->large;
-    while (*link && (char *)*link + (*link)->size < (char *)piece)
+    struct free_chunk **link = &block->large;
+    while (*link && (char *)*link + (*link)->size < (char *)chunk)
         link = &(*link)->next;
-    if (*link && *link < piece) {
-        piece = *link;
-        piece->size += size;
+    if (*link && *link < chunk) {
+        chunk = *link;
+        chunk->size += size;
     } else {
-        *piece = (struct hole){*link, size};
-        *link = piece;
+        *chunk = (struct free_chunk){*link, size};
+        *link = chunk;
     }
-    char *end = (char *)piece + piece->size;
-    if (end == (char *)piece->next) {
-        *piece = (struct hole){piece->next->next, piece->size + piece->next->size};
+    char *end = (char *)chunk + chunk->size;
+    if (end == (char *)chunk->next) {
+        *chunk = (struct free_chunk){chunk->next->next, chunk->size + chunk->next->size};
     } else if (end == (char *)block + block->used) {
-        block->used -= piece->size;
+        block->used -= chunk->size;
         *link = NULL;
     }
 }
@@ -144,19 +145,19 @@ void *lua_block_resize(struct lua_block *block, void *old, size_t old_size, size
 {
     if (size > BLOCK_BYTES)
         return NULL;
-    size_t had = old ? rounded(old_size) : 0, wanted = rounded(size);
-    if (had == wanted)
+    size_t old_rounded = old ? rounded(old_size) : 0, wanted = rounded(size);
+    if (old_rounded == wanted)
         return old;
-    void *piece = wanted ? take(block, wanted) : NULL;
-    if (!had || (wanted && !piece))
-        return piece;
-    if (piece)
-        memcpy(piece, old, size < old_size ? size : old_size);
-    if (had > LARGE) {
-        give_large(block, old, had);
+    void *chunk = wanted ? allocate_block_chunk(block, wanted) : NULL;
+    if (!old_rounded || (wanted && !chunk))
+        return chunk;
+    if (chunk)
+        memcpy(chunk, old, size < old_size ? size : old_size);
+    if (old_rounded > LARGE) {
+        free_large_chunk(block, old, old_rounded);
     } else {
-        ((struct hole *)old)->next = *list_of(block, had);
-        *list_of(block, had) = old;
+        ((struct free_chunk *)old)->next = *size_class_free_list(block, old_rounded);
+        *size_class_free_list(block, old_rounded) = old;
     }
-    return piece;
+    return chunk;
 }

@@ -9,10 +9,10 @@
 int luaopen_cjson(lua_State *lua);
 
 enum {
-    LONGEST_SCALAR = 32,
-    LONGEST_ESCAPE = 6,
-    BYTES_OF_A_VALUE = 160,
-    DEEPEST = 2000,
+    MAX_JSON_SCALAR_BYTES = 32,
+    MAX_JSON_ESCAPE_BYTES = 6,
+    BYTES_PER_JSON_VALUE = 160,
+    MAX_JSON_DEPTH = 2000,
     SETTINGS = 3
 };
 
@@ -34,19 +34,20 @@ static uint64_t string_size(lua_State *lua, int index)
     for (size_t i = 0; i < length; i++)
         if ((uint8_t)text[i] < ' ' || text[i] == '"' || text[i] == '\\' || text[i] == '/' ||
             text[i] == 127)
-            size += LONGEST_ESCAPE - 1;
+            size += MAX_JSON_ESCAPE_BYTES - 1;
     script_spend(length / 4);
     return size;
 }
 
 /* Returns an upper bound on the length of the JSON for the value at `index`, which must be
  * negative. */
-static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
+static uint64_t encoded_size(lua_State *lua, int index, int depth, int max_depth)
 {
     script_spend(8);
     if (!lua_istable(lua, index))
-        return lua_type(lua, index) == LUA_TSTRING ? string_size(lua, index) : LONGEST_SCALAR;
-    if (depth > deepest || !lua_checkstack(lua, 6))
+        return lua_type(lua, index) == LUA_TSTRING ? string_size(lua, index)
+                                                   : MAX_JSON_SCALAR_BYTES;
+    if (depth > max_depth || !lua_checkstack(lua, 6))
         luaL_error(lua, "Cannot serialise, excessive nesting (%d)", depth);
     uint64_t size = 3;
     double count = 0, highest = 0;
@@ -54,7 +55,7 @@ static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
         bool is_number = lua_type(lua, -2) == LUA_TNUMBER;
         highest = is_number ? fmax(highest, lua_tonumber(lua, -2)) : INFINITY;
         count += 1;
-        size += encoded_size(lua, -1, depth + 1, deepest) +
+        size += encoded_size(lua, -1, depth + 1, max_depth) +
                 (lua_type(lua, -2) == LUA_TSTRING ? string_size(lua, -2) : 0);
     }
     if (highest > count &&
@@ -72,8 +73,8 @@ static uint64_t encoded_size(lua_State *lua, int index, int depth, int deepest)
 static int encode(lua_State *lua)
 {
     if (lua_gettop(lua) == 1)
-        script_need_room(
-            encoded_size(lua, -1, 1, (int)fmin(setting(lua, "encode_max_depth", 1), DEEPEST)));
+        script_need_room(encoded_size(
+            lua, -1, 1, (int)fmin(setting(lua, "encode_max_depth", 1), MAX_JSON_DEPTH)));
     return script_guarded(lua);
 }
 
@@ -85,7 +86,7 @@ static int decode(lua_State *lua)
     for (size_t i = 0; i < length; i++)
         values += text[i] == ',' || text[i] == ':' || text[i] == '[' || text[i] == '{';
     script_spend(length / 2);
-    script_need_room(length + values * BYTES_OF_A_VALUE);
+    script_need_room(length + values * BYTES_PER_JSON_VALUE);
     return script_guarded(lua);
 }
 

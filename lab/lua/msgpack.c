@@ -9,7 +9,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { DEEPEST_PACKED = 16, DEEPEST_UNPACKED = 1000, FIRST_ROOM = 256 };
+enum { MAX_PACK_DEPTH = 16, MAX_UNPACK_DEPTH = 1000, INITIAL_PACKER_BYTES = 256 };
 
 /* The bytes are kept in a userdata at stack index `slot`, because a luaL_Buffer needs the top of
  * the stack for itself. */
@@ -20,7 +20,7 @@ struct packer {
     size_t length, room;
 };
 
-static void put(struct packer *packer, const void *bytes, size_t length)
+static void packer_append(struct packer *packer, const void *bytes, size_t length)
 {
     if (length > packer->room - packer->length) {
         packer->room = 2 * packer->length + length;
@@ -32,22 +32,24 @@ static void put(struct packer *packer, const void *bytes, size_t length)
     packer->length += length;
 }
 
-static void put_tagged(struct packer *packer, unsigned tag, uint64_t value, unsigned width)
+static void packer_append_tagged(struct packer *packer, unsigned tag, uint64_t value,
+                                 unsigned width)
 {
     unsigned char bytes[9] = {(unsigned char)tag};
     for (unsigned i = 0; i < width; i++)
         bytes[width - i] = (unsigned char)(value >> 8 * i);
-    put(packer, bytes, width + 1);
+    packer_append(packer, bytes, width + 1);
 }
 
 /* Writes an array or map header. `wide` is the tag for a 16-bit count, and the next tag is for a
  * 32-bit count. */
-static void put_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
+static void packer_append_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
 {
     if (count < 16)
-        put_tagged(packer, fixed | (unsigned)count, 0, 0);
+        packer_append_tagged(packer, fixed | (unsigned)count, 0, 0);
     else
-        put_tagged(packer, wide + (count > UINT16_MAX), count, count > UINT16_MAX ? 4 : 2);
+        packer_append_tagged(packer, wide + (count > UINT16_MAX), count,
+                             count > UINT16_MAX ? 4 : 2);
 }
 
 static void pack_number(struct packer *packer, double number)
@@ -59,18 +61,19 @@ static void pack_number(struct packer *packer, double number)
                 ? (unsigned)((whole > UINT8_MAX) + (whole > UINT16_MAX) + (whole > UINT32_MAX))
                 : (unsigned)((whole < INT8_MIN) + (whole < INT16_MIN) + (whole < INT32_MIN));
         if (whole >= -32 && whole < 128)
-            put_tagged(packer, (uint8_t)whole, 0, 0);
+            packer_append_tagged(packer, (uint8_t)whole, 0, 0);
         else
-            put_tagged(packer, (whole >= 0 ? 0xccU : 0xd0U) + size, (uint64_t)whole, 1U << size);
+            packer_append_tagged(packer, (whole >= 0 ? 0xccU : 0xd0U) + size, (uint64_t)whole,
+                                 1U << size);
     } else if (isinf(number) || (fabs(number) <= FLT_MAX && (double)(float)number == number)) {
         float narrow = (float)number;
         uint32_t bits;
         memcpy(&bits, &narrow, sizeof bits);
-        put_tagged(packer, 0xca, bits, 4);
+        packer_append_tagged(packer, 0xca, bits, 4);
     } else {
         uint64_t bits;
         memcpy(&bits, &number, sizeof bits);
-        put_tagged(packer, 0xcb, bits, 8);
+        packer_append_tagged(packer, 0xcb, bits, 8);
     }
 }
 
@@ -87,14 +90,14 @@ static void pack_table(struct packer *packer, int depth)
         highest = index > highest ? index : highest;
     }
     if (highest == count) {
-        put_count(packer, 0x90, 0xdc, (size_t)count);
+        packer_append_count(packer, 0x90, 0xdc, (size_t)count);
         for (int i = 1; i <= count; i++) {
             lua_rawgeti(lua, -1, i);
             pack_top(packer, depth + 1);
         }
         return;
     }
-    put_count(packer, 0x80, 0xde, (size_t)count);
+    packer_append_count(packer, 0x80, 0xde, (size_t)count);
     for (lua_pushnil(lua); lua_next(lua, -2);) {
         lua_pushvalue(lua, -2);
         pack_top(packer, depth + 1);
@@ -114,20 +117,20 @@ static void pack_top(struct packer *packer, int depth)
         const char *text = lua_tolstring(lua, -1, &length);
         unsigned size = (unsigned)((length > UINT8_MAX) + (length > UINT16_MAX));
         if (length < 32)
-            put_tagged(packer, 0xa0 | (unsigned)length, 0, 0);
+            packer_append_tagged(packer, 0xa0 | (unsigned)length, 0, 0);
         else
-            put_tagged(packer, 0xd9 + size, length, 1U << size);
-        put(packer, text, length);
+            packer_append_tagged(packer, 0xd9 + size, length, 1U << size);
+        packer_append(packer, text, length);
     } else if (type == LUA_TNUMBER) {
         pack_number(packer, lua_tonumber(lua, -1));
-    } else if (type == LUA_TTABLE && depth < DEEPEST_PACKED) {
+    } else if (type == LUA_TTABLE && depth < MAX_PACK_DEPTH) {
         pack_table(packer, depth);
     } else {
-        put_tagged(packer,
-                   type != LUA_TBOOLEAN     ? 0xc0
-                   : lua_toboolean(lua, -1) ? 0xc3
-                                            : 0xc2,
-                   0, 0);
+        packer_append_tagged(packer,
+                             type != LUA_TBOOLEAN     ? 0xc0
+                             : lua_toboolean(lua, -1) ? 0xc3
+                                                      : 0xc2,
+                             0, 0);
     }
     lua_pop(lua, 1);
 }
@@ -137,7 +140,8 @@ static int pack(lua_State *lua)
     int count = lua_gettop(lua);
     luaL_argcheck(lua, count > 0, 0, "MessagePack pack needs input.");
     luaL_argcheck(lua, lua_checkstack(lua, count), 0, "Too many arguments for MessagePack pack.");
-    struct packer packer = {lua, count + 1, lua_newuserdata(lua, FIRST_ROOM), 0, FIRST_ROOM};
+    struct packer packer = {lua, count + 1, lua_newuserdata(lua, INITIAL_PACKER_BYTES), 0,
+                            INITIAL_PACKER_BYTES};
     for (int i = 1; i <= count; i++) {
         lua_pushvalue(lua, i);
         pack_top(&packer, 0);
@@ -151,7 +155,7 @@ struct unpacker {
     const char *at, *end;
 };
 
-static const char *take(struct unpacker *from, uint64_t length)
+static const char *unpacker_read_bytes(struct unpacker *from, uint64_t length)
 {
     if (length > (uint64_t)(from->end - from->at))
         luaL_error(from->lua, "Missing bytes in input.");
@@ -159,9 +163,9 @@ static const char *take(struct unpacker *from, uint64_t length)
     return from->at - length;
 }
 
-static uint64_t take_number(struct unpacker *from, unsigned width)
+static uint64_t unpacker_read_uint(struct unpacker *from, unsigned width)
 {
-    const char *bytes = take(from, width);
+    const char *bytes = unpacker_read_bytes(from, width);
     uint64_t value = 0;
     for (unsigned i = 0; i < width; i++)
         value = value << 8 | (uint8_t)bytes[i];
@@ -171,7 +175,7 @@ static uint64_t take_number(struct unpacker *from, unsigned width)
 static double unpack_number(struct unpacker *from, unsigned tag)
 {
     unsigned width = 1U << (tag & 3);
-    uint64_t bits = take_number(from, width), sign = (uint64_t)1 << (8 * width - 1);
+    uint64_t bits = unpacker_read_uint(from, width), sign = (uint64_t)1 << (8 * width - 1);
     if (tag == 0xca) {
         uint32_t low = (uint32_t)bits;
         float narrow;
@@ -191,14 +195,14 @@ static void unpack_value(struct unpacker *from, int depth)
 {
     lua_State *lua = from->lua;
     script_spend(4);
-    luaL_checkstack(lua, depth < DEEPEST_UNPACKED ? 3 : LUAI_MAXCSTACK,
+    luaL_checkstack(lua, depth < MAX_UNPACK_DEPTH ? 3 : LUAI_MAXCSTACK,
                     "too many return values at once; use unpack_one or unpack_limit instead.");
-    unsigned tag = (unsigned)take_number(from, 1);
+    unsigned tag = (unsigned)unpacker_read_uint(from, 1);
     if (tag < 0x80 || tag >= 0xe0) {
         lua_pushinteger(lua, tag < 0x80 ? (int)tag : (int)tag - 256);
     } else if (tag < 0xa0 || tag >= 0xdc) {
         bool is_map = tag < 0x90 || tag >= 0xde;
-        uint64_t count = tag < 0xa0 ? tag & 15 : take_number(from, 2U << (tag & 1));
+        uint64_t count = tag < 0xa0 ? tag & 15 : unpacker_read_uint(from, 2U << (tag & 1));
         lua_newtable(lua);
         for (uint64_t i = 1; i <= count; i++) {
             if (is_map)
@@ -209,8 +213,8 @@ static void unpack_value(struct unpacker *from, int depth)
             lua_rawset(lua, -3);
         }
     } else if (tag < 0xc0 || tag >= 0xd9) {
-        uint64_t length = tag < 0xc0 ? tag & 31 : take_number(from, 1U << (tag - 0xd9));
-        lua_pushlstring(lua, take(from, length), (size_t)length);
+        uint64_t length = tag < 0xc0 ? tag & 31 : unpacker_read_uint(from, 1U << (tag - 0xd9));
+        lua_pushlstring(lua, unpacker_read_bytes(from, length), (size_t)length);
     } else if (tag == 0xc0) {
         lua_pushnil(lua);
     } else if (tag == 0xc2 || tag == 0xc3) {
@@ -227,17 +231,17 @@ static int unpack_some(lua_State *lua, double limit, double offset)
 {
     size_t length;
     const char *bytes = luaL_checklstring(lua, 1, &length);
-    int64_t most = script_integer(limit), first = script_integer(offset);
-    if (first < 0 || most < 0)
+    int64_t max_count = script_integer(limit), first = script_integer(offset);
+    if (first < 0 || max_count < 0)
         return luaL_error(lua, "Invalid request to unpack with offset of %d and limit of %d.",
                           (int)first, (int)length);
     if (first > (int64_t)length)
         return luaL_error(lua, "Start offset %d greater than input length %d.", (int)first,
                           (int)length);
     struct unpacker from = {lua, bytes + first, bytes + length};
-    bool all = !most && !first;
+    bool all = !max_count && !first;
     int count = 0;
-    for (; from.at < from.end && (all || count < most); count++)
+    for (; from.at < from.end && (all || count < max_count); count++)
         unpack_value(&from, 0);
     if (all)
         return count;

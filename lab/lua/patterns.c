@@ -9,7 +9,7 @@
 
 #include "sim/engine/ascii.h"
 
-enum { OPEN = -1, POSITION = -2, DEEPEST = 500 };
+enum { OPEN = -1, POSITION = -2, MAX_PATTERN_DEPTH = 500 };
 
 struct matcher {
     lua_State *lua;
@@ -38,7 +38,7 @@ static bool in_class(int byte, int letter)
 
 /* Returns true if the pattern item from `item` to `after` matches the character. The item is a
  * byte, a dot, %x or [set]. */
-static bool takes(const char *item, const char *after, char character)
+static bool pattern_item_matches(const char *item, const char *after, char character)
 {
     int byte = (uint8_t)character;
     script_spend(1 + (uint64_t)(after - item) / 4);
@@ -127,8 +127,9 @@ static const char *match_special(const struct matcher *matcher, const char *text
         if (*rest != '[')
             luaL_error(matcher->lua, "missing '[' after '%%f' in pattern");
         *pattern = after_item(matcher, rest);
-        return !takes(rest, *pattern, (char)(text == matcher->start ? 0 : text[-1])) &&
-                       takes(rest, *pattern, *text)
+        return !pattern_item_matches(rest, *pattern,
+                                     (char)(text == matcher->start ? 0 : text[-1])) &&
+                       pattern_item_matches(rest, *pattern, *text)
                    ? text
                    : NULL;
     }
@@ -152,11 +153,11 @@ static const char *match_repeated(struct matcher *matcher, const char *text, con
     if (*after == '-')
         for (;; text++) {
             const char *end = match_deeper(matcher, text, after + 1);
-            if (end || text == matcher->end || !takes(item, after, *text))
+            if (end || text == matcher->end || !pattern_item_matches(item, after, *text))
                 return end;
         }
     ptrdiff_t count = 0;
-    while (text + count < matcher->end && takes(item, after, text[count]))
+    while (text + count < matcher->end && pattern_item_matches(item, after, text[count]))
         count++;
     for (; count >= (*after == '+'); count--) {
         const char *end = match_deeper(matcher, text + count, after + 1);
@@ -182,14 +183,14 @@ static const char *match_here(struct matcher *matcher, const char *text, const c
         const char *after = after_item(matcher, pattern);
         if (*after == '*' || *after == '+' || *after == '-')
             return match_repeated(matcher, text, pattern, after);
-        bool taken = text < matcher->end && takes(pattern, after, *text);
+        bool matched = text < matcher->end && pattern_item_matches(pattern, after, *text);
         if (*after == '?') {
-            const char *end = taken ? match_deeper(matcher, text + 1, after + 1) : NULL;
+            const char *end = matched ? match_deeper(matcher, text + 1, after + 1) : NULL;
             if (end)
                 return end;
             after++;
         } else {
-            text = taken ? text + 1 : NULL;
+            text = matched ? text + 1 : NULL;
         }
         pattern = after;
     }
@@ -198,7 +199,7 @@ static const char *match_here(struct matcher *matcher, const char *text, const c
 
 static const char *match_deeper(struct matcher *matcher, const char *text, const char *pattern)
 {
-    if (++matcher->depth > DEEPEST)
+    if (++matcher->depth > MAX_PATTERN_DEPTH)
         luaL_error(matcher->lua, "pattern too complex");
     script_spend(1);
     const char *end = match_here(matcher, text, pattern);
@@ -212,7 +213,7 @@ static const char *match_at(struct matcher *matcher, const char *text, const cha
     return match_deeper(matcher, text, pattern);
 }
 
-static void begin(struct matcher *matcher, lua_State *lua, int index)
+static void init_pattern_matcher(struct matcher *matcher, lua_State *lua, int index)
 {
     size_t length;
     matcher->lua = lua;
@@ -257,17 +258,17 @@ static const char *match_plain(const struct matcher *matcher, const char *text, 
     return same == length ? text + length : NULL;
 }
 
-static int search(lua_State *lua, bool gives_place)
+static int search(lua_State *lua, bool returns_position)
 {
     struct matcher matcher;
     size_t length;
-    begin(&matcher, lua, 1);
+    init_pattern_matcher(&matcher, lua, 1);
     matcher.count = 0;
     const char *pattern = luaL_checklstring(lua, 2, &length);
     int64_t size = matcher.end - matcher.start, first = script_integer(luaL_optnumber(lua, 3, 1));
     first = first < 0 ? first + size : first - 1;
     script_spend(length / 4);
-    bool plain = gives_place && (lua_toboolean(lua, 4) || !strpbrk(pattern, "^$*+?.([%-")),
+    bool plain = returns_position && (lua_toboolean(lua, 4) || !strpbrk(pattern, "^$*+?.([%-")),
          anchored = !plain && *pattern == '^';
     for (const char *text = matcher.start + (first < 0      ? 0
                                              : first > size ? size
@@ -275,7 +276,7 @@ static int search(lua_State *lua, bool gives_place)
          text <= matcher.end; text++) {
         const char *end = plain ? match_plain(&matcher, text, pattern, length)
                                 : match_at(&matcher, text, pattern + anchored);
-        if (end && !gives_place)
+        if (end && !returns_position)
             return push_captures(&matcher, text, end);
         if (end) {
             lua_pushinteger(lua, text - matcher.start + 1);
@@ -304,7 +305,7 @@ static int match(lua_State *lua)
 static int next_match(lua_State *lua)
 {
     struct matcher matcher;
-    begin(&matcher, lua, lua_upvalueindex(1));
+    init_pattern_matcher(&matcher, lua, lua_upvalueindex(1));
     for (const char *text = matcher.start + lua_tointeger(lua, lua_upvalueindex(3));
          text <= matcher.end; text++) {
         const char *end = match_at(&matcher, text, lua_tostring(lua, lua_upvalueindex(2)));
@@ -374,15 +375,15 @@ static void add_replacement(const struct matcher *matcher, luaL_Buffer *out, con
 static int gsub(lua_State *lua)
 {
     struct matcher matcher;
-    begin(&matcher, lua, 1);
+    init_pattern_matcher(&matcher, lua, 1);
     const char *pattern = luaL_checkstring(lua, 2), *text = matcher.start;
-    int most = luaL_optint(lua, 4, (int)(matcher.end - text) + 1), count = 0;
+    int max_count = luaL_optint(lua, 4, (int)(matcher.end - text) + 1), count = 0;
     bool anchored = *pattern == '^';
     luaL_argcheck(lua, lua_isstring(lua, 3) || lua_isfunction(lua, 3) || lua_istable(lua, 3), 3,
                   "string/function/table expected");
     luaL_Buffer out;
     luaL_buffinit(lua, &out);
-    while (count < most) {
+    while (count < max_count) {
         const char *end = match_at(&matcher, text, pattern + anchored);
         if (end) {
             count++;

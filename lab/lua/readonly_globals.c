@@ -4,8 +4,8 @@
  */
 #include "lab/lua/libraries.h"
 
-#define READ_ONLY "Attempt to modify a readonly table"
-#define BEHIND    "behind" /* A registry table that maps each proxy to its real table. */
+#define READ_ONLY     "Attempt to modify a readonly table"
+#define PROXY_TARGETS "behind" /* A registry table that maps each proxy to its real table. */
 
 static int refuse_write(lua_State *lua)
 {
@@ -23,7 +23,7 @@ static int refuse_unknown(lua_State *lua)
 
 /* If the first argument is a proxy, replaces it with the real table and returns true. The guards
  * below have PROXY_TARGETS as upvalue 1. */
-static bool look_behind(lua_State *lua)
+static bool unwrap_readonly_proxy(lua_State *lua)
 {
     if (!lua_istable(lua, 1))
         return false;
@@ -37,21 +37,21 @@ static bool look_behind(lua_State *lua)
     return true;
 }
 
-static int reads(lua_State *lua)
+static int guard_raw_read(lua_State *lua)
 {
-    look_behind(lua);
+    unwrap_readonly_proxy(lua);
     return script_guarded(lua);
 }
 
-static int writes(lua_State *lua)
+static int guard_raw_write(lua_State *lua)
 {
-    if (!look_behind(lua))
+    if (!unwrap_readonly_proxy(lua))
         return script_guarded(lua);
     lua_pushliteral(lua, READ_ONLY);
     return lua_error(lua);
 }
 
-static void push_stand_in(lua_State *lua, int table)
+static void push_readonly_proxy(lua_State *lua, int table)
 {
     lua_newtable(lua);
     lua_createtable(lua, 0, 2);
@@ -60,7 +60,7 @@ static void push_stand_in(lua_State *lua, int table)
     lua_pushcfunction(lua, refuse_write);
     lua_setfield(lua, -2, "__newindex");
     lua_setmetatable(lua, -2);
-    lua_getfield(lua, LUA_REGISTRYINDEX, BEHIND);
+    lua_getfield(lua, LUA_REGISTRYINDEX, PROXY_TARGETS);
     lua_pushvalue(lua, -2);
     lua_pushvalue(lua, table);
     lua_rawset(lua, -3);
@@ -71,22 +71,22 @@ static void push_stand_in(lua_State *lua, int table)
  * metatable. */
 static void seal_metatable(lua_State *lua)
 {
-    push_stand_in(lua, lua_gettop(lua));
+    push_readonly_proxy(lua, lua_gettop(lua));
     lua_setfield(lua, -2, "__metatable");
     lua_pop(lua, 1);
 }
 
 static void guard_raw_access(lua_State *lua)
 {
-    static const luaL_Reg guards[] = {{"rawget", reads},
-                                      {"next", reads},
-                                      {"getmetatable", reads},
-                                      {"rawset", writes},
-                                      {"setmetatable", writes}};
+    static const luaL_Reg guards[] = {{"rawget", guard_raw_read},
+                                      {"next", guard_raw_read},
+                                      {"getmetatable", guard_raw_read},
+                                      {"rawset", guard_raw_write},
+                                      {"setmetatable", guard_raw_write}};
     for (size_t i = 0; i < sizeof guards / sizeof *guards; i++) {
         script_guard(lua, guards[i].name, guards[i].func);
         lua_getfield(lua, -1, guards[i].name);
-        lua_getfield(lua, LUA_REGISTRYINDEX, BEHIND);
+        lua_getfield(lua, LUA_REGISTRYINDEX, PROXY_TARGETS);
         lua_setupvalue(lua, -2, 1);
         lua_pop(lua, 1);
     }
@@ -99,14 +99,14 @@ static void guard_raw_access(lua_State *lua)
 void script_seal_globals(lua_State *lua)
 {
     lua_newtable(lua);
-    lua_setfield(lua, LUA_REGISTRYINDEX, BEHIND);
+    lua_setfield(lua, LUA_REGISTRYINDEX, PROXY_TARGETS);
     lua_pushvalue(lua, LUA_GLOBALSINDEX);
     int globals = lua_gettop(lua);
     guard_raw_access(lua);
     for (lua_pushnil(lua); lua_next(lua, globals); lua_pop(lua, 1))
         if (lua_istable(lua, -1)) {
             lua_pushvalue(lua, -2);
-            push_stand_in(lua, globals + 2);
+            push_readonly_proxy(lua, globals + 2);
             lua_rawset(lua, globals);
         }
     lua_pushliteral(lua, "");

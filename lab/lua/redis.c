@@ -8,8 +8,8 @@
 #define PAST_ANY_LIMIT ((uint64_t)1 << 62)
 
 enum {
-    STEPS_OF_A_COMMAND = 50,
-    FEW_WORDS = 32,
+    STEPS_PER_COMMAND = 50,
+    INLINE_COMMAND_ARGUMENTS = 32,
     LOG_WARNING_LEVEL = 3,
     REPL_ALL = SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA
 };
@@ -22,7 +22,7 @@ static int raise_error(lua_State *lua, const char *text)
 
 /* Converts numeric arguments to strings at full precision. Returns an error message if the
  * arguments are invalid, or NULL. */
-static const char *make_words(lua_State *lua)
+static const char *stringify_command_arguments(lua_State *lua)
 {
     if (!lua_gettop(lua))
         return "ERR Please specify at least one argument for this redis lib call";
@@ -50,18 +50,20 @@ static struct script_bytes word_at(lua_State *lua, int index)
 /* Runs a command and pushes its reply. Returns true if the reply is an error. */
 static bool run_command(lua_State *lua)
 {
-    const char *wrong = make_words(lua);
-    if (wrong) {
-        script_push_error(lua, wrong);
+    const char *error_text = stringify_command_arguments(lua);
+    if (error_text) {
+        script_push_error(lua, error_text);
         return true;
     }
     const struct script_call *call = script_call();
     int count = lua_gettop(lua);
-    struct script_bytes few[FEW_WORDS],
-        *words = count <= FEW_WORDS ? few : lua_newuserdata(lua, (size_t)count * sizeof *words);
+    struct script_bytes inline_words[INLINE_COMMAND_ARGUMENTS],
+        *words = count <= INLINE_COMMAND_ARGUMENTS
+                     ? inline_words
+                     : lua_newuserdata(lua, (size_t)count * sizeof *words);
     for (int i = 0; i < count; i++)
         words[i] = word_at(lua, i + 1);
-    script_spend(STEPS_OF_A_COMMAND + 10 * (uint64_t)count);
+    script_spend(STEPS_PER_COMMAND + 10 * (uint64_t)count);
     struct script_bytes reply =
         call->host->call(call->host->user, words, (uint32_t)count, call->protocol);
     script_spend(reply.at ? reply.bytes / 4 : PAST_ANY_LIMIT);
@@ -84,12 +86,12 @@ static int call_protected(lua_State *lua)
 /* The simulated server has no ACL users, so every known command is allowed. */
 static int acl_check_cmd(lua_State *lua)
 {
-    const char *wrong = make_words(lua);
-    if (wrong)
-        return raise_error(lua, wrong);
+    const char *error_text = stringify_command_arguments(lua);
+    if (error_text)
+        return raise_error(lua, error_text);
     const struct script_host *host = script_call()->host;
     struct script_bytes words[] = {{"COMMAND", 7}, {"INFO", 4}, word_at(lua, 1)};
-    script_spend(STEPS_OF_A_COMMAND);
+    script_spend(STEPS_PER_COMMAND);
     const struct script_bytes reply = host->call(host->user, words, 3, 2);
     script_spend(reply.at ? 0 : PAST_ANY_LIMIT);
     script_push_reply(lua, reply);
@@ -157,7 +159,7 @@ static int log_line(lua_State *lua)
         luaL_addlstring(&line, word.at, word.bytes);
     }
     luaL_pushresult(&line);
-    script_spend(STEPS_OF_A_COMMAND);
+    script_spend(STEPS_PER_COMMAND);
     script_call()->host->log(script_call()->host->user, (int)level, word_at(lua, -1));
     return 0;
 }
@@ -212,10 +214,10 @@ static int debug(lua_State *lua)
 
 static int random_number(lua_State *lua)
 {
-    uint64_t *kept = &script_call()->job->random;
+    uint64_t *stored_state = &script_call()->job->random;
     uint64_t state =
-        ((*kept ^ FIRST_STATE) * UINT64_C(0x5deece66d) + 11) & ((UINT64_C(1) << 48) - 1);
-    *kept = state ^ FIRST_STATE;
+        ((*stored_state ^ FIRST_STATE) * UINT64_C(0x5deece66d) + 11) & ((UINT64_C(1) << 48) - 1);
+    *stored_state = state ^ FIRST_STATE;
     double share = (double)((state >> 17) % INT32_MAX) / INT32_MAX;
     int count = lua_gettop(lua);
     if (count > 2)
@@ -253,7 +255,7 @@ void script_open_redis(lua_State *lua)
         {"replicate_commands", replicate_commands},
         {NULL, NULL},
     };
-    static const luaL_Reg chance[] = {
+    static const luaL_Reg math_functions[] = {
         {"random", random_number}, {"randomseed", random_seed}, {NULL, NULL}};
     static const struct {
         const char *name;
@@ -277,6 +279,6 @@ void script_open_redis(lua_State *lua)
     }
     lua_pushliteral(lua, "7.0.15");
     lua_setfield(lua, -2, "REDIS_VERSION");
-    luaL_register(lua, "math", chance);
+    luaL_register(lua, "math", math_functions);
     lua_pop(lua, 2);
 }

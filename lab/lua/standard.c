@@ -129,14 +129,14 @@ static int to_string(lua_State *lua)
 static int protected_call(lua_State *lua)
 {
     luaL_checkany(lua, 1);
-    bool worked = lua_pcall(lua, lua_gettop(lua) - 1, LUA_MULTRET, 0) == 0;
+    bool succeeded = lua_pcall(lua, lua_gettop(lua) - 1, LUA_MULTRET, 0) == 0;
     luaL_checkstack(lua, 2, "too many results");
-    if (!worked && lua_istable(lua, -1)) {
+    if (!succeeded && lua_istable(lua, -1)) {
         lua_getfield(lua, -1, "err");
         if (lua_isstring(lua, -1))
             lua_replace(lua, -2);
     }
-    lua_pushboolean(lua, worked);
+    lua_pushboolean(lua, succeeded);
     lua_insert(lua, 1);
     return lua_gettop(lua);
 }
@@ -146,15 +146,15 @@ static double length_of_first(lua_State *lua)
     return lua_istable(lua, 1) || lua_type(lua, 1) == LUA_TSTRING ? (double)lua_objlen(lua, 1) : 0;
 }
 
-static int after_spending(lua_State *lua, double steps)
+static int spend_then_call_guarded(lua_State *lua, double steps)
 {
     script_spend(steps > 0 ? (uint64_t)fmin(steps, 0x1p40) : 0);
     return script_guarded(lua);
 }
 
-static int by_length(lua_State *lua)
+static int guard_by_length(lua_State *lua)
 {
-    return after_spending(lua, length_of_first(lua));
+    return spend_then_call_guarded(lua, length_of_first(lua));
 }
 
 /* Each round of the sort may compare a string up to its end. */
@@ -170,7 +170,7 @@ static int sort(lua_State *lua)
         round += 4 + (lua_type(lua, -1) == LUA_TSTRING ? lua_objlen(lua, -1) / 64 : 0);
         lua_pop(lua, 1);
     }
-    return after_spending(lua, (double)(round * rounds));
+    return spend_then_call_guarded(lua, (double)(round * rounds));
 }
 
 static int repeat(lua_State *lua)
@@ -178,27 +178,27 @@ static int repeat(lua_State *lua)
     luaL_checkstring(lua, 1);
     double times = fmax(luaL_checkint(lua, 2), 0);
     script_need_room((uint64_t)(times * length_of_first(lua)));
-    return after_spending(lua, times);
+    return spend_then_call_guarded(lua, times);
 }
 
 static int insert(lua_State *lua)
 {
-    return after_spending(
+    return spend_then_call_guarded(
         lua, lua_gettop(lua) == 3 ? length_of_first(lua) - (int)lua_tointeger(lua, 2) : 0);
 }
 
-static int take_out(lua_State *lua)
+static int guard_table_remove(lua_State *lua)
 {
-    int place = (int)lua_tointeger(lua, 2);
-    return after_spending(lua, place > 0 ? length_of_first(lua) - place : 0);
+    int position = (int)lua_tointeger(lua, 2);
+    return spend_then_call_guarded(lua, position > 0 ? length_of_first(lua) - position : 0);
 }
 
 static int collect(lua_State *lua)
 {
     const char *option = luaL_optstring(lua, 1, "collect");
-    return after_spending(lua, !strcmp(option, "collect") || !strcmp(option, "step")
-                                   ? 64.0 * lua_gc(lua, LUA_GCCOUNT, 0)
-                                   : 0);
+    return spend_then_call_guarded(lua, !strcmp(option, "collect") || !strcmp(option, "step")
+                                            ? 64.0 * lua_gc(lua, LUA_GCCOUNT, 0)
+                                            : 0);
 }
 
 /* Lua 5.1 counts the results in an int, which can overflow. */
@@ -208,7 +208,7 @@ static int unpack(lua_State *lua)
     double first = luaL_optint(lua, 2, 1), last = luaL_optint(lua, 3, (int)lua_objlen(lua, 1));
     if (last - first >= LUAI_MAXCSTACK)
         return luaL_error(lua, "too many results to unpack");
-    return after_spending(lua, last - first);
+    return spend_then_call_guarded(lua, last - first);
 }
 
 /* lua-bitop negates the number of digits, which overflows for INT_MIN, so the number is clamped
@@ -252,13 +252,20 @@ void script_open_standard(lua_State *lua)
         const char *library, *name;
         lua_CFunction guard;
     } guards[] = {
-        {"_G", "collectgarbage", collect}, {"_G", "unpack", unpack},
-        {"_G", "tonumber", by_length},     {"table", "sort", sort},
-        {"table", "insert", insert},       {"table", "remove", take_out},
-        {"table", "concat", by_length},    {"table", "maxn", by_length},
-        {"table", "foreachi", by_length},  {"string", "rep", repeat},
-        {"string", "upper", by_length},    {"string", "lower", by_length},
-        {"string", "reverse", by_length},  {"bit", "tohex", to_hex},
+        {"_G", "collectgarbage", collect},
+        {"_G", "unpack", unpack},
+        {"_G", "tonumber", guard_by_length},
+        {"table", "sort", sort},
+        {"table", "insert", insert},
+        {"table", "remove", guard_table_remove},
+        {"table", "concat", guard_by_length},
+        {"table", "maxn", guard_by_length},
+        {"table", "foreachi", guard_by_length},
+        {"string", "rep", repeat},
+        {"string", "upper", guard_by_length},
+        {"string", "lower", guard_by_length},
+        {"string", "reverse", guard_by_length},
+        {"bit", "tohex", to_hex},
     };
     for (size_t i = 0; i < sizeof libraries / sizeof *libraries; i++) {
         lua_pushcfunction(lua, libraries[i]);

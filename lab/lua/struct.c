@@ -7,7 +7,7 @@
 #include <limits.h>
 #include <string.h>
 
-enum { WIDEST_INTEGER = 32, WIDEST_ALIGNMENT = 8 };
+enum { MAX_STRUCT_INTEGER_BYTES = 32, DEFAULT_STRUCT_ALIGNMENT = 8 };
 
 struct format {
     lua_State *lua;
@@ -49,15 +49,15 @@ static bool next_field(struct format *format)
         if (fixed || letter == 'c' || letter == 'i' || letter == 'I') {
             format->size =
                 fixed ? sizes[fixed - letters] : read_count(format, letter == 'c' ? 1 : 4);
-            if (letter != 'c' && format->size > WIDEST_INTEGER)
+            if (letter != 'c' && format->size > MAX_STRUCT_INTEGER_BYTES)
                 luaL_error(format->lua, "integral size %d is larger than limit of %d",
-                           (int)format->size, WIDEST_INTEGER);
+                           (int)format->size, MAX_STRUCT_INTEGER_BYTES);
             return true;
         }
         if (letter == '<' || letter == '>') {
             format->big_endian = letter == '>';
         } else if (letter == '!') {
-            format->alignment = read_count(format, WIDEST_ALIGNMENT);
+            format->alignment = read_count(format, DEFAULT_STRUCT_ALIGNMENT);
             if (!format->alignment || format->alignment & (format->alignment - 1))
                 luaL_error(format->lua, "alignment %d is not a power of 2", (int)format->alignment);
         } else if (letter != ' ') {
@@ -87,8 +87,8 @@ static void pack_number(const struct format *format, luaL_Buffer *out, double nu
         bits = low;
     }
     for (size_t i = 0; i < format->size; i++) {
-        size_t place = format->big_endian ? format->size - 1 - i : i;
-        luaL_addchar(out, place < 8 ? bits >> 8 * place : 0);
+        size_t byte_index = format->big_endian ? format->size - 1 - i : i;
+        luaL_addchar(out, byte_index < 8 ? bits >> 8 * byte_index : 0);
     }
 }
 

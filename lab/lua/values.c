@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DEEPEST_ANSWER = 1000 };
+enum { MAX_SCRIPT_REPLY_DEPTH = 1000 };
 
 static void push_field(lua_State *lua, const char *name)
 {
@@ -34,7 +34,8 @@ void script_push_error(lua_State *lua, const char *text)
 
 static const char *push_value(lua_State *lua, const char *at, const char *end);
 
-static const char *push_many(lua_State *lua, char type, int count, const char *at, const char *end)
+static const char *push_resp_aggregate(lua_State *lua, char type, int count, const char *at,
+                                       const char *end)
 {
     lua_createtable(lua, type == '*' ? count : 0, 0);
     for (int i = 1; i <= count; i++) {
@@ -92,11 +93,11 @@ static const char *push_value(lua_State *lua, const char *at, const char *end)
         push_field(lua, "verbatim_string");
         next += number + 2;
     } else if (type == '|') {
-        next = push_many(lua, type, (int)number, next, end);
+        next = push_resp_aggregate(lua, type, (int)number, next, end);
         lua_pop(lua, 1);
         next = push_value(lua, next, end);
     } else if (strchr("*~%>", type)) {
-        next = push_many(lua, (char)(type == '>' ? '*' : type), (int)number, next, end);
+        next = push_resp_aggregate(lua, (char)(type == '>' ? '*' : type), (int)number, next, end);
     } else if (type == ',') {
         lua_pushnumber(lua, strtod(at, NULL));
         push_field(lua, "double");
@@ -113,46 +114,46 @@ void script_push_reply(lua_State *lua, struct script_bytes reply)
     push_value(lua, reply.at, reply.at + reply.bytes);
 }
 
-static void put(const char *text)
+static void write_resp_text(const char *text)
 {
-    script_answer(text, strlen(text));
+    script_reply_append(text, strlen(text));
 }
 
-static void put_head(char type, int64_t number)
+static void write_resp_header(char type, int64_t number)
 {
     char line[32];
     snprintf(line, sizeof line, "%c%" PRId64 "\r\n", type, number);
-    put(line);
+    write_resp_text(line);
 }
 
-static void put_bulk(const char *text, size_t length)
+static void write_resp_bulk(const char *text, size_t length)
 {
-    put_head('$', (int64_t)length);
-    script_answer(text, length);
-    put("\r\n");
+    write_resp_header('$', (int64_t)length);
+    script_reply_append(text, length);
+    write_resp_text("\r\n");
 }
 
 /* Writes the text and a CRLF. Line breaks within the text become spaces, because they would end
  * the line early. */
-static void put_line(const char *text, size_t length)
+static void write_resp_line(const char *text, size_t length)
 {
-    script_answer(text, length);
+    script_reply_append(text, length);
     char *copy = script_call()->answer + script_call()->length - length;
     for (size_t i = 0; i < length; i++)
         if (copy[i] == '\r' || copy[i] == '\n')
             copy[i] = ' ';
-    put("\r\n");
+    write_resp_text("\r\n");
 }
 
-void script_answer_error(const char *text)
+void script_reply_append_error(const char *text)
 {
-    put("-");
-    put_line(text, without_line_ends(text));
+    write_resp_text("-");
+    write_resp_line(text, without_line_ends(text));
 }
 
 /* If the table on top of the stack has a field of this name and type, pushes it and returns
  * true. */
-static bool has(lua_State *lua, const char *name, int type)
+static bool push_field_of_type(lua_State *lua, const char *name, int type)
 {
     lua_pushstring(lua, name);
     lua_rawget(lua, -2);
@@ -162,65 +163,69 @@ static bool has(lua_State *lua, const char *name, int type)
     return false;
 }
 
-static bool put_verbatim(lua_State *lua, bool third)
+static bool write_resp_verbatim(lua_State *lua, bool is_resp3)
 {
-    if (!has(lua, "format", LUA_TSTRING))
+    if (!push_field_of_type(lua, "format", LUA_TSTRING))
         return false;
     char format[5];
     snprintf(format, sizeof format, "%-3.3s:", lua_tostring(lua, -1));
     lua_pop(lua, 1);
-    if (!has(lua, "string", LUA_TSTRING))
+    if (!push_field_of_type(lua, "string", LUA_TSTRING))
         return false;
-    put_head(third ? '=' : '$', (int64_t)lua_objlen(lua, -1) + (third ? 4 : 0));
-    put(third ? format : "");
-    script_answer(lua_tostring(lua, -1), lua_objlen(lua, -1));
-    put("\r\n");
+    write_resp_header(is_resp3 ? '=' : '$', (int64_t)lua_objlen(lua, -1) + (is_resp3 ? 4 : 0));
+    write_resp_text(is_resp3 ? format : "");
+    script_reply_append(lua_tostring(lua, -1), lua_objlen(lua, -1));
+    write_resp_text("\r\n");
     return true;
 }
 
 /* Writes a table that represents a single value, such as {ok = ...}, and returns false for any
  * other table. It may leave fields on the stack. */
-static bool put_single(lua_State *lua, bool third)
+static bool write_resp_single_table(lua_State *lua, bool is_resp3)
 {
-    if (has(lua, "err", LUA_TSTRING)) {
-        script_answer_error(lua_tostring(lua, -1));
-    } else if (has(lua, "ok", LUA_TSTRING)) {
-        put("+");
-        put_line(lua_tostring(lua, -1), strlen(lua_tostring(lua, -1)));
-    } else if (has(lua, "double", LUA_TNUMBER)) {
+    if (push_field_of_type(lua, "err", LUA_TSTRING)) {
+        script_reply_append_error(lua_tostring(lua, -1));
+    } else if (push_field_of_type(lua, "ok", LUA_TSTRING)) {
+        write_resp_text("+");
+        write_resp_line(lua_tostring(lua, -1), strlen(lua_tostring(lua, -1)));
+    } else if (push_field_of_type(lua, "double", LUA_TNUMBER)) {
         char digits[40];
-        snprintf(digits, sizeof digits, third ? ",%.17g\r\n" : "%.17g", lua_tonumber(lua, -1));
-        if (third)
-            put(digits);
+        snprintf(digits, sizeof digits, is_resp3 ? ",%.17g\r\n" : "%.17g", lua_tonumber(lua, -1));
+        if (is_resp3)
+            write_resp_text(digits);
         else
-            put_bulk(digits, strlen(digits));
-    } else if (has(lua, "big_number", LUA_TSTRING)) {
-        if (third)
-            put("(");
+            write_resp_bulk(digits, strlen(digits));
+    } else if (push_field_of_type(lua, "big_number", LUA_TSTRING)) {
+        if (is_resp3)
+            write_resp_text("(");
         else
-            put_head('$', (int64_t)lua_objlen(lua, -1));
-        put_line(lua_tostring(lua, -1), lua_objlen(lua, -1));
+            write_resp_header('$', (int64_t)lua_objlen(lua, -1));
+        write_resp_line(lua_tostring(lua, -1), lua_objlen(lua, -1));
     } else {
-        return has(lua, "verbatim_string", LUA_TTABLE) && put_verbatim(lua, third);
+        return push_field_of_type(lua, "verbatim_string", LUA_TTABLE) &&
+               write_resp_verbatim(lua, is_resp3);
     }
     return true;
 }
 
-static void put_value(lua_State *lua, int depth);
+static void write_resp_lua_value(lua_State *lua, int depth);
 
-static void put_many(lua_State *lua, bool third, int depth)
+static void write_resp_aggregate(lua_State *lua, bool is_resp3, int depth)
 {
-    bool is_map = has(lua, "map", LUA_TTABLE);
+    bool is_map = push_field_of_type(lua, "map", LUA_TTABLE);
     int count = 0;
-    if (is_map || has(lua, "set", LUA_TTABLE)) {
+    if (is_map || push_field_of_type(lua, "set", LUA_TTABLE)) {
         for (lua_pushnil(lua); lua_next(lua, -2); lua_pop(lua, 1))
             count++;
-        put_head((char)(!third ? '*' : is_map ? '%' : '~'), is_map && !third ? 2 * count : count);
+        write_resp_header((char)(!is_resp3 ? '*'
+                                 : is_map  ? '%'
+                                           : '~'),
+                          is_map && !is_resp3 ? 2 * count : count);
         for (lua_pushnil(lua); lua_next(lua, -2);) {
             lua_pushvalue(lua, -2);
-            put_value(lua, depth + 1);
+            write_resp_lua_value(lua, depth + 1);
             if (is_map)
-                put_value(lua, depth + 1);
+                write_resp_lua_value(lua, depth + 1);
             else
                 lua_pop(lua, 1);
         }
@@ -229,39 +234,39 @@ static void put_many(lua_State *lua, bool third, int depth)
     for (lua_rawgeti(lua, -1, 1); !lua_isnil(lua, -1); lua_rawgeti(lua, -1, ++count + 1))
         lua_pop(lua, 1);
     lua_pop(lua, 1);
-    put_head('*', count);
+    write_resp_header('*', count);
     for (int i = 1; i <= count; i++) {
         lua_rawgeti(lua, -1, i);
-        put_value(lua, depth + 1);
+        write_resp_lua_value(lua, depth + 1);
     }
 }
 
-static void put_value(lua_State *lua, int depth)
+static void write_resp_lua_value(lua_State *lua, int depth)
 {
     const struct script_call *call = script_call();
     int top = lua_gettop(lua), type = lua_type(lua, top);
-    bool third = call->job->protocol == 3, truth = lua_toboolean(lua, top);
-    if (depth > DEEPEST_ANSWER || !lua_checkstack(lua, 5)) {
-        script_answer_error("ERR reached lua stack limit");
+    bool is_resp3 = call->job->protocol == 3, truth = lua_toboolean(lua, top);
+    if (depth > MAX_SCRIPT_REPLY_DEPTH || !lua_checkstack(lua, 5)) {
+        script_reply_append_error("ERR reached lua stack limit");
     } else if (type == LUA_TSTRING) {
-        put_bulk(lua_tostring(lua, top), lua_objlen(lua, top));
+        write_resp_bulk(lua_tostring(lua, top), lua_objlen(lua, top));
     } else if (type == LUA_TNUMBER) {
-        put_head(':', script_integer(lua_tonumber(lua, top)));
-    } else if (type == LUA_TBOOLEAN && call->protocol == 3 && third) {
-        put(truth ? "#t\r\n" : "#f\r\n");
+        write_resp_header(':', script_integer(lua_tonumber(lua, top)));
+    } else if (type == LUA_TBOOLEAN && call->protocol == 3 && is_resp3) {
+        write_resp_text(truth ? "#t\r\n" : "#f\r\n");
     } else if (type == LUA_TBOOLEAN && (truth || call->protocol == 3)) {
-        put_head(':', truth);
+        write_resp_header(':', truth);
     } else if (type != LUA_TTABLE) {
-        put(third ? "_\r\n" : "$-1\r\n");
-    } else if (!put_single(lua, third)) {
+        write_resp_text(is_resp3 ? "_\r\n" : "$-1\r\n");
+    } else if (!write_resp_single_table(lua, is_resp3)) {
         lua_settop(lua, top);
-        put_many(lua, third, depth);
+        write_resp_aggregate(lua, is_resp3, depth);
     }
     lua_settop(lua, top - 1);
 }
 
-void script_answer_value(lua_State *lua)
+void script_reply_append_value(lua_State *lua)
 {
     lua_gc(lua, LUA_GCSTOP, 0); /* A weak table must not shrink after its entries are counted. */
-    put_value(lua, 0);
+    write_resp_lua_value(lua, 0);
 }

@@ -26,8 +26,9 @@ struct invocation {
     bool all;
 };
 
-static bool number_take(const char *option, const char *value, enum unit unit, const char *min,
-                        const char *max, uint64_t *number, enum language language)
+static bool parse_number_option(const char *option, const char *value, enum unit unit,
+                                const char *min, const char *max, uint64_t *number,
+                                enum language language)
 {
     struct error error;
     uint64_t low, high;
@@ -41,7 +42,7 @@ static bool number_take(const char *option, const char *value, enum unit unit, c
     return false;
 }
 
-static bool format_take(struct invocation *invocation, enum format format)
+static bool set_review_format(struct invocation *invocation, enum format format)
 {
     static const char *const options[] = {
         [FORMAT_JSON] = "--json", [FORMAT_MARKDOWN] = "--markdown", [FORMAT_INIT] = "--init"};
@@ -52,7 +53,7 @@ static bool format_take(struct invocation *invocation, enum format format)
     return true;
 }
 
-static bool option_take(void *user, const struct manual_row *option, const char *value)
+static bool apply_review_option(void *user, const struct manual_row *option, const char *value)
 {
     struct invocation *invocation = user;
     struct review_options *options = &invocation->options;
@@ -71,14 +72,15 @@ static bool option_take(void *user, const struct manual_row *option, const char 
         options->k6_summary = value;
         return true;
     case 'l':
-        is_good = number_take("--load", value, UNIT_RATE, "1/s", "100000/s", &number, language);
+        is_good =
+            parse_number_option("--load", value, UNIT_RATE, "1/s", "100000/s", &number, language);
         options->load = (number + RATE_ONE / 2) / RATE_ONE;
         return is_good;
     case 'c':
-        return number_take("--cpu", value, UNIT_DURATION, "10us", "10s", &options->cpu_ns,
-                           language);
+        return parse_number_option("--cpu", value, UNIT_DURATION, "10us", "10s", &options->cpu_ns,
+                                   language);
     case 'n':
-        is_good = number_take("--jobs", value, UNIT_COUNT, "0", "64", &number, language);
+        is_good = parse_number_option("--jobs", value, UNIT_COUNT, "0", "64", &number, language);
         options->jobs = (unsigned)number;
         return is_good;
     case 'o':
@@ -89,11 +91,11 @@ static bool option_take(void *user, const struct manual_row *option, const char 
     case 'a':
         return invocation->all = true;
     case 'j':
-        return format_take(invocation, FORMAT_JSON);
+        return set_review_format(invocation, FORMAT_JSON);
     case 'm':
-        return format_take(invocation, FORMAT_MARKDOWN);
+        return set_review_format(invocation, FORMAT_MARKDOWN);
     default:
-        return format_take(invocation, FORMAT_INIT);
+        return set_review_format(invocation, FORMAT_INIT);
     }
 }
 
@@ -116,7 +118,7 @@ static int corrections_create(const struct review *review)
     struct output_file *file = output_file_new(path, &error);
     if (file)
         review_write_corrections(review, file->stream);
-    if (!file || !output_file_keep(file, &error)) {
+    if (!file || !output_file_commit(file, &error)) {
         batch_error(path, NULL, &error, language);
         return STATUS_WRONG;
     }
@@ -151,7 +153,7 @@ int review_command(int argc, char **argv, enum language language)
 {
     struct invocation invocation = {.options = {.language = language},
                                     .files = xcalloc((size_t)argc, sizeof(const char *))};
-    const struct option_taker taker = {language, option_take, &invocation};
+    const struct option_taker taker = {language, apply_review_option, &invocation};
     int status = STATUS_WRONG;
     batch_guard();
     int first = batch_options("review", argc, argv, &taker);

@@ -249,7 +249,7 @@ static const char *outcome_of(const struct review *review, const struct finding_
 {
     enum harm harm = draft->origin.harm;
     uint64_t before = harm_count(harm, &draft->finding.counts), after = harm_count(harm, counts);
-    const char *const cured[] = {
+    const char *const resolved[] = {
         [HARM_SPREADS] = TR("unrelated requests succeed", "무관한 요청은 성공"),
         [HARM_RESTARTS] = TR("no healthy pod is restarted", "정상 파드는 재시작되지 않음"),
         [HARM_LOSS] = TR("no write is lost", "쓰기 유실 없음"),
@@ -260,7 +260,7 @@ static const char *outcome_of(const struct review *review, const struct finding_
         after * 50 <= before && counts->failed + counts->unrelated_failed == 0)
         return TR("all requests succeed", "모든 요청이 성공");
     if (after == 0 || (harm != HARM_LOSS && after * 50 <= before))
-        return cured[harm];
+        return resolved[harm];
     if (2 * after > before)
         return TR("this alone is not enough", "이것만으로는 부족함");
     return harm == HARM_LOSS       ? TR("fewer writes are lost", "쓰기 유실 감소")

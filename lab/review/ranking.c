@@ -41,8 +41,8 @@ struct review_finding *finding_add(struct review *review, enum finding_kind kind
 {
     struct review_search *search = review->search;
     struct finding_draft *draft = xcalloc(1, sizeof *draft);
-    search->drafts = (struct finding_draft **)plan_more((void *)search->drafts, search->draft_count,
-                                                        sizeof(void *));
+    search->drafts = (struct finding_draft **)plan_grow_array((void *)search->drafts,
+                                                              search->draft_count, sizeof(void *));
     search->drafts[search->draft_count++] = draft;
     draft->finding.kind = kind;
     draft->finding.severity = finding_kinds[kind].severity;
@@ -165,7 +165,7 @@ static unsigned rank_of(const struct review_search *search, uint32_t index)
 
 /* Phrases a finding that depends on an unknown fact as a question, and caps its severity at
  * medium. No other code does this. */
-static void question_settle(const struct review *review, struct review_finding *finding)
+static void phrase_as_question(const struct review *review, struct review_finding *finding)
 {
     char consequence[REVIEW_TEXT_BYTES];
     struct text text = TEXT_CLEARED(consequence);
@@ -192,7 +192,7 @@ void findings_rank(struct review *review)
     for (uint32_t i = 0; i < search->draft_count; i++) {
         struct review_finding *finding = &search->drafts[i]->finding;
         if (finding->is_question)
-            question_settle(review, finding);
+            phrase_as_question(review, finding);
         unsigned rank = rank_of(search, i);
         uint32_t at = review->finding_count++;
         for (; at > 0 && rank < ranks[at - 1]; at--) {

@@ -31,15 +31,15 @@ static void evidence_write(struct writer *writer, const struct review_evidence *
                     basis_label(evidence->basis, writer->review->options.language));
     if (!writer->is_markdown && previous && previous->file && evidence->file &&
         previous->line == evidence->line && strcmp(previous->file, evidence->file) == 0) {
-        report_say(writer, ITEM, "       ", "%s%s", basis, evidence->text);
+        report_printf(writer, ITEM, "       ", "%s%s", basis, evidence->text);
     } else if (!writer->is_markdown && place[0] &&
                canvas_width(place) + canvas_width(basis) + canvas_width(evidence->text) + 7 >
                    writer->cells) {
         fprintf(writer->to, "     %s\n", place);
-        report_say(writer, ITEM, "       ", "%s%s", basis, evidence->text);
+        report_printf(writer, ITEM, "       ", "%s%s", basis, evidence->text);
     } else {
-        report_say(writer, ITEM, "     ", "%s%s%s%s", place, place[0] ? "  " : "", basis,
-                   evidence->text);
+        report_printf(writer, ITEM, "     ", "%s%s%s%s", place, place[0] ? "  " : "", basis,
+                      evidence->text);
     }
 }
 
@@ -49,7 +49,8 @@ static void omitted_write(struct writer *writer, const struct review_finding *fi
                           uint32_t shown)
 {
     if (finding->kind == FINDING_STAYS_DOWN && finding->evidence_count > shown)
-        report_say(writer, ITEM, "     ", "%s", TR("(--all lists more)", "(나머지는 --all 참고)"));
+        report_printf(writer, ITEM, "     ", "%s",
+                      TR("(--all lists more)", "(나머지는 --all 참고)"));
 }
 
 static void fix_write(struct writer *writer, const struct review_finding *finding,
@@ -58,10 +59,10 @@ static void fix_write(struct writer *writer, const struct review_finding *findin
     char label[32];
     text_printf(&TEXT(label),
                 "   %s: ", review_fix_label(finding, fix, writer->review->options.language));
-    report_say(writer, ITEM, label, "%s%s%s%s", writer->is_markdown ? label : "", fix->change,
-               fix->outcome[0] ? " → " : "", fix->outcome);
-    report_say(writer, ITEM, "     ", TR("Precondition: %s Risk: %s", "전제: %s 위험: %s"),
-               fix->precondition, fix->risk);
+    report_printf(writer, ITEM, label, "%s%s%s%s", writer->is_markdown ? label : "", fix->change,
+                  fix->outcome[0] ? " → " : "", fix->outcome);
+    report_printf(writer, ITEM, "     ", TR("Precondition: %s Risk: %s", "전제: %s 위험: %s"),
+                  fix->precondition, fix->risk);
 }
 
 static void finding_write(struct writer *writer, uint32_t index, uint32_t place)
@@ -73,10 +74,10 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t place)
         return;
     if (place >= writer->layout.findings) {
         fputs(place == writer->layout.findings && !writer->is_markdown ? "\n" : "", writer->to);
-        report_say(writer, PARAGRAPH, "", "%u. %s (%s)", index + 1, finding->title, label);
+        report_printf(writer, PARAGRAPH, "", "%u. %s (%s)", index + 1, finding->title, label);
         if (finding->is_question || finding->kind == FINDING_NO_EFFECT)
-            report_say(writer, PARAGRAPH, "   ", "%s",
-                       finding->is_question ? finding->question : finding->consequence);
+            report_printf(writer, PARAGRAPH, "   ", "%s",
+                          finding->is_question ? finding->question : finding->consequence);
         uint32_t first = 0;
         while (first < finding->evidence_count && finding->evidence[first].basis == BASIS_UNKNOWN)
             first++;
@@ -85,9 +86,9 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t place)
         omitted_write(writer, finding, 1);
         return;
     }
-    report_say(writer, HEADING, "", "%u. %s (%s)", index + 1, finding->title, label);
-    report_say(writer, PARAGRAPH, "   ", "%s%s%s", finding->consequence,
-               finding->remark[0] ? " " : "", finding->remark);
+    report_printf(writer, HEADING, "", "%u. %s (%s)", index + 1, finding->title, label);
+    report_printf(writer, PARAGRAPH, "   ", "%s%s%s", finding->consequence,
+                  finding->remark[0] ? " " : "", finding->remark);
     for (uint32_t i = 0; i < finding->evidence_count && i < writer->layout.facts; i++)
         evidence_write(writer, &finding->evidence[i], i > 0 ? &finding->evidence[i - 1] : NULL);
     omitted_write(writer, finding, writer->layout.facts);
@@ -110,25 +111,25 @@ static void capacity_write(struct writer *writer)
         char cpu[48];
         value_add_exact(&TEXT_CLEARED(cpu), capacity->cpu_ns, UNIT_DURATION, NULL);
         if (!capacity->row_lock.file)
-            report_say(writer, HEADING, "",
-                       TR("Capacity: about %s requests a second at %s of CPU time each",
-                          "최대 처리량: 초당 약 %s건 (요청당 CPU 시간 %s)"),
-                       GROUPED(capacity->requests_per_second), cpu);
+            report_printf(writer, HEADING, "",
+                          TR("Capacity: about %s requests a second at %s of CPU time each",
+                             "최대 처리량: 초당 약 %s건 (요청당 CPU 시간 %s)"),
+                          GROUPED(capacity->requests_per_second), cpu);
         else if (writer->all)
-            report_say(writer, ITEM, "  ",
-                       TR("If all requests lock the same row (%s:%u): %s/s",
-                          "모든 요청이 같은 행을 잠그는 경우(%s:%u): %s/s"),
-                       capacity->row_lock.file, capacity->row_lock.line,
-                       GROUPED(capacity->requests_per_second));
+            report_printf(writer, ITEM, "  ",
+                          TR("If all requests lock the same row (%s:%u): %s/s",
+                             "모든 요청이 같은 행을 잠그는 경우(%s:%u): %s/s"),
+                          capacity->row_lock.file, capacity->row_lock.line,
+                          GROUPED(capacity->requests_per_second));
     }
 }
 
 static void list_write(struct writer *writer, const char *title, const struct variables *list)
 {
     if (list->count > 0)
-        report_say(writer, HEADING, "", "%s", title);
+        report_printf(writer, HEADING, "", "%s", title);
     for (uint32_t i = 0; i < list->count; i++)
-        report_say(writer, ITEM, "  - ", "%s", list->rows[i].name);
+        report_printf(writer, ITEM, "  - ", "%s", list->rows[i].name);
 }
 
 static void remarks_write(struct writer *writer, enum remark_type type)
@@ -138,10 +139,10 @@ static void remarks_write(struct writer *writer, enum remark_type type)
         const struct remark *remark = &facts->remarks[type].rows[i];
         const char *file = remark_new_file(facts, type, i);
         if (file || i == 0)
-            report_say(writer, HEADING, "", "%s",
-                       file ? file : remarks_title(type, writer->review->options.language));
-        report_say(writer, ITEM, "  - ", "%u  %-28s %s", remark->line, remark->name,
-                   remark->reason);
+            report_printf(writer, HEADING, "", "%s",
+                          file ? file : remarks_title(type, writer->review->options.language));
+        report_printf(writer, ITEM, "  - ", "%u  %-28s %s", remark->line, remark->name,
+                      remark->reason);
     }
 }
 
@@ -159,20 +160,20 @@ static void next_steps_write(struct writer *writer)
     text_printf(&TEXT(number), " %u", first + 1);
     fputs(writer->is_markdown && !writer->all ? "\n" : "", writer->to);
     if (writer->all)
-        report_say(writer, HEADING, "", "%s", TR("Next steps", "다음 단계"));
+        report_printf(writer, HEADING, "", "%s", TR("Next steps", "다음 단계"));
     else
-        report_say(writer, writer->is_markdown ? ITEM : HEADING, "",
-                   TR("--all shows every finding (%u), fact and assumption.",
-                      "--all 옵션으로 모든 항목(%u개)과 근거, 가정을 볼 수 있습니다."),
-                   review->finding_count);
+        report_printf(writer, writer->is_markdown ? ITEM : HEADING, "",
+                      TR("--all shows every finding (%u), fact and assumption.",
+                         "--all 옵션으로 모든 항목(%u개)과 근거, 가정을 볼 수 있습니다."),
+                      review->finding_count);
     if (first < review->finding_count &&
         (writer->all || (writer->shown_count > 0 && first == writer->shown[0])) && is_replayable)
         report_command(writer, TR("Replay:", "재현:"), "outage ", number);
     if (!writer->layout.has_extras)
         return;
     if (variables_find(&review->facts.files, CORRECTIONS_FILE))
-        report_say(writer, ITEM, "  ", TR("Correct the assumptions in %s", "가정 수정: %s 편집"),
-                   CORRECTIONS_FILE);
+        report_printf(writer, ITEM, "  ", TR("Correct the assumptions in %s", "가정 수정: %s 편집"),
+                      CORRECTIONS_FILE);
     else
         report_command(writer, TR("Correct the assumptions:", "가정 수정:"), "outage review ",
                        " --init");
@@ -183,25 +184,26 @@ static void report_write(struct writer *writer)
     const struct review *review = writer->review;
     fputs(writer->is_markdown ? "## outage review\n" : "", writer->to);
     report_model(writer);
-    report_say(writer, PARAGRAPH, "", "%s", review_scope(review->options.language));
+    report_printf(writer, PARAGRAPH, "", "%s", review_scope(review->options.language));
     if (review->trouble[0])
-        report_say(writer, HEADING, "", "%s", review->trouble);
+        report_printf(writer, HEADING, "", "%s", review->trouble);
     else if (review->finding_count == 0 && review->faults_tried == 0)
-        report_say(
+        report_printf(
             writer, HEADING, "", "%s",
             TR("No fault could be tried, so this report does not show that the project is safe.",
                "시험할 수 있는 장애가 없었으므로 프로젝트가 안전하다는 뜻은 아닙니다."));
     else if (review->finding_count == 0)
-        report_say(
+        report_printf(
             writer, HEADING, "",
             TR("These checks found nothing (faults tried: %u), but other problems may exist.",
                "이 범위에서는 발견한 문제가 없지만(시험한 장애 %u개) 다른 문제는 있을 수 "
                "있습니다."),
             review->faults_tried);
     else if (!writer->all && writer->shown_count == 0)
-        report_say(writer, HEADING, "", "%s",
-                   TR("These checks found single points of failure, and other problems may exist.",
-                      "이 범위에서는 단일 장애 지점을 발견했으며 다른 문제도 있을 수 있습니다."));
+        report_printf(
+            writer, HEADING, "", "%s",
+            TR("These checks found single points of failure, and other problems may exist.",
+               "이 범위에서는 단일 장애 지점을 발견했으며 다른 문제도 있을 수 있습니다."));
     for (uint32_t i = 0; i < (writer->all ? review->finding_count : writer->shown_count); i++)
         finding_write(writer, writer->all ? i : writer->shown[i], i);
     capacity_write(writer);

@@ -2,7 +2,7 @@
 #include "lab/output/export/json.h"
 #include "lab/review/report.h"
 
-static void names_put(struct json *json, const char *name, const struct variables *list)
+static void write_json_name_list(struct json *json, const char *name, const struct variables *list)
 {
     json_open(json, name, '[');
     for (uint32_t i = 0; i < list->count; i++)
@@ -10,7 +10,7 @@ static void names_put(struct json *json, const char *name, const struct variable
     json_close(json, ']');
 }
 
-static void optional_put(struct json *json, const char *name, const char *text)
+static void write_json_optional_string(struct json *json, const char *name, const char *text)
 {
     if (text && text[0])
         json_string(json, name, text);
@@ -18,22 +18,22 @@ static void optional_put(struct json *json, const char *name, const char *text)
         json_null(json, name);
 }
 
-static void evidence_put(struct json *json, const char *name,
-                         const struct review_evidence *evidence)
+static void write_json_evidence(struct json *json, const char *name,
+                                const struct review_evidence *evidence)
 {
     if (name && !evidence->file) {
         json_null(json, name);
         return;
     }
     json_open(json, name, '{');
-    optional_put(json, "file", evidence->file);
+    write_json_optional_string(json, "file", evidence->file);
     json_u64(json, "line", evidence->line);
-    optional_put(json, "text", evidence->text);
+    write_json_optional_string(json, "text", evidence->text);
     json_string(json, "basis", basis_label(evidence->basis, LANGUAGE_EN));
     json_close(json, '}');
 }
 
-static void counts_put(struct json *json, const struct review_counts *counts)
+static void write_json_review_counts(struct json *json, const struct review_counts *counts)
 {
     json_open(json, "counts", '{');
     json_u64(json, "requests", counts->requests);
@@ -47,23 +47,24 @@ static void counts_put(struct json *json, const struct review_counts *counts)
     json_close(json, '}');
 }
 
-static void component_put(struct json *json, const struct review_component *component)
+static void write_json_review_component(struct json *json, const struct review_component *component)
 {
     json_open(json, NULL, '{');
     json_string(json, "name", component->name);
     json_string(json, "kind", component->kind);
     json_string(json, "host", component->host);
-    optional_put(json, "summary", component->summary);
+    write_json_optional_string(json, "summary", component->summary);
     json_open(json, "calls", '[');
     for (uint32_t i = 0; i < component->calls.count; i++)
         json_string(json, NULL, component->calls.rows[i].name);
     json_close(json, ']');
     json_bool(json, "outside", component->is_outside);
-    evidence_put(json, "source", &component->source);
+    write_json_evidence(json, "source", &component->source);
     json_close(json, '}');
 }
 
-static void finding_put(struct json *json, const struct review_finding *finding, uint32_t number)
+static void write_json_finding(struct json *json, const struct review_finding *finding,
+                               uint32_t number)
 {
     static const char *const severities[] = {"high", "medium", "note"};
     json_open(json, NULL, '{');
@@ -71,17 +72,17 @@ static void finding_put(struct json *json, const struct review_finding *finding,
     json_string(json, "kind", finding_kind_name(finding->kind));
     json_string(json, "severity", severities[finding->severity]);
     json_bool(json, "is_question", finding->is_question);
-    optional_put(json, "question", finding->question);
-    optional_put(json, "lesson", finding->lesson);
+    write_json_optional_string(json, "question", finding->question);
+    write_json_optional_string(json, "lesson", finding->lesson);
     json_string(json, "component", finding->component);
     json_string(json, "fault", finding->command[0] ? spof_fault_name(finding->fault) : "none");
     json_string(json, "command", finding->command);
     json_string(json, "title", finding->title);
     json_string(json, "consequence", finding->consequence);
-    counts_put(json, &finding->counts);
+    write_json_review_counts(json, &finding->counts);
     json_open(json, "evidence", '[');
     for (uint32_t i = 0; i < finding->evidence_count; i++)
-        evidence_put(json, NULL, &finding->evidence[i]);
+        write_json_evidence(json, NULL, &finding->evidence[i]);
     json_close(json, ']');
     json_open(json, "fixes", '[');
     for (uint32_t i = 0; i < finding->fix_count; i++) {
@@ -94,12 +95,12 @@ static void finding_put(struct json *json, const struct review_finding *finding,
         json_string(json, "outcome", fix->outcome);
         json_string(json, "commands", fix->commands);
         json_bool(json, "recommended", fix->is_recommended);
-        counts_put(json, &fix->counts);
+        write_json_review_counts(json, &fix->counts);
         json_close(json, '}');
     }
     json_close(json, ']');
-    optional_put(json, "remark", finding->remark);
-    optional_put(json, "script", finding->script);
+    write_json_optional_string(json, "remark", finding->remark);
+    write_json_optional_string(json, "script", finding->script);
     json_close(json, '}');
 }
 
@@ -110,23 +111,23 @@ void review_write_json(const struct review *review, FILE *to)
     json_string(&json, "schema", "outage.review/1");
     json_string(&json, "folder", review->options.folder);
     json_string(&json, "scope", review_scope(review->options.language));
-    names_put(&json, "deployment", &review->facts.deployment);
-    names_put(&json, "other_deployments", &review->facts.other_deployments);
-    names_put(&json, "unmatched_apps", &review->unmatched);
-    names_put(&json, "unmatched_modules", &review->facts.unmatched_modules);
-    names_put(&json, "unreached_apps", &review->unreached);
-    names_put(&json, "files", &review->facts.files);
+    write_json_name_list(&json, "deployment", &review->facts.deployment);
+    write_json_name_list(&json, "other_deployments", &review->facts.other_deployments);
+    write_json_name_list(&json, "unmatched_apps", &review->unmatched);
+    write_json_name_list(&json, "unmatched_modules", &review->facts.unmatched_modules);
+    write_json_name_list(&json, "unreached_apps", &review->unreached);
+    write_json_name_list(&json, "files", &review->facts.files);
     json_u64(&json, "source_files", review->source_files);
     json_open(&json, "components", '[');
     for (uint32_t i = 0; i < review->component_count; i++)
-        component_put(&json, &review->components[i]);
+        write_json_review_component(&json, &review->components[i]);
     json_close(&json, ']');
-    optional_put(&json, "shared_host", review->shared_host);
-    optional_put(&json, "trouble", review->trouble);
+    write_json_optional_string(&json, "shared_host", review->shared_host);
+    write_json_optional_string(&json, "trouble", review->trouble);
     json_u64(&json, "faults_tried", review->faults_tried);
     json_open(&json, "findings", '[');
     for (uint32_t i = 0; i < review->finding_count; i++)
-        finding_put(&json, &review->findings[i], i + 1);
+        write_json_finding(&json, &review->findings[i], i + 1);
     json_close(&json, ']');
     json_bool(&json, "cpu_measured", review->is_cpu_measured);
     json_open(&json, "capacity", '[');
@@ -134,12 +135,12 @@ void review_write_json(const struct review *review, FILE *to)
         json_open(&json, NULL, '{');
         json_u64(&json, "cpu_ns", review->capacities[i].cpu_ns);
         json_u64(&json, "requests_per_second", review->capacities[i].requests_per_second);
-        evidence_put(&json, "row_lock", &review->capacities[i].row_lock);
+        write_json_evidence(&json, "row_lock", &review->capacities[i].row_lock);
         json_close(&json, '}');
     }
     json_close(&json, ']');
-    names_put(&json, "assumptions", &review->assumptions);
-    names_put(&json, "not_read", &review->facts.notes);
+    write_json_name_list(&json, "assumptions", &review->assumptions);
+    write_json_name_list(&json, "not_read", &review->facts.notes);
     json_close(&json, '}');
     fputc('\n', to);
 }

@@ -8,7 +8,7 @@
 static void calls_write(struct writer *writer)
 {
     const struct review *review = writer->review;
-    report_say(
+    report_printf(
         writer, ITEM, "", "%s",
         TR("Components and calls that the model assumes:", "모델이 가정한 구성 요소와 호출:"));
     for (uint32_t i = 0; i < review->component_count; i++) {
@@ -17,8 +17,8 @@ static void calls_write(struct writer *writer)
         struct text text = TEXT_CLEARED(calls);
         for (uint32_t k = 0; k < row->calls.count; k++)
             text_printf(&text, "%s%s", k > 0 ? ", " : " → ", row->calls.rows[k].name);
-        report_say(writer, ITEM, "  ", row->summary[0] ? "%s (%s)%s" : "%s%s%s", row->name,
-                   row->summary, calls);
+        report_printf(writer, ITEM, "  ", row->summary[0] ? "%s (%s)%s" : "%s%s%s", row->name,
+                      row->summary, calls);
     }
 }
 
@@ -43,14 +43,15 @@ static void apps_write(struct writer *writer)
                 variables_add(&apps, words, "");
         }
     if (apps.count == 0 && review->unmatched.count == 0)
-        report_say(writer, ITEM, "", "%s",
-                   TR("Reviewed: only backends, because no app service was recognized",
-                      "검토 대상: 앱 서비스를 찾지 못해 백엔드만 검토"));
+        report_printf(writer, ITEM, "", "%s",
+                      TR("Reviewed: only backends, because no app service was recognized",
+                         "검토 대상: 앱 서비스를 찾지 못해 백엔드만 검토"));
     report_names(writer, TR("Reviewed", "검토 대상"), &apps);
     if (!has_spring)
-        report_say(writer, ITEM, "  ", "%s",
-                   TR("Only Java and Kotlin code is read, so settings in other code are unknown.",
-                      "Java와 Kotlin 코드만 읽으므로 다른 코드에 있는 설정은 알 수 없습니다."));
+        report_printf(
+            writer, ITEM, "  ", "%s",
+            TR("Only Java and Kotlin code is read, so settings in other code are unknown.",
+               "Java와 Kotlin 코드만 읽으므로 다른 코드에 있는 설정은 알 수 없습니다."));
     variables_free(&apps);
 }
 
@@ -64,13 +65,13 @@ static void unread_write(struct writer *writer)
         unread =
             facts_find_unknown(&review->facts, review->components[i].name, FACT_ANY_PROPERTY, NULL);
     if (unread) /* A long path would be wrapped, and the findings cite it anyway. */
-        report_say(writer, ITEM, "", strlen(unread->file) < 60 ? "%s: %s (%s:%u)" : "%s: %s",
-                   TR("Unknown", "미확인"), unread->text, unread->file, unread->line);
+        report_printf(writer, ITEM, "", strlen(unread->file) < 60 ? "%s: %s (%s:%u)" : "%s: %s",
+                      TR("Unknown", "미확인"), unread->text, unread->file, unread->line);
     else if (!writer->all && writer->layout.has_extras && notes->count > 0 &&
              review->facts.deployment.count == 0)
-        report_say(writer, ITEM, "", "%s: %s%s", TR("Not read", "읽지 않은 내용"),
-                   notes->rows[0].name,
-                   notes->count > 1 ? TR(" (--all has more)", " (나머지는 --all 참고)") : "");
+        report_printf(writer, ITEM, "", "%s: %s%s", TR("Not read", "읽지 않은 내용"),
+                      notes->rows[0].name,
+                      notes->count > 1 ? TR(" (--all has more)", " (나머지는 --all 참고)") : "");
 }
 
 /* Returns the length of the folder that contains all the paths. */
@@ -92,27 +93,28 @@ void report_model(struct writer *writer)
     size_t folder = common_folder(&facts->deployment);
     if (facts->deployment.count > writer->layout.names &&
         (folder > 0 || facts->deployment.count > 4))
-        report_say(writer, ITEM, "",
-                   TR("Deployment chosen: %u files in %.*s", "선택한 배포 구성: 파일 %u개(%.*s)"),
-                   facts->deployment.count, folder ? (int)folder : 2,
-                   folder ? facts->deployment.rows[0].name : "./");
+        report_printf(
+            writer, ITEM, "",
+            TR("Deployment chosen: %u files in %.*s", "선택한 배포 구성: 파일 %u개(%.*s)"),
+            facts->deployment.count, folder ? (int)folder : 2,
+            folder ? facts->deployment.rows[0].name : "./");
     else if (facts->deployment.count > 0)
         report_names(writer, TR("Deployment chosen", "선택한 배포 구성"), &facts->deployment);
     else
-        report_say(writer, ITEM, "", "%s",
-                   TR("Deployment chosen: none, so only the app's own files were reviewed",
-                      "선택한 배포 구성: 없음(앱 자체의 파일만 검토)"));
+        report_printf(writer, ITEM, "", "%s",
+                      TR("Deployment chosen: none, so only the app's own files were reviewed",
+                         "선택한 배포 구성: 없음(앱 자체의 파일만 검토)"));
     if (facts->variants.count > 0)
-        report_say(
+        report_printf(
             writer, ITEM, "  ",
             TR("Some are alternatives. The first definition of a workload counts, and not that in "
                "%s",
                "서로 대안인 파일이 섞여 있어 워크로드마다 첫 정의만 사용합니다. 제외한 예: %s"),
             facts->variants.rows[0].name);
     if (facts->is_development)
-        report_say(writer, ITEM, "  ", "%s",
-                   TR("This may be only for development or tests, so production may differ.",
-                      "개발이나 테스트 전용일 수 있으므로 운영 환경과 다를 수 있습니다."));
+        report_printf(writer, ITEM, "  ", "%s",
+                      TR("This may be only for development or tests, so production may differ.",
+                         "개발이나 테스트 전용일 수 있으므로 운영 환경과 다를 수 있습니다."));
     report_names(writer, TR("Others (select with --file)", "다른 배포 구성(--file로 선택)"),
                  &facts->other_deployments);
     (writer->all ? calls_write : apps_write)(writer);
@@ -131,10 +133,10 @@ void report_model(struct writer *writer)
     if (!writer->all)
         return;
     if (review->shared_host[0])
-        report_say(writer, PARAGRAPH, "", "%s", review->shared_host);
+        report_printf(writer, PARAGRAPH, "", "%s", review->shared_host);
     report_names(writer, TR("Read", "읽은 파일"), &facts->files);
     if (review->source_files > 0)
-        report_say(writer, ITEM, "",
-                   TR("Java and Kotlin files searched: %s", "검색한 Java, Kotlin 파일: %s개"),
-                   GROUPED(review->source_files));
+        report_printf(writer, ITEM, "",
+                      TR("Java and Kotlin files searched: %s", "검색한 Java, Kotlin 파일: %s개"),
+                      GROUPED(review->source_files));
 }

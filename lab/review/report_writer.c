@@ -46,8 +46,8 @@ static void line_clean(char *line)
     make_printable(line);
 }
 
-void report_say(struct writer *writer, enum block block, const char *prefix, const char *format,
-                ...)
+void report_printf(struct writer *writer, enum block block, const char *prefix, const char *format,
+                   ...)
 {
     char line[LINE_BYTES];
     va_list arguments;
@@ -89,7 +89,7 @@ void report_names(struct writer *writer, const char *label, const struct variabl
     if (shown < names->count)
         text_printf(&text, TR(" and %u more", " 외 %u개"), names->count - shown);
     if (names->count > 0)
-        report_say(writer, ITEM, "", "%s: %s", label, list);
+        report_printf(writer, ITEM, "", "%s: %s", label, list);
 }
 
 /* A command is never wrapped, so that it can be copied.  In Markdown it is one code span. */

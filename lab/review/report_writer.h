@@ -35,8 +35,8 @@ struct writer {
 };
 
 /* Writes wrapped text or Markdown.  `prefix` is for the text form only. */
-__attribute__((format(printf, 4, 5))) void report_say(struct writer *writer, enum block block,
-                                                      const char *prefix, const char *format, ...);
+__attribute__((format(printf, 4, 5))) void
+report_printf(struct writer *writer, enum block block, const char *prefix, const char *format, ...);
 /* Writes a line that lists names, omitting whole names if the list is too long. */
 void report_names(struct writer *writer, const char *label, const struct variables *names);
 /* Writes a command that has the project's folder between these two texts. */

@@ -316,7 +316,7 @@ static bool k6_read(struct review *review)
                             .language = review->options.language};
     char *text = batch_read_file(import.file, &import.bytes, import.language);
     struct yaml *yaml =
-        text && import_text_good(&import, text, import.bytes) ? yaml_open(&import, text) : NULL;
+        text && import_validate_text(&import, text, import.bytes) ? yaml_open(&import, text) : NULL;
     free(text);
     facts_free(&import.facts);
     if (!yaml)

@@ -306,7 +306,7 @@ void review_world_write(struct review *review)
     for (uint32_t id = 0; search->cpu_ns && (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (review_fact(review, id, FACT_APP, NULL)) {
             fprintf(to, "set %s", review_name(review, id));
-            plan_put(to, "service", search->cpu_ns, UNIT_DURATION);
+            plan_write_setting(to, "service", search->cpu_ns, UNIT_DURATION);
             fputc('\n', to);
             facts_correct(&review->facts, "service");
         }

@@ -334,7 +334,7 @@ static void timeout_facts_cite(const struct planner *planner, uint32_t caller,
 {
     const struct review *review = planner->review;
     struct review_finding *finding = planner->finding;
-    const struct fact *connects = review_fact(review, caller, FACT_CALL, call->address);
+    const struct fact *connection_fact = review_fact(review, caller, FACT_CALL, call->address);
     timeout_cite(planner, caller, call);
     finding_cite(finding, review_blocking_read(review, review_name(review, caller), call->address));
     finding_cite(finding, review_fact(review, caller, FACT_OTHER_CLIENT, call->address));
@@ -358,11 +358,14 @@ static void timeout_facts_cite(const struct planner *planner, uint32_t caller,
     bool has_user = review_fact(review, caller, FACT_USER, call->address) ||
                     review_fact(review, caller, FACT_CACHE_ERRORS, call->address) ||
                     review_fact(review, caller, FACT_UNSAFE_CALL, call->address);
-    for (uint32_t i = 0; connects && connects->file && i < finding->evidence_count; i++)
-        has_user |= finding->evidence[i].file && finding->evidence[i].line == connects->line &&
-                    strcmp(finding->evidence[i].file, connects->file) == 0;
-    if (connects && !has_user && !(call->has_value && review_is_sql(planner->world, planner->id)))
-        finding_cite(finding, connects);
+    for (uint32_t i = 0; connection_fact && connection_fact->file && i < finding->evidence_count;
+         i++)
+        has_user |= finding->evidence[i].file &&
+                    finding->evidence[i].line == connection_fact->line &&
+                    strcmp(finding->evidence[i].file, connection_fact->file) == 0;
+    if (connection_fact && !has_user &&
+        !(call->has_value && review_is_sql(planner->world, planner->id)))
+        finding_cite(finding, connection_fact);
 }
 
 static void threads_cite(const struct planner *planner, uint32_t caller)

@@ -9,17 +9,19 @@
 #include "sim/ledger/ledger.h"
 #include "sim/redis/store.h"
 
-#define LOOK_NS    (100 * MS_NS)
-#define SILENCE_NS (1 * SECOND_NS)
+#define CHECK_INTERVAL_NS (100 * MS_NS)
+#define SILENCE_NS        (1 * SECOND_NS)
 /* Shorter gaps are not reported, because redis-cli connects and disconnects all the time. */
-#define AWAY_NS    (10 * SECOND_NS)
-#define NAMED_MOST 12u /* Maximum number of lost keys listed by name. The rest are only counted.   \
-                        */
-#define KEYS_MOST  1000u
-#define SLOW       90u /* Below this percentage of real time, the simulation is reported as slow. */
+#define RECONNECT_GAP_NS (10 * SECOND_NS)
+#define NAMED_KEYS_MAX                                                                             \
+    12u /* Maximum number of lost keys listed by name. The rest are only counted.                  \
+         */
+#define CHECKED_KEYS_MAX 1000u
+#define SLOW_SPEED_PERCENT                                                                         \
+    90u /* Below this percentage of real time, the simulation is reported as slow. */
 #define LINE_BYTES 1000u
 
-static void say_line(struct serve *serve, const char *words)
+static void emit_app_event(struct serve *serve, const char *words)
 {
     char line[LINE_BYTES + 32];
     struct text text = TEXT(line);
@@ -29,14 +31,15 @@ static void say_line(struct serve *serve, const char *words)
         serve->options.news(serve->options.user, line);
 }
 
-static void say(struct serve *serve, const char *about, const char *en, const char *ko)
+static void emit_app_event_template(struct serve *serve, const char *about, const char *en,
+                                    const char *ko)
 {
     char line[LINE_BYTES];
     TEXT_TEMPLATE(&TEXT_CLEARED(line), tr(serve->options.language, en, ko), about);
-    say_line(serve, line);
+    emit_app_event(serve, line);
 }
 
-void news_full(struct serve *serve)
+void app_events_report_input_full(struct serve *serve)
 {
     char line[LINE_BYTES];
     struct error error;
@@ -44,19 +47,20 @@ void news_full(struct serve *serve)
         return;
     serve->told.full = true;
     error_add(&TEXT_CLEARED(line), &error, serve->options.language);
-    say_line(serve, line);
+    emit_app_event(serve, line);
 }
 
-void news_port(struct serve *serve, const struct serve_port *port)
+void app_events_report_port_taken(struct serve *serve, const struct serve_port *port)
 {
     char number[8];
     text_add_u64(&TEXT(number), port->port);
-    say(serve, number,
+    emit_app_event_template(
+        serve, number,
         "Another program is using port {0}. The port reopens when that program exits.",
         "다른 프로그램이 {0}번 포트를 사용 중입니다. 그 프로그램이 종료되면 포트를 다시 엽니다.");
 }
 
-static uint64_t figure(const struct serve *serve, const char *metric)
+static uint64_t read_app_metric(const struct serve *serve, const char *metric)
 {
     char name[NAME_BYTES + 32];
     struct value value = {0};
@@ -68,63 +72,64 @@ static uint64_t figure(const struct serve *serve, const char *metric)
 /* --- Lost keys -------------------------------------------------------------------------------- */
 
 /* Returns true if the key is in `state` and its Redis server is up again. */
-static bool lost_lately(const struct serve *serve, const struct external_app_key *key,
-                        uint32_t state)
+static bool key_is_reportable(const struct serve *serve, const struct external_app_key *key,
+                              uint32_t state)
 {
     return key->state == state && component_at(served_world(serve), key->store)->up;
 }
 
-static bool say_keys(struct serve *serve, const struct external_app_key *keys, uint32_t count,
-                     uint32_t state, const char *en, const char *ko)
+static bool report_keys_in_state(struct serve *serve, const struct external_app_key *keys,
+                                 uint32_t count, uint32_t state, const char *en, const char *ko)
 {
     char names[LINE_BYTES];
     struct text text = TEXT_CLEARED(names);
     uint32_t found = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (!lost_lately(serve, &keys[i], state))
+        if (!key_is_reportable(serve, &keys[i], state))
             continue;
-        if (found++ >= NAMED_MOST)
+        if (found++ >= NAMED_KEYS_MAX)
             continue;
         text_add(&text, found > 1 ? ", " : "");
         size_t from = text.used;
         store_key_name(&text, served_world(serve), keys[i].key);
         language_clean(&text, from);
     }
-    if (found > NAMED_MOST)
-        text_printf(&text, ", +%u", found - NAMED_MOST);
+    if (found > NAMED_KEYS_MAX)
+        text_printf(&text, ", +%u", found - NAMED_KEYS_MAX);
     if (found > 0)
-        say(serve, names, en, ko);
+        emit_app_event_template(serve, names, en, ko);
     return found > 0;
 }
 
 /* Reports the keys lost in a restart. The loss is known only after Redis has loaded its files. */
-static void look_at_keys(struct serve *serve)
+static void check_lost_keys(struct serve *serve)
 {
-    static struct external_app_key keys[KEYS_MOST];
-    uint64_t lost = figure(serve, "acked_lost");
+    static struct external_app_key keys[CHECKED_KEYS_MAX];
+    uint64_t lost = read_app_metric(serve, "acked_lost");
     uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->guest);
     uint64_t now_ns = session_now(serve->session);
     /* `acked_lost` alone is not enough: an app that rewrites a lost key immediately removes it
      * from that count. */
-    bool untold = fault_ns != 0 && fault_ns >= serve->told.lost_ns &&
-                  now_ns >= serve->told.keys_ns + SECOND_NS;
-    if (lost <= serve->told.lost && !untold) {
+    bool has_unreported_fault = fault_ns != 0 && fault_ns >= serve->told.lost_ns &&
+                                now_ns >= serve->told.keys_ns + SECOND_NS;
+    if (lost <= serve->told.lost && !has_unreported_fault) {
         serve->told.lost = lost;
         return;
     }
     serve->told.keys_ns = now_ns;
     const struct external_app_key_counts found = external_app_keys_since(
-        served_world(serve), serve->guest, serve->told.lost_ns, keys, KEYS_MOST);
+        served_world(serve), serve->guest, serve->told.lost_ns, keys, CHECKED_KEYS_MAX);
     uint32_t count = found.lost + found.back; /* These keys come first in `keys`. */
-    count = count < KEYS_MOST ? count : KEYS_MOST;
-    bool gone =
-        say_keys(serve, keys, count, EXTERNAL_APP_KEY_GONE, "Acknowledged keys were lost: {0}",
-                 "성공 응답을 받은 키가 유실됐습니다: {0}");
-    bool old = say_keys(serve, keys, count, EXTERNAL_APP_KEY_WAS,
-                        "Acknowledged keys reverted to an older value: {0}",
-                        "성공 응답을 받은 키가 이전 값으로 돌아갔습니다: {0}");
-    bool back = say_keys(serve, keys, count, EXTERNAL_APP_KEY_BACK, "Deleted keys reappeared: {0}",
-                         "삭제한 키가 되살아났습니다: {0}");
+    count = count < CHECKED_KEYS_MAX ? count : CHECKED_KEYS_MAX;
+    bool gone = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_LOST,
+                                     "Acknowledged keys were lost: {0}",
+                                     "성공 응답을 받은 키가 유실됐습니다: {0}");
+    bool old = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_REVERTED,
+                                    "Acknowledged keys reverted to an older value: {0}",
+                                    "성공 응답을 받은 키가 이전 값으로 돌아갔습니다: {0}");
+    bool back =
+        report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_RESURRECTED,
+                             "Deleted keys reappeared: {0}", "삭제한 키가 되살아났습니다: {0}");
     if (!gone && !old && !back)
         return;
     serve->told.lost = lost;
@@ -133,105 +138,108 @@ static void look_at_keys(struct serve *serve)
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static void look_at_connections(struct serve *serve)
+static void check_app_connections(struct serve *serve)
 {
     char words[24] = "";
     struct text text = TEXT(words);
-    uint64_t connections = figure(serve, "connections"), broken = figure(serve, "broken");
+    uint64_t connections = read_app_metric(serve, "connections"),
+             broken = read_app_metric(serve, "broken");
     uint64_t now_ns = session_now(serve->session);
     const char *program = external_app_program(served_world(serve), serve->guest);
     if (connections > 0) {
-        if (serve->told.here_ns == 0 || now_ns > serve->told.here_ns + AWAY_NS)
-            say(serve, NULL, "An app connected.", "앱이 접속했습니다.");
+        if (serve->told.here_ns == 0 || now_ns > serve->told.here_ns + RECONNECT_GAP_NS)
+            emit_app_event_template(serve, NULL, "An app connected.", "앱이 접속했습니다.");
         serve->told.here_ns = now_ns;
     }
     if (strcmp(program, serve->told.program) != 0) {
         snprintf(serve->told.program, sizeof serve->told.program, "%s", program);
-        say(serve, program, "The app identifies itself as {0}.",
-            "앱이 설정한 클라이언트 이름: {0}");
+        emit_app_event_template(serve, program, "The app identifies itself as {0}.",
+                                "앱이 설정한 클라이언트 이름: {0}");
     }
     if (broken > serve->told.broken) {
         text_add_u64(&text, broken - serve->told.broken);
-        say(serve, words, "Connections reset: {0}", "커넥션 {0}개가 리셋됐습니다.");
+        emit_app_event_template(serve, words, "Connections reset: {0}",
+                                "커넥션 {0}개가 리셋됐습니다.");
     }
     serve->told.broken = broken;
 }
 
-static void look_at_silence(struct serve *serve)
+static void check_response_wait(struct serve *serve)
 {
     char words[24] = "";
     struct text text = TEXT(words);
-    uint64_t silence_ns = figure(serve, "no_answer");
+    uint64_t silence_ns = read_app_metric(serve, "no_answer");
     uint64_t since_ns = session_now(serve->session) - silence_ns;
     if (silence_ns > SILENCE_NS && serve->told.silent_ns == 0) {
         clock_add(&text, since_ns, 1);
-        say(serve, words, "The app has been waiting for a response since {0}.",
-            "앱이 {0}부터 응답을 받지 못하고 있습니다.");
+        emit_app_event_template(serve, words, "The app has been waiting for a response since {0}.",
+                                "앱이 {0}부터 응답을 받지 못하고 있습니다.");
         serve->told.silent_ns = since_ns;
     } else if (silence_ns < SILENCE_NS) {
         serve->told.silent_ns = 0;
     }
 }
 
-static void look_at_speed(struct serve *serve)
+static void check_simulation_speed(struct serve *serve)
 {
     char words[24] = "";
     struct text text = TEXT(words);
     uint32_t speed = serve_speed(serve);
-    if (speed < SLOW && !serve->told.slow) {
+    if (speed < SLOW_SPEED_PERCENT && !serve->told.slow) {
         text_add_fixed(&text, speed / 10, 1);
-        say(serve, words, "This computer cannot keep up, so the simulation runs at {0}x real time.",
+        emit_app_event_template(
+            serve, words, "This computer cannot keep up, so the simulation runs at {0}x real time.",
             "컴퓨터 성능이 부족해 시뮬레이션이 {0}배속으로 진행됩니다.");
     }
-    serve->told.slow = speed < SLOW;
+    serve->told.slow = speed < SLOW_SPEED_PERCENT;
 }
 
 /* Returns true if the half-open connections have changed. A keepalive timer that is merely
  * counting down is not a change. */
-static bool deaf_changed(struct serve *serve)
+static bool half_open_changed(struct serve *serve)
 {
-    const struct serve_deaf *was = &serve->told.deaf, *is = &serve->deaf;
+    const struct serve_half_open *was = &serve->told.deaf, *is = &serve->deaf;
     uint64_t timer_ns = serve->deaf_looked_ns + is->timer_ns;
     bool changed = was->listen != is->listen || was->wait != is->wait || was->timed != is->timed ||
                    (is->timed > 0 && timer_ns > serve->told.timer_ns + SECOND_NS);
     if (was->listen + was->wait > 0 && is->listen + is->wait == 0)
-        say_line(serve, tr(serve->options.language, "No half-open connections remain.",
-                           "half-open 커넥션이 모두 정리됐습니다."));
+        emit_app_event(serve, tr(serve->options.language, "No half-open connections remain.",
+                                 "half-open 커넥션이 모두 정리됐습니다."));
     serve->told.deaf = *is;
     serve->told.timer_ns = changed ? timer_ns : serve->told.timer_ns;
     return changed;
 }
 
-static void look_at_notes(struct serve *serve)
+static void check_app_notes(struct serve *serve)
 {
     for (enum serve_note note = 0; note < SERVE_NOTES; note++) {
         char words[SERVE_NOTE_BYTES] = "";
         serve_note_add(&TEXT(words), note, served_world(serve), &serve->deaf,
                        serve->options.language);
-        bool changed =
-            note == NOTE_DEAF ? deaf_changed(serve) : strcmp(words, serve->told.notes[note]) != 0;
+        bool changed = note == NOTE_HALF_OPEN ? half_open_changed(serve)
+                                              : strcmp(words, serve->told.notes[note]) != 0;
         if (changed && words[0])
-            say_line(serve, words);
+            emit_app_event(serve, words);
         memcpy(serve->told.notes[note], words, sizeof words);
     }
 }
 
-void news_look(struct serve *serve)
+void app_events_check(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
     if (now_ns < serve->told.looked_ns)
-        serve->told = (struct told){.lost = figure(serve, "acked_lost"),
-                                    .broken = figure(serve, "broken"),
+        serve->told = (struct told){.lost = read_app_metric(serve, "acked_lost"),
+                                    .broken = read_app_metric(serve, "broken"),
                                     .lost_ns = now_ns};
-    else if (now_ns < serve->told.looked_ns + LOOK_NS)
+    else if (now_ns < serve->told.looked_ns + CHECK_INTERVAL_NS)
         return;
     serve->told.looked_ns = now_ns;
     if (!component_is_process(served_world(serve), serve->guest))
         return;
-    look_at_connections(serve);
-    look_at_silence(serve);
-    look_at_keys(serve);
+    check_app_connections(serve);
+    check_response_wait(serve);
+    check_lost_keys(serve);
     if (!serve->options.shows_notes)
-        look_at_notes(serve);
-    look_at_speed(serve);
+        check_app_notes(serve);
+    check_simulation_speed(serve);
 }

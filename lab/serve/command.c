@@ -21,7 +21,7 @@ static bool port_read(const char *words, uint16_t *port, enum language language)
 }
 
 /* Returns true for TARGET_OK. Otherwise prints the error to standard error and returns false. */
-static bool target_is_fine(enum target_error error, enum language language)
+static bool check_target_error(enum target_error error, enum language language)
 {
     if (error != TARGET_OK)
         fprintf(stderr, "outage: --through: %s\n", target_error_words(error, language));
@@ -29,36 +29,37 @@ static bool target_is_fine(enum target_error error, enum language language)
 }
 
 struct reading {
-    struct serve_asked *asked;
+    struct serve_arguments *asked;
     enum language language;
 };
 
-static bool option_take(void *user, const struct manual_row *option, const char *value)
+static bool apply_serve_option(void *user, const struct manual_row *option, const char *value)
 {
     const struct reading *reading = user;
     if (option->letter == 'p')
         return port_read(value, &reading->asked->port, reading->language);
     if (option->letter == 't')
-        return target_is_fine(targets_add(&reading->asked->through, value), reading->language);
+        return check_target_error(targets_add(&reading->asked->through, value), reading->language);
     return reading->asked->plain = true;
 }
 
-int serve_read(int argc, char **argv, enum language language, struct serve_asked *asked)
+int serve_parse_arguments(int argc, char **argv, enum language language,
+                          struct serve_arguments *asked)
 {
     struct reading reading = {asked, language};
-    *asked = (struct serve_asked){0};
-    if (serve_missing(language)) {
-        fprintf(stderr, "outage: %s\n", serve_missing(language));
+    *asked = (struct serve_arguments){0};
+    if (serve_unavailable_reason(language)) {
+        fprintf(stderr, "outage: %s\n", serve_unavailable_reason(language));
         return STATUS_WRONG;
     }
-    int file =
-        batch_options("serve", argc, argv, &(struct option_taker){language, option_take, &reading});
+    int file = batch_options("serve", argc, argv,
+                             &(struct option_taker){language, apply_serve_option, &reading});
     if (!file)
         return STATUS_WRONG;
     if (asked->through.count) {
         enum target_error error =
             file < argc ? TARGET_WITH_FILE : targets_check_ports(&asked->through, asked->port);
-        return target_is_fine(error, language) ? 0 : STATUS_WRONG;
+        return check_target_error(error, language) ? 0 : STATUS_WRONG;
     }
     if (file < argc)
         snprintf(asked->path, sizeof asked->path, "%s", argv[file]);

@@ -8,11 +8,11 @@
  */
 #include "lab/serve/serve_state.h"
 
-#define LOOK_NS (100 * MS_NS)
+#define HALF_OPEN_CHECK_NS (100 * MS_NS)
 /* Grace period, so that the app's last, delayed ACK is not mistaken for a probe. */
-#define SETTLE_NS (300 * MS_NS)
+#define ACK_GRACE_NS (300 * MS_NS)
 
-static void deaf_forget(struct line *line)
+static void half_open_clear(struct line *line)
 {
     line->deaf_ns = line->timer_ns = 0;
     line->counted = line->looked = line->probed = false;
@@ -24,7 +24,7 @@ static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uin
 {
     struct line *line = &serve->lines[number];
     line->deaf_ns = line->deaf_ns ? line->deaf_ns : wall_ns;
-    if (line->probed || wall_ns < line->deaf_ns + SETTLE_NS)
+    if (line->probed || wall_ns < line->deaf_ns + ACK_GRACE_NS)
         return false;
     if (!line->counted)
         line->segments = sockets_segments(serve->sockets, number);
@@ -63,7 +63,7 @@ static void timers_read(struct serve *serve, const uint32_t *numbers, uint32_t c
 static void timers_count(struct serve *serve, const uint32_t *numbers, uint32_t count,
                          uint64_t wall_ns)
 {
-    struct serve_deaf *deaf = &serve->deaf;
+    struct serve_half_open *deaf = &serve->deaf;
     for (uint32_t i = 0; i < count; i++) {
         const struct line *line = &serve->lines[numbers[i]];
         deaf->timed += line->keepalive == PEER_KEEPALIVE;
@@ -74,39 +74,39 @@ static void timers_count(struct serve *serve, const uint32_t *numbers, uint32_t 
     }
 }
 
-void deaf_follow(struct serve *serve)
+void half_open_update(struct serve *serve)
 {
     uint64_t wall_ns = serve->options.wall_ns();
     uint32_t numbers[SOCKETS_MAX], count = 0;
-    if (wall_ns < serve->deaf_looked_ns + LOOK_NS)
+    if (wall_ns < serve->deaf_looked_ns + HALF_OPEN_CHECK_NS)
         return;
     serve->deaf_looked_ns = wall_ns;
-    serve->deaf = (struct serve_deaf){0};
+    serve->deaf = (struct serve_half_open){0};
     if (!component_is_process(served_world(serve), serve->guest))
         return;
     for (uint32_t number = 1; number <= SOCKETS_MAX; number++) {
         const struct world *world = served_world(serve);
         uint32_t to = 0;
-        enum external_app_deaf how = serve->lines[number].open
-                                         ? external_app_deaf(world, serve->guest, number, &to)
-                                         : DEAF_NOT;
-        if (how == DEAF_NOT) {
-            deaf_forget(&serve->lines[number]);
+        enum external_app_half_open how =
+            serve->lines[number].open ? external_app_half_open(world, serve->guest, number, &to)
+                                      : HALF_OPEN_NO;
+        if (how == HALF_OPEN_NO) {
+            half_open_clear(&serve->lines[number]);
             continue;
         }
         bool back = component_is_process(world, to) &&
-                    external_app_door(world, serve->guest, to) != DOOR_SILENT;
-        if (!watch_for_probe(serve, number, back, wall_ns) || !back || how == DEAF_IDLE)
+                    external_app_connect_result(world, serve->guest, to) != APP_CONNECT_NO_RESPONSE;
+        if (!watch_for_probe(serve, number, back, wall_ns) || !back || how == HALF_OPEN_IDLE)
             continue;
-        serve->deaf.listen += how == DEAF_LISTENS;
-        serve->deaf.wait += how == DEAF_WAITS;
+        serve->deaf.listen += how == HALF_OPEN_SUBSCRIBED;
+        serve->deaf.wait += how == HALF_OPEN_WAITING;
         numbers[count++] = number;
     }
     timers_read(serve, numbers, count, wall_ns);
     timers_count(serve, numbers, count, wall_ns);
 }
 
-struct serve_deaf serve_deaf(const struct serve *serve)
+struct serve_half_open serve_half_open(const struct serve *serve)
 {
     return serve->deaf;
 }

@@ -19,7 +19,8 @@ static void counted_add(struct text *to, const char *const words[3], uint32_t co
                       GROUPED(seconds));
 }
 
-static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum language language)
+static void append_half_open_note(struct text *to, const struct serve_half_open *deaf,
+                                  enum language language)
 {
     static const char *const words[][3] = {
         {"1 idle connection has been half-open since the power cut.",
@@ -49,12 +50,13 @@ static void deaf_add(struct text *to, const struct serve_deaf *deaf, enum langua
 
 /* Lists the unsupported commands. An app sends the same commands to every Redis server, so only
  * the longest list is shown. */
-static void missing_add(struct text *to, const struct world *world, enum language language)
+static void append_unsupported_commands_note(struct text *to, const struct world *world,
+                                             enum language language)
 {
     const char *names = "";
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        if (strlen(external_ports_missed(world, id)) > strlen(names))
-            names = external_ports_missed(world, id);
+        if (strlen(external_ports_unsupported_commands(world, id)) > strlen(names))
+            names = external_ports_unsupported_commands(world, id);
     if (*names)
         TEXT_TEMPLATE(to,
                       tr(language, "Your app sent Redis commands that are not simulated: {0}",
@@ -62,7 +64,7 @@ static void missing_add(struct text *to, const struct world *world, enum languag
                       names);
 }
 
-static void password_add(struct text *to, const struct world *world, enum language language)
+static void append_password_note(struct text *to, const struct world *world, enum language language)
 {
     uint32_t guest = external_app_find(world);
     if (guest != 0 && external_app_sent_password(world, guest))
@@ -75,7 +77,8 @@ static void password_add(struct text *to, const struct world *world, enum langua
 
 /* Explains why a full disk has no effect yet: without the AOF, Redis writes to disk only for a
  * snapshot. */
-static void disk_add(struct text *to, const struct world *world, enum language language)
+static void append_disk_full_note(struct text *to, const struct world *world,
+                                  enum language language)
 {
     static const char *const words[][2] = {
         {"The disk on {0} is full, but Redis is unaffected because persistence is off.",
@@ -98,14 +101,14 @@ static void disk_add(struct text *to, const struct world *world, enum language l
 }
 
 void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
-                    const struct serve_deaf *deaf, enum language language)
+                    const struct serve_half_open *deaf, enum language language)
 {
-    if (note == NOTE_DEAF)
-        deaf_add(to, deaf, language);
+    if (note == NOTE_HALF_OPEN)
+        append_half_open_note(to, deaf, language);
     else if (note == NOTE_MISSING)
-        missing_add(to, world, language);
+        append_unsupported_commands_note(to, world, language);
     else if (note == NOTE_PASSWORD)
-        password_add(to, world, language);
+        append_password_note(to, world, language);
     else
-        disk_add(to, world, language);
+        append_disk_full_note(to, world, language);
 }

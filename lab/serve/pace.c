@@ -1,7 +1,7 @@
 /* Keeps simulated time in step with the wall clock. See pace.h. */
 #include "lab/serve/pace.h"
 
-#define SPEED_OVER_NS UINT64_C(1000000000)
+#define SPEED_WINDOW_NS UINT64_C(1000000000)
 
 void pace_begin(struct pace *pace, uint64_t wall_ns, uint64_t world_ns)
 {
@@ -15,20 +15,20 @@ void pace_begin(struct pace *pace, uint64_t wall_ns, uint64_t world_ns)
 
 static void speed_measure(struct pace *pace, uint64_t wall_ns, uint64_t world_ns)
 {
-    uint64_t passed_ns = wall_ns - pace->since_wall_ns;
-    if (passed_ns < SPEED_OVER_NS)
+    uint64_t elapsed_ns = wall_ns - pace->since_wall_ns;
+    if (elapsed_ns < SPEED_WINDOW_NS)
         return;
     pace->speed = world_ns < pace->since_world_ns
                       ? 0
-                      : (uint32_t)((world_ns - pace->since_world_ns) / (passed_ns / 100));
+                      : (uint32_t)((world_ns - pace->since_world_ns) / (elapsed_ns / 100));
     pace->since_wall_ns = wall_ns;
     pace->since_world_ns = world_ns;
 }
 
 uint64_t pace_due(struct pace *pace, uint64_t wall_ns)
 {
-    if (wall_ns > pace->seen_ns + PACE_MOST_NS)
-        pace->wall_ns += wall_ns - pace->seen_ns - PACE_MOST_NS;
+    if (wall_ns > pace->seen_ns + PACE_MAX_GAP_NS)
+        pace->wall_ns += wall_ns - pace->seen_ns - PACE_MAX_GAP_NS;
     if (wall_ns > pace->seen_ns)
         pace->seen_ns = wall_ns;
     uint64_t world_ns = pace->world_ns + (pace->seen_ns - pace->wall_ns);

@@ -11,8 +11,8 @@
 
 /* The caller must update the simulation at least every PACE_POLL_NS. Any part of a gap beyond
  * PACE_MAX_GAP_NS is not simulated. */
-#define PACE_LOOK_NS UINT64_C(100000000)
-#define PACE_MOST_NS UINT64_C(250000000)
+#define PACE_POLL_NS    UINT64_C(100000000)
+#define PACE_MAX_GAP_NS UINT64_C(250000000)
 
 struct pace {
     /* A wall-clock time and the simulated time that corresponds to it. */

@@ -9,14 +9,14 @@
 #include "lab/serve/serve_state.h"
 #include "sim/engine/need.h"
 
-#define FIRST_STORE    16379u
-#define FIRST_SENTINEL 26379u
-#define TRIED_MOST     1000u /* Maximum number of ports to try for one component. */
+#define FIRST_STORE       16379u
+#define FIRST_SENTINEL    26379u
+#define PORT_ATTEMPTS_MAX 1000u /* Maximum number of ports to try for one component. */
 
 /* --- Adding the app to the simulation --------------------------------------------------------- */
 
 /* Finds an unused component name, for example `app`, or `app-2` if that is taken. */
-static void free_name(const struct world *world, const char *wanted, char name[32])
+static void find_unused_name(const struct world *world, const char *wanted, char name[32])
 {
     struct text text = {.at = name, .bytes = 32};
     for (unsigned i = 1; i == 1 || component_find(world, name) != 0; i++) {
@@ -28,21 +28,21 @@ static void free_name(const struct world *world, const char *wanted, char name[3
 }
 
 /* Adds the app and its machine through commands, so that a shared run includes them. */
-static bool make_guest(struct serve *serve, struct error *error)
+static bool add_app_components(struct serve *serve, struct error *error)
 {
     char machine[32], app[32], line[100];
-    free_name(served_world(serve), "laptop", machine);
+    find_unused_name(served_world(serve), "laptop", machine);
     text_printf(&TEXT(line), "machine %s", machine);
     if (!session_line(serve->session, line, error))
         return false;
-    free_name(served_world(serve), "app", app);
+    find_unused_name(served_world(serve), "app", app);
     text_printf(&TEXT(line), "add guest %s on %s", app, machine);
     return session_line(serve->session, line, error);
 }
 
 /* --- Port assignment -------------------------------------------------------------------------- */
 
-static bool port_put(struct serve *serve, uint32_t part, uint16_t port)
+static bool record_served_port(struct serve *serve, uint32_t part, uint16_t port)
 {
     struct external_app_input input = {.kind = EXTERNAL_APP_SERVES, .to = part, .port = port};
     serve->ports[serve->port_count++] = (struct serve_port){.part = part, .port = port};
@@ -51,7 +51,7 @@ static bool port_put(struct serve *serve, uint32_t part, uint16_t port)
 
 /* Returns true if the port is already assigned. Trying to bind is not enough, because a port
  * that currently refuses connections could be bound again. */
-static bool is_ours(const struct serve *serve, uint32_t port)
+static bool port_is_assigned(const struct serve *serve, uint32_t port)
 {
     for (uint32_t i = 0; i < serve->port_count; i++)
         if (serve->ports[i].port == port)
@@ -60,12 +60,12 @@ static bool is_ours(const struct serve *serve, uint32_t port)
 }
 
 /* Assigns the first free port at or after `first` to the component. */
-static bool port_find(struct serve *serve, uint32_t part, uint32_t first)
+static bool assign_free_port(struct serve *serve, uint32_t part, uint32_t first)
 {
-    for (uint32_t port = first; port < first + TRIED_MOST && port <= UINT16_MAX; port++)
-        if (!is_ours(serve, port) &&
-            sockets_take_port(serve->sockets, serve->port_count, (uint16_t)port))
-            return port_put(serve, part, (uint16_t)port);
+    for (uint32_t port = first; port < first + PORT_ATTEMPTS_MAX && port <= UINT16_MAX; port++)
+        if (!port_is_assigned(serve, port) &&
+            sockets_bind_port(serve->sockets, serve->port_count, (uint16_t)port))
+            return record_served_port(serve, part, (uint16_t)port);
     return false;
 }
 
@@ -77,32 +77,32 @@ static bool is_served(const struct serve *serve, uint32_t part)
     return false;
 }
 
-static void find_parts(struct serve *serve, enum kind_id kind, uint32_t first)
+static void assign_ports_for_kind(struct serve *serve, enum kind_id kind, uint32_t first)
 {
     const struct world *world = served_world(serve);
     for (uint32_t part = component_next(world, 0, kind); part != 0;
          part = component_next(world, part, kind))
         if (serve->port_count < PORTS_MAX && !is_served(serve, part))
-            port_find(serve, part, first);
+            assign_free_port(serve, part, first);
 }
 
-static void find_all(struct serve *serve)
+static void assign_all_ports(struct serve *serve)
 {
     uint32_t first = serve->options.port ? serve->options.port : FIRST_STORE;
     serve->components = served_world(serve)->components;
-    find_parts(serve, KIND_STORE, first);
-    find_parts(serve, KIND_SENTINEL, FIRST_SENTINEL);
+    assign_ports_for_kind(serve, KIND_STORE, first);
+    assign_ports_for_kind(serve, KIND_SENTINEL, FIRST_SENTINEL);
 }
 
 /* Opens the port that the user asked for. Fails if it is taken, without trying another port. */
-static bool port_asked(struct serve *serve, struct error *error)
+static bool open_requested_port(struct serve *serve, struct error *error)
 {
     char number[8];
     uint32_t store = component_next(served_world(serve), 0, KIND_STORE);
     if (serve->options.port == 0 || store == 0)
         return true;
-    if (sockets_take_port(serve->sockets, 0, serve->options.port))
-        return port_put(serve, store, serve->options.port);
+    if (sockets_bind_port(serve->sockets, 0, serve->options.port))
+        return record_served_port(serve, store, serve->options.port);
     int reason = errno;
     text_add_u64(&TEXT(number), serve->options.port);
     error_set(error, ERROR_PORT_TAKEN, 0, number, strerror(reason));
@@ -117,31 +117,31 @@ static bool has_guest(const struct serve *serve)
 
 /* Adds the app to the simulation if necessary and sends it the date and the port assignments.
  * This is repeated after a rewind to a time before the app was added. */
-static bool introduce(struct serve *serve, struct error *error)
+static bool register_app(struct serve *serve, struct error *error)
 {
-    uint64_t passed_ns = serve->options.wall_ns() - serve->opened_ns;
-    if (external_app_find(served_world(serve)) == 0 && !make_guest(serve, error))
+    uint64_t elapsed_ns = serve->options.wall_ns() - serve->opened_ns;
+    if (external_app_find(served_world(serve)) == 0 && !add_app_components(serve, error))
         return false;
     serve->guest = external_app_find(served_world(serve));
     struct external_app_input date = {.kind = EXTERNAL_APP_DATE,
-                                      .date_ms = serve->options.date_ms + passed_ns / MS_NS -
+                                      .date_ms = serve->options.date_ms + elapsed_ns / MS_NS -
                                                  session_now(serve->session) / MS_NS};
-    bool told = session_input(serve->session, &date);
+    bool sent = session_input(serve->session, &date);
     for (uint32_t i = 0; i < serve->port_count; i++) {
         struct external_app_input serves = {
             .kind = EXTERNAL_APP_SERVES, .to = serve->ports[i].part, .port = serve->ports[i].port};
-        told = session_input(serve->session, &serves) && told;
+        sent = session_input(serve->session, &serves) && sent;
     }
-    if (!told)
+    if (!sent)
         need_room(served_world(serve), error);
-    return told;
+    return sent;
 }
 
 bool ports_open(struct serve *serve, struct error *error)
 {
-    if (!introduce(serve, error) || !port_asked(serve, error))
+    if (!register_app(serve, error) || !open_requested_port(serve, error))
         return false;
-    find_all(serve);
+    assign_all_ports(serve);
     if (serve->port_count == 0)
         error_set(error, ERROR_NOTHING_SERVED, 0, NULL);
     return serve->port_count != 0;
@@ -149,38 +149,38 @@ bool ports_open(struct serve *serve, struct error *error)
 
 /* --- Port states ------------------------------------------------------------------------------ */
 
-static enum port_state state_of(const struct serve *serve, uint32_t part)
+static enum port_state port_state_for_component(const struct serve *serve, uint32_t part)
 {
     const struct world *world = served_world(serve);
     if (!component_is_process(world, part) || !has_guest(serve) || session_behind(serve->session))
         return PORT_REFUSES;
-    switch (external_app_door(world, serve->guest, part)) {
-    case DOOR_OPEN:
+    switch (external_app_connect_result(world, serve->guest, part)) {
+    case APP_CONNECT_ACCEPTED:
         return PORT_OPEN;
-    case DOOR_SILENT:
+    case APP_CONNECT_NO_RESPONSE:
         return PORT_SILENT;
     default:
         return PORT_REFUSES;
     }
 }
 
-void ports_follow(struct serve *serve)
+void ports_update(struct serve *serve)
 {
     struct error error;
     if (!has_guest(serve) && !session_behind(serve->session))
-        introduce(serve, &error);
+        register_app(serve, &error);
     if (served_world(serve)->components != serve->components)
-        find_all(serve);
+        assign_all_ports(serve);
     for (uint32_t i = 0; i < serve->port_count; i++) {
         struct serve_port *port = &serve->ports[i];
-        enum port_state state = state_of(serve, port->part);
+        enum port_state state = port_state_for_component(serve, port->part);
         if (state == port->state)
             continue;
         bool set = sockets_set_port(serve->sockets, i, state);
         if (set)
             port->state = state;
         else if (!serve->port_taken[i])
-            news_port(serve, port);
+            app_events_report_port_taken(serve, port);
         serve->port_taken[i] = !set;
     }
 }
@@ -190,7 +190,7 @@ const struct serve_port *serve_port(const struct serve *serve, uint32_t i)
     return i < serve->port_count ? &serve->ports[i] : NULL;
 }
 
-void serve_port_words(const struct serve *serve, const struct serve_port *port, struct text *to)
+void serve_port_describe(const struct serve *serve, const struct serve_port *port, struct text *to)
 {
     text_printf(to,
                 tr(serve->options.language,

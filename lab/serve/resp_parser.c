@@ -11,16 +11,16 @@
 #include "lab/base/words/words.h"
 #include "sim/net/redis_string.h"
 
-#define LINE_BYTES_MAX     (64u << 10)  /* PROTO_INLINE_MAX_SIZE */
-#define ARGUMENT_BYTES_MAX (512u << 20) /* proto-max-bulk-len */
-#define KEPT_BYTES         (64u << 10)  /* Maximum buffer size kept between requests. */
-#define LONG_WORDS         " of more than 1 MiB"
-#define LONG_NAME_BYTES    64u
-#define WRONG              "Protocol error: expected '$', got '?'"
+#define LINE_BYTES_MAX        (64u << 10)  /* PROTO_INLINE_MAX_SIZE */
+#define ARGUMENT_BYTES_MAX    (512u << 20) /* proto-max-bulk-len */
+#define KEPT_BYTES            (64u << 10)  /* Maximum buffer size kept between requests. */
+#define OVERSIZED_SUFFIX      " of more than 1 MiB"
+#define LONG_NAME_BYTES       64u
+#define EXPECTED_DOLLAR_ERROR "Protocol error: expected '$', got '?'"
 
 /* --- The request buffer ----------------------------------------------------------------------- */
 
-static bool room_for(char **at, uint32_t *room, uint32_t bytes)
+static bool grow_parser_buffer(char **at, uint32_t *room, uint32_t bytes)
 {
     uint32_t larger = *room ? *room : 64;
     if (bytes <= *room)
@@ -35,72 +35,73 @@ static bool room_for(char **at, uint32_t *room, uint32_t bytes)
     return true;
 }
 
-static void begin(struct resp_parser *split)
+static void reset_request(struct resp_parser *parser)
 {
-    if (split->room > KEPT_BYTES) {
-        free(split->words);
-        split->words = NULL;
-        split->room = 0;
+    if (parser->room > KEPT_BYTES) {
+        free(parser->words);
+        parser->words = NULL;
+        parser->room = 0;
     }
-    split->bytes = split->wire_bytes = 0;
-    split->whole = split->long_one = false;
+    parser->bytes = parser->wire_bytes = 0;
+    parser->whole = parser->long_one = false;
 }
 
 /* Reserves `more` bytes in `words`. Returns false if the bytes are to be discarded. */
-static bool words_room(struct resp_parser *split, uint32_t more)
+static bool reserve_request_bytes(struct resp_parser *parser, uint32_t more)
 {
-    if (split->long_one)
+    if (parser->long_one)
         return false;
-    if (split->bytes + more > REQUEST_BYTES_MAX) {
-        split->long_one = true;
+    if (parser->bytes + more > REQUEST_BYTES_MAX) {
+        parser->long_one = true;
         return false;
     }
-    split->no_memory |= !room_for(&split->words, &split->room, split->bytes + more);
-    split->long_one = split->no_memory;
-    return !split->no_memory;
+    parser->no_memory |= !grow_parser_buffer(&parser->words, &parser->room, parser->bytes + more);
+    parser->long_one = parser->no_memory;
+    return !parser->no_memory;
 }
 
-static void word_put(struct resp_parser *split, struct string word)
+static void append_request_argument(struct resp_parser *parser, struct string word)
 {
-    if (words_room(split, string_packed_bytes(word.bytes)))
-        split->bytes = (uint32_t)(string_pack(split->words + split->bytes, word) - split->words);
+    if (reserve_request_bytes(parser, string_packed_bytes(word.bytes)))
+        parser->bytes =
+            (uint32_t)(string_pack(parser->words + parser->bytes, word) - parser->words);
 }
 
 /* Replaces an oversized request with an unknown command that consists of its name and the
  * reason. */
-static void name_long_one(struct resp_parser *split)
+static void replace_oversized_request(struct resp_parser *parser)
 {
-    char name[LONG_NAME_BYTES + sizeof LONG_WORDS] = "request";
-    const char *at = split->words;
+    char name[LONG_NAME_BYTES + sizeof OVERSIZED_SUFFIX] = "request";
+    const char *at = parser->words;
     struct string first;
     uint32_t bytes = 7;
-    if (split->bytes > 1 && string_next(&at, split->words + split->bytes, &first) &&
-        first.bytes <= LONG_NAME_BYTES && at <= split->words + split->bytes) {
+    if (parser->bytes > 1 && string_next(&at, parser->words + parser->bytes, &first) &&
+        first.bytes <= LONG_NAME_BYTES && at <= parser->words + parser->bytes) {
         bytes = first.bytes;
         memcpy(name, first.at, bytes);
     }
-    memcpy(name + bytes, LONG_WORDS, sizeof LONG_WORDS);
-    split->bytes = 0;
-    split->long_one = false;
-    word_put(split, string_of(name));
+    memcpy(name + bytes, OVERSIZED_SUFFIX, sizeof OVERSIZED_SUFFIX);
+    parser->bytes = 0;
+    parser->long_one = false;
+    append_request_argument(parser, string_of(name));
 }
 
-static enum resp_parser_found request(struct resp_parser *split)
+static enum resp_parser_found finish_request(struct resp_parser *parser)
 {
-    const char *at = split->words;
+    const char *at = parser->words;
     struct string first;
-    split->whole = true;
-    if (split->long_one)
-        name_long_one(split);
-    else if (split->bytes > 0 && string_next(&at, split->words + split->bytes, &first) &&
+    parser->whole = true;
+    if (parser->long_one)
+        replace_oversized_request(parser);
+    else if (parser->bytes > 0 && string_next(&at, parser->words + parser->bytes, &first) &&
              first.bytes >= 4 && (string_is(first, "post") || string_is(first, "host:")))
         return RESP_PARSER_FOREIGN;
-    return split->bytes > 0 ? RESP_PARSER_REQUEST : RESP_PARSER_MORE;
+    return parser->bytes > 0 ? RESP_PARSER_REQUEST : RESP_PARSER_MORE;
 }
 
-static enum resp_parser_found error(struct resp_parser *split, const char *words)
+static enum resp_parser_found error(struct resp_parser *parser, const char *words)
 {
-    split->error = words;
+    parser->error = words;
     return RESP_PARSER_ERROR;
 }
 
@@ -109,37 +110,37 @@ static enum resp_parser_found error(struct resp_parser *split, const char *words
 /* Consumes a line through the terminator `last` and `more` further bytes, and returns it without
  * them. The line may have begun in an earlier chunk. Returns a string with `at` NULL if the line
  * is incomplete. */
-static struct string line_take(struct resp_parser *split, const char **at, const char *end,
-                               char last, uint32_t more)
+static struct string consume_line(struct resp_parser *parser, const char **at, const char *end,
+                                  char last, uint32_t more)
 {
     const char *from = *at, *stop = NULL;
-    if (split->line_bytes > 0 && more > 0 && split->line[split->line_bytes - 1] == last)
+    if (parser->line_bytes > 0 && more > 0 && parser->line[parser->line_bytes - 1] == last)
         stop = from; /* Only the byte after the terminator is missing. */
     else if ((stop = memchr(from, last, (size_t)(end - from))) != NULL)
         stop += more;
     bool ends = stop != NULL && stop < end;
     uint32_t bytes = (uint32_t)((ends ? stop + 1 : end) - from);
-    split->wire_bytes += bytes;
+    parser->wire_bytes += bytes;
     *at += bytes;
-    if (ends && split->line_bytes == 0)
+    if (ends && parser->line_bytes == 0)
         return (struct string){from, bytes - 1 - more};
-    if (!room_for(&split->line, &split->line_room, split->line_bytes + bytes)) {
-        split->no_memory = true;
+    if (!grow_parser_buffer(&parser->line, &parser->line_room, parser->line_bytes + bytes)) {
+        parser->no_memory = true;
         return (struct string){NULL, 0};
     }
-    memcpy(split->line + split->line_bytes, from, bytes);
-    split->line_bytes += bytes;
+    memcpy(parser->line + parser->line_bytes, from, bytes);
+    parser->line_bytes += bytes;
     if (!ends)
         return (struct string){NULL, 0};
-    bytes = split->line_bytes - 1 - more;
-    split->line_bytes = 0;
-    return (struct string){split->line, bytes};
+    bytes = parser->line_bytes - 1 - more;
+    parser->line_bytes = 0;
+    return (struct string){parser->line, bytes};
 }
 
 /* Returns true if the unterminated line has exceeded the limit. */
-static bool line_too_long(const struct resp_parser *split)
+static bool line_too_long(const struct resp_parser *parser)
 {
-    return split->line_bytes > LINE_BYTES_MAX;
+    return parser->line_bytes > LINE_BYTES_MAX;
 }
 
 /* --- Inline commands -------------------------------------------------------------------------- */
@@ -150,7 +151,7 @@ static bool blank(char c)
 }
 
 /* Decodes a backslash escape such as \x41 or \" and advances *at past it. */
-static char escaped(const char **at, const char *end)
+static char decode_inline_escape(const char **at, const char *end)
 {
     static const char letters[] = "nrtba", meant[] = "\n\r\t\b\a";
     const char *c = *at + 1;
@@ -183,7 +184,7 @@ static bool word_read(const char **at, const char *end, char *word, uint32_t *by
         if (!quote && (*c == '"' || *c == '\''))
             quote = *c++;
         else if (quote == '"' && *c == '\\' && c + 1 < end)
-            word[(*bytes)++] = escaped(&c, end);
+            word[(*bytes)++] = decode_inline_escape(&c, end);
         else if (quote == '\'' && *c == '\\' && c + 1 < end && c[1] == '\'')
             word[(*bytes)++] = '\'', c += 2;
         else
@@ -193,106 +194,110 @@ static bool word_read(const char **at, const char *end, char *word, uint32_t *by
     return true;
 }
 
-static enum resp_parser_found line_split(struct resp_parser *split, struct string line)
+static enum resp_parser_found parse_inline_command(struct resp_parser *parser, struct string line)
 {
     const char *nul = memchr(line.at, '\0', line.bytes); /* A NUL also ends the line. */
     const char *at = line.at, *end = nul ? nul : line.at + line.bytes;
     char *word = malloc(line.bytes + 1);
     uint32_t bytes;
-    bool right = word != NULL;
+    bool valid = word != NULL;
     if (!nul && end > at && end[-1] == '\r')
         end--;
-    while (right) {
+    while (valid) {
         while (at < end && blank(*at))
             at++;
         if (at == end)
             break;
-        right = word_read(&at, end, word, &bytes);
-        if (right)
-            word_put(split, (struct string){word, bytes});
+        valid = word_read(&at, end, word, &bytes);
+        if (valid)
+            append_request_argument(parser, (struct string){word, bytes});
     }
     free(word);
-    return right ? request(split) : error(split, "Protocol error: unbalanced quotes in request");
+    return valid ? finish_request(parser)
+                 : error(parser, "Protocol error: unbalanced quotes in request");
 }
 
-static enum resp_parser_found line_next(struct resp_parser *split, const char **at, const char *end)
+static enum resp_parser_found line_next(struct resp_parser *parser, const char **at,
+                                        const char *end)
 {
-    struct string line = line_take(split, at, end, '\n', 0);
+    struct string line = consume_line(parser, at, end, '\n', 0);
     if (line.at)
-        return line_split(split, line);
-    return line_too_long(split) ? error(split, "Protocol error: too big inline request")
-                                : RESP_PARSER_MORE;
+        return parse_inline_command(parser, line);
+    return line_too_long(parser) ? error(parser, "Protocol error: too big inline request")
+                                 : RESP_PARSER_MORE;
 }
 
 /* --- RESP arrays ------------------------------------------------------------------------------ */
 
 /* Parses an array header such as "*3". */
-static enum resp_parser_found array_begin(struct resp_parser *split, const char **at,
+static enum resp_parser_found array_begin(struct resp_parser *parser, const char **at,
                                           const char *end)
 {
     int64_t count;
-    struct string line = line_take(split, at, end, '\r', 1);
+    struct string line = consume_line(parser, at, end, '\r', 1);
     if (!line.at)
-        return line_too_long(split) ? error(split, "Protocol error: too big mbulk count string")
-                                    : RESP_PARSER_MORE;
+        return line_too_long(parser) ? error(parser, "Protocol error: too big mbulk count string")
+                                     : RESP_PARSER_MORE;
     if (!string_number((struct string){line.at + 1, line.bytes - 1}, &count) || count > INT_MAX)
-        return error(split, "Protocol error: invalid multibulk length");
-    split->arguments = count < 0 ? 0 : (uint32_t)count;
-    split->whole = split->arguments == 0;
+        return error(parser, "Protocol error: invalid multibulk length");
+    parser->arguments = count < 0 ? 0 : (uint32_t)count;
+    parser->whole = parser->arguments == 0;
     return RESP_PARSER_MORE;
 }
 
 /* Parses a bulk string header such as "$5". */
-static enum resp_parser_found argument_begin(struct resp_parser *split, const char **at,
+static enum resp_parser_found argument_begin(struct resp_parser *parser, const char **at,
                                              const char *end)
 {
     int64_t bytes;
-    struct string line = line_take(split, at, end, '\r', 1);
+    struct string line = consume_line(parser, at, end, '\r', 1);
     if (!line.at)
-        return line_too_long(split) ? error(split, "Protocol error: too big bulk count string")
-                                    : RESP_PARSER_MORE;
+        return line_too_long(parser) ? error(parser, "Protocol error: too big bulk count string")
+                                     : RESP_PARSER_MORE;
     if (line.bytes == 0 || *line.at != '$') {
-        memcpy(split->wrong, WRONG, sizeof WRONG);
-        split->wrong[sizeof WRONG - 3] = (char)(line.bytes == 0 ? '\r' : *line.at);
-        return error(split, split->wrong);
+        memcpy(parser->wrong, EXPECTED_DOLLAR_ERROR, sizeof EXPECTED_DOLLAR_ERROR);
+        parser->wrong[sizeof EXPECTED_DOLLAR_ERROR - 3] = (char)(line.bytes == 0 ? '\r' : *line.at);
+        return error(parser, parser->wrong);
     }
     if (!string_number((struct string){line.at + 1, line.bytes - 1}, &bytes) || bytes < 0 ||
         bytes > ARGUMENT_BYTES_MAX)
-        return error(split, "Protocol error: invalid bulk length");
-    split->left = (uint32_t)bytes + 2;
-    if (words_room(split, string_packed_bytes(0) + 4))
-        split->bytes = (uint32_t)(string_pack_length(split->words + split->bytes, (uint32_t)bytes) -
-                                  split->words);
+        return error(parser, "Protocol error: invalid bulk length");
+    parser->left = (uint32_t)bytes + 2;
+    if (reserve_request_bytes(parser, string_packed_bytes(0) + 4))
+        parser->bytes =
+            (uint32_t)(string_pack_length(parser->words + parser->bytes, (uint32_t)bytes) -
+                       parser->words);
     return RESP_PARSER_MORE;
 }
 
 /* Consumes the bytes of an argument and its two terminating bytes, whose values are not checked. */
-static enum resp_parser_found argument_take(struct resp_parser *split, const char **at,
-                                            const char *end)
+static enum resp_parser_found consume_bulk_bytes(struct resp_parser *parser, const char **at,
+                                                 const char *end)
 {
-    uint32_t here = end - *at < split->left ? (uint32_t)(end - *at) : split->left;
-    uint32_t text = split->left > 2 ? split->left - 2 : 0;
+    uint32_t here = end - *at < parser->left ? (uint32_t)(end - *at) : parser->left;
+    uint32_t text = parser->left > 2 ? parser->left - 2 : 0;
     if (text > here)
         text = here;
-    if (text > 0 && words_room(split, text + 1)) {
-        memcpy(split->words + split->bytes, *at, text);
-        split->bytes += text;
+    if (text > 0 && reserve_request_bytes(parser, text + 1)) {
+        memcpy(parser->words + parser->bytes, *at, text);
+        parser->bytes += text;
     }
     *at += here;
-    split->wire_bytes += here;
-    split->left -= here;
-    if (split->left > 0)
+    parser->wire_bytes += here;
+    parser->left -= here;
+    if (parser->left > 0)
         return RESP_PARSER_MORE;
-    if (words_room(split, 1))
-        split->words[split->bytes++] = '\0';
-    return --split->arguments == 0 ? request(split) : RESP_PARSER_MORE;
+    if (reserve_request_bytes(parser, 1))
+        parser->words[parser->bytes++] = '\0';
+    return --parser->arguments == 0 ? finish_request(parser) : RESP_PARSER_MORE;
 }
 
 /* --- Fast path: a complete array in one chunk ------------------------------------------------- */
 
 /* Parses a header such as "$5" or "*3" and returns a pointer past its line ending. Returns NULL
  * if the header is incomplete or is not a plain number of at most five digits. */
-static inline const char *head_read(const char *c, const char *end, char sign, uint32_t *number)
+static inline const char *parse_length_header(const char *c, const char *end, char sign,
+                                              uint32_t *number)
 {
     if (end - c < 4 || *c != sign || c[1] < '0' || c[1] > '9')
         return NULL;
@@ -306,51 +311,52 @@ static inline const char *head_read(const char *c, const char *end, char sign, u
 
 /* Parses a complete array. Returns false without consuming anything if the incremental parser
  * above has to read the request, report an error or grow the buffer. */
-static bool array_whole(struct resp_parser *split, const char **at, const char *end)
+static bool parse_complete_array(struct resp_parser *parser, const char **at, const char *end)
 {
     uint32_t count, bytes;
-    const char *c = head_read(*at, end, '*', &count);
-    char *to = split->words;
+    const char *c = parse_length_header(*at, end, '*', &count);
+    char *to = parser->words;
     if (!c || count == 0)
         return false;
     for (; count > 0; count--, c += bytes + 2) {
-        c = head_read(c, end, '$', &bytes);
+        c = parse_length_header(c, end, '$', &bytes);
         /* Packed arguments are shorter than their wire form. */
-        if (!c || end - c < bytes + 2 || c + bytes - *at > split->room)
+        if (!c || end - c < bytes + 2 || c + bytes - *at > parser->room)
             return false;
         to = string_pack(to, (struct string){c, bytes});
     }
-    split->bytes = (uint32_t)(to - split->words);
-    split->wire_bytes = (uint32_t)(c - *at);
+    parser->bytes = (uint32_t)(to - parser->words);
+    parser->wire_bytes = (uint32_t)(c - *at);
     *at = c;
     return true;
 }
 
-enum resp_parser_found resp_parser_next(struct resp_parser *split, const char **at, const char *end)
+enum resp_parser_found resp_parser_next(struct resp_parser *parser, const char **at,
+                                        const char *end)
 {
     enum resp_parser_found found = RESP_PARSER_MORE;
     while (found == RESP_PARSER_MORE && *at < end) {
-        if (split->whole)
-            begin(split);
-        if (split->left > 0)
-            found = argument_take(split, at, end);
-        else if (split->arguments > 0)
-            found = argument_begin(split, at, end);
-        else if (split->line_bytes == 0 && array_whole(split, at, end))
-            found = request(split);
-        else if ((split->line_bytes > 0 ? *split->line : **at) == '*')
-            found = array_begin(split, at, end);
+        if (parser->whole)
+            reset_request(parser);
+        if (parser->left > 0)
+            found = consume_bulk_bytes(parser, at, end);
+        else if (parser->arguments > 0)
+            found = argument_begin(parser, at, end);
+        else if (parser->line_bytes == 0 && parse_complete_array(parser, at, end))
+            found = finish_request(parser);
+        else if ((parser->line_bytes > 0 ? *parser->line : **at) == '*')
+            found = array_begin(parser, at, end);
         else
-            found = line_next(split, at, end);
-        if (split->no_memory)
-            return error(split, "out of memory");
+            found = line_next(parser, at, end);
+        if (parser->no_memory)
+            return error(parser, "out of memory");
     }
     return found;
 }
 
-void resp_parser_release(struct resp_parser *split)
+void resp_parser_release(struct resp_parser *parser)
 {
-    free(split->words);
-    free(split->line);
-    *split = (struct resp_parser){0};
+    free(parser->words);
+    free(parser->line);
+    *parser = (struct resp_parser){0};
 }

@@ -16,9 +16,9 @@
 /* Maximum wall-clock time to simulate before apps and user input are served again. */
 #define TURN_NS (20 * MS_NS)
 
-const char *serve_missing(enum language language)
+const char *serve_unavailable_reason(enum language language)
 {
-    return sockets_exist() ? NULL : manual_no_serve(language);
+    return sockets_supported() ? NULL : manual_no_serve(language);
 }
 
 struct serve *serve_open(struct session *session, const struct serve_options *options,
@@ -27,7 +27,7 @@ struct serve *serve_open(struct session *session, const struct serve_options *op
     struct serve *serve = calloc(1, sizeof *serve);
     memset(error, 0, sizeof *error);
     if (serve) {
-        struct sockets_callbacks callbacks = lines_callbacks(serve);
+        struct sockets_callbacks callbacks = app_connections_callbacks(serve);
         serve->session = session;
         serve->options = *options;
         serve->opened_ns = options->wall_ns();
@@ -45,7 +45,7 @@ struct serve *serve_open(struct session *session, const struct serve_options *op
     session_set_served(session, true);
     serve->now_ns = session_now(session);
     pace_begin(&serve->pace, options->wall_ns(), serve->now_ns);
-    ports_follow(serve);
+    ports_update(serve);
     sockets_wake(serve->sockets, options->wall_ns());
     return serve;
 }
@@ -54,20 +54,20 @@ void serve_close(struct serve *serve)
 {
     if (!serve)
         return;
-    lines_close(serve);
+    app_connections_close(serve);
     session_set_served(serve->session, false);
     sockets_close(serve->sockets);
     free(serve);
 }
 
-void serve_hears(struct serve *serve, const struct external_app_output *output)
+void serve_handle_output(struct serve *serve, const struct external_app_output *output)
 {
-    lines_hear(serve, output);
+    app_connections_deliver(serve, output);
 }
 
 void serve_set_ports(struct serve *serve)
 {
-    ports_follow(serve);
+    ports_update(serve);
 }
 
 int serve_descriptor(const struct serve *serve)
@@ -80,7 +80,7 @@ uint32_t serve_speed(const struct serve *serve)
     return pace_speed(&serve->pace);
 }
 
-void serve_stand(struct serve *serve, bool stands)
+void serve_set_paused(struct serve *serve, bool stands)
 {
     if (serve->stands && !stands)
         pace_begin(&serve->pace, serve->options.wall_ns(), session_now(serve->session));
@@ -108,18 +108,18 @@ static bool catch_up(struct serve *serve)
 
 /* Handles a clock change made outside serve_turn. Apps cannot go back in time, so a rewind
  * resets their connections. */
-static void find_clock(struct serve *serve)
+static void handle_clock_change(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
     if (serve->connected && !session_connected(serve->session))
-        lines_reset(serve);
+        app_connections_reset(serve);
     if (now_ns != serve->now_ns)
         pace_begin(&serve->pace, serve->options.wall_ns(), now_ns);
 }
 
-static void wake_for_next(struct serve *serve)
+static void schedule_next_wakeup(struct serve *serve)
 {
-    uint64_t wakes_ns = serve->options.wall_ns() + PACE_LOOK_NS;
+    uint64_t wakes_ns = serve->options.wall_ns() + PACE_POLL_NS;
     for (uint32_t i = 0; !serve->stands && i < session_variants(serve->session); i++) {
         uint64_t next_ns = world_next(session_variant(serve->session, i)->world);
         uint64_t wall_ns = next_ns == TIME_NEVER ? wakes_ns : pace_wall(&serve->pace, next_ns);
@@ -132,24 +132,24 @@ static void wake_for_next(struct serve *serve)
  * time. Responses are flushed together. */
 bool serve_turn(struct serve *serve)
 {
-    find_clock(serve);
-    bool goes = catch_up(serve);
+    handle_clock_change(serve);
+    bool running = catch_up(serve);
     sockets_turn(serve->sockets);
-    goes = goes && catch_up(serve);
-    lines_settle(serve);
-    deaf_follow(serve);
+    running = running && catch_up(serve);
+    app_connections_poll(serve);
+    half_open_update(serve);
     sockets_flush(serve->sockets);
-    ports_follow(serve);
-    news_look(serve);
+    ports_update(serve);
+    app_events_check(serve);
     serve->now_ns = session_now(serve->session);
     serve->connected = session_connected(serve->session);
-    wake_for_next(serve);
-    return goes;
+    schedule_next_wakeup(serve);
+    return running;
 }
 
 void serve_world_path(char *path, size_t bytes)
 {
-    char worlds[PLACE_BYTES] = "worlds";
+    char worlds[CONTENT_PATH_BYTES] = "worlds";
     struct text to = {path, bytes, 0, false};
     content_paths_home(SHELF_WORLDS, worlds);
     text_clear(&to);

@@ -37,7 +37,7 @@ struct serve *serve_open(struct session *session, const struct serve_options *op
                          struct error *error);
 void serve_close(struct serve *serve); /* Disconnects all apps. */
 
-void serve_hears(struct serve *serve, const struct external_app_output *output);
+void serve_handle_output(struct serve *serve, const struct external_app_output *output);
 
 int serve_descriptor(const struct serve *serve);
 /* Runs one iteration of the serve loop. Returns false if the session has failed (see
@@ -48,25 +48,25 @@ void serve_set_ports(struct serve *serve);
 
 /* Pauses or resumes the simulation. While it is paused, apps wait, and the session can be
  * inspected and changed. */
-void serve_stand(struct serve *serve, bool stands);
+void serve_set_paused(struct serve *serve, bool stands);
 /* Returns the speed as a percentage of real time, which is below 100 if the computer cannot keep
  * up. */
 uint32_t serve_speed(const struct serve *serve);
 
 /* Counts the half-open connections to a Redis server that has come back after a power cut. */
-struct serve_deaf {
+struct serve_half_open {
     uint32_t listen, wait; /* Subscribers, and connections that wait on a blocking command. */
     uint32_t timed, never, unseen; /* How many of these have keepalive on, off or unknown. */
     uint64_t timer_ns;             /* Time until the last keepalive timer expires. */
 };
-struct serve_deaf serve_deaf(const struct serve *serve);
+struct serve_half_open serve_half_open(const struct serve *serve);
 
 /* One-line notes that tell the user about the app's current state. */
-enum serve_note { NOTE_DEAF, NOTE_MISSING, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
+enum serve_note { NOTE_HALF_OPEN, NOTE_MISSING, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
 #define SERVE_NOTE_BYTES 480u
 /* Appends the note's text, or nothing if the note does not apply. */
 void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
-                    const struct serve_deaf *deaf, enum language language);
+                    const struct serve_half_open *deaf, enum language language);
 
 struct serve_port {
     uint32_t part; /* Component ID. */
@@ -76,12 +76,12 @@ struct serve_port {
 /* Returns served port number `i` in the list, or NULL past the end. */
 const struct serve_port *serve_port(const struct serve *serve, uint32_t i);
 /* Appends a description such as "cache: redis-cli -p 16379 (simulated; ...)". */
-void serve_port_words(const struct serve *serve, const struct serve_port *port, struct text *to);
+void serve_port_describe(const struct serve *serve, const struct serve_port *port, struct text *to);
 
 /* Writes the path of the world that is served when no file is given. */
 void serve_world_path(char *path, size_t bytes);
 
-struct serve_asked {
+struct serve_arguments {
     char path[4096];
     uint16_t port; /* 0 if no port was given. */
     bool plain;
@@ -89,9 +89,10 @@ struct serve_asked {
 };
 /* Returns a sentence that explains why `serve` is unavailable on this platform, or NULL if it is
  * available. */
-const char *serve_missing(enum language language);
+const char *serve_unavailable_reason(enum language language);
 /* Parses the arguments after `serve`. Returns 0 on success; otherwise prints the reason and
  * returns the exit status. */
-int serve_read(int argc, char **argv, enum language language, struct serve_asked *asked);
+int serve_parse_arguments(int argc, char **argv, enum language language,
+                          struct serve_arguments *asked);
 
 #endif

@@ -33,7 +33,7 @@ struct told {
     uint64_t keys_ns;   /* When the app's keys were last checked. */
     bool slow, full;
     char notes[SERVE_NOTES][SERVE_NOTE_BYTES];
-    struct serve_deaf deaf;
+    struct serve_half_open deaf;
     uint64_t timer_ns; /* When the keepalive timer in `deaf` expires. */
     char program[48];
 };
@@ -57,7 +57,7 @@ struct serve {
     uint32_t waiting; /* Number of connections that have `waits` set. */
     struct line lines[SOCKETS_MAX + 1];
     struct told told;
-    struct serve_deaf deaf;
+    struct serve_half_open deaf;
     uint64_t deaf_looked_ns; /* Wall-clock time of the last half-open check. */
 };
 
@@ -68,23 +68,26 @@ static inline struct world *served_world(const struct serve *serve)
 
 /* --- ports.c: port assignment and port states ------------------------------------------------- */
 bool ports_open(struct serve *serve, struct error *error);
-void ports_follow(struct serve *serve);
+void ports_update(struct serve *serve);
 
 /* --- app_connections.c: data to and from the app ---------------------------------------------- */
-struct sockets_callbacks lines_callbacks(struct serve *serve);
-void lines_hear(struct serve *serve, const struct external_app_output *output);
+struct sockets_callbacks app_connections_callbacks(struct serve *serve);
+void app_connections_deliver(struct serve *serve, const struct external_app_output *output);
 /* Resumes or closes the connections whose requests were answered or have timed out. */
-void lines_settle(struct serve *serve);
-void lines_reset(struct serve *serve); /* Resets all connections, after the session was rewound. */
-void lines_close(struct serve *serve); /* Closes all connections, because serving has ended. */
+void app_connections_poll(struct serve *serve);
+void app_connections_reset(
+    struct serve *serve); /* Resets all connections, after the session was rewound. */
+void app_connections_close(
+    struct serve *serve); /* Closes all connections, because serving has ended. */
 
 /* --- half_open.c: connections left half-open by a power cut ----------------------------------- */
-void deaf_follow(struct serve *serve);
+void half_open_update(struct serve *serve);
 
 /* --- app_events.c: events reported to the user ------------------------------------------------ */
-void news_look(struct serve *serve);
-void news_full(struct serve *serve); /* Reports, once, that the log of the app's input is full. */
+void app_events_check(struct serve *serve);
+void app_events_report_input_full(
+    struct serve *serve); /* Reports, once, that the log of the app's input is full. */
 /* Reports that another program has taken the port. */
-void news_port(struct serve *serve, const struct serve_port *port);
+void app_events_report_port_taken(struct serve *serve, const struct serve_port *port);
 
 #endif

@@ -7,8 +7,8 @@
 #define USAGE "METRIC OP VALUE [within W]"
 
 /* Parses a text operand. A value that the metric can never have is rejected as a typo. */
-static bool words_read(struct session *session, const struct command *command, unsigned word,
-                       struct condition *condition, struct error *error)
+static bool parse_text_operand(struct session *session, const struct command *command,
+                               unsigned word, struct condition *condition, struct error *error)
 {
     const struct world *world = session->variants[condition->left_variant].world;
     const char *words = command_word(command, word), *named = NULL;
@@ -16,9 +16,9 @@ static bool words_read(struct session *session, const struct command *command, u
         const struct kind *kind = component_kind(world, condition->left.component);
         named = kind->metric_named ? kind->metric_named(condition->left.metric) : NULL;
     }
-    uint64_t place;
+    uint64_t choice_index;
     struct text text = TEXT(condition->words);
-    if (named && !value_parse(words, UNIT_CHOICE, named, &place, error)) {
+    if (named && !value_parse(words, UNIT_CHOICE, named, &choice_index, error)) {
         error->word = (uint16_t)word;
         return false;
     }
@@ -27,8 +27,9 @@ static bool words_read(struct session *session, const struct command *command, u
     return true;
 }
 
-static bool right_read(struct session *session, uint32_t variant, const struct command *command,
-                       unsigned word, struct condition *condition, struct error *error)
+static bool parse_right_operand(struct session *session, uint32_t variant,
+                                const struct command *command, unsigned word,
+                                struct condition *condition, struct error *error)
 {
     const struct metric *left =
         session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
@@ -50,15 +51,15 @@ static bool right_read(struct session *session, uint32_t variant, const struct c
         return true;
     }
     if (unit_is_words(left->unit))
-        return words_read(session, command, word, condition, error);
+        return parse_text_operand(session, command, word, condition, error);
     if (language_number(words, left->unit, &condition->number, error))
         return true;
     error->word = (uint16_t)word;
     return false;
 }
 
-static bool within_read(struct session *session, const struct command *command, unsigned word,
-                        struct condition *condition, struct error *error)
+static bool parse_tolerance(struct session *session, const struct command *command, unsigned word,
+                            struct condition *condition, struct error *error)
 {
     const struct metric *left =
         session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
@@ -87,14 +88,14 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
         return false;
     condition->left_variant = (int32_t)left_variant;
     if (!language_operator(command, word + 1, &condition->operator, error) ||
-        !right_read(session, variant, command, word + 2, condition, error))
+        !parse_right_operand(session, variant, command, word + 2, condition, error))
         return false;
     *end = word + 3;
     bool near = strcmp(command_word(command, *end), "within") == 0;
     if (near && condition->operator!= OP_NEAR)
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)*end, "within",
                          "METRIC ~= VALUE within W");
-    if (near && !within_read(session, command, *end, condition, error))
+    if (near && !parse_tolerance(session, command, *end, condition, error))
         return false;
     *end += near ? 2 : 0;
     return true;
@@ -123,9 +124,10 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
 /* Returns true if `now` is worse than `before` with respect to the condition's bound. */
 static bool is_worse(const struct condition *condition, int64_t now, int64_t before)
 {
-    bool least = condition->operator== OP_GREATER || condition->operator== OP_GREATER_EQUAL;
-    bool most = condition->operator== OP_LESS || condition->operator== OP_LESS_EQUAL;
-    return (least && now < before) || (most && now > before);
+    bool is_lower_bound =
+        condition->operator== OP_GREATER || condition->operator== OP_GREATER_EQUAL;
+    bool is_upper_bound = condition->operator== OP_LESS || condition->operator== OP_LESS_EQUAL;
+    return (is_lower_bound && now < before) || (is_upper_bound && now > before);
 }
 
 bool session_holds_in(struct session *session, uint32_t variant, const char *condition_words,

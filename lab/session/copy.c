@@ -43,7 +43,7 @@ static bool can_copy_whole(const struct session *session)
 
 /* Copies the variant names, so that commands scheduled for this variant by name still run and
  * those for other variants are dropped. */
-static void names_take(struct session *to, const struct session *from, uint32_t variant)
+static void copy_variant_names(struct session *to, const struct session *from, uint32_t variant)
 {
     strcpy(to->kept, from->forked ? from->variants[variant].name : from->kept);
     to->ended_count = from->ended_count;
@@ -55,7 +55,7 @@ static void names_take(struct session *to, const struct session *from, uint32_t 
 
 /* Closes the spare session and returns its first world if a copy of `from` fits in it. Otherwise
  * returns NULL. */
-static struct world *world_inherit(struct session *spare, const struct session *from)
+static struct world *reuse_spare_world(struct session *spare, const struct session *from)
 {
     struct world *world = NULL;
     if (spare && spare->variant_count && spare->world_size.bytes == from->world_size.bytes &&
@@ -143,14 +143,14 @@ struct session *session_copy(const struct session *from, uint32_t variant,
     if (whole)
         copy_state(session, from);
     else
-        names_take(session, from, variant);
+        copy_variant_names(session, from, variant);
     const char *script = whole ? from->script : "";
     session->script = session_duplicate(script, strlen(script) + 1);
     session->options = *options;
     session->options.spare = NULL;
     session->world_size = from->world_size;
     session->variant_count = whole ? from->variant_count : 1;
-    session->variants[0].world = world_inherit(options->spare, from);
+    session->variants[0].world = reuse_spare_world(options->spare, from);
     for (uint32_t i = 0; copied && i < session->variant_count; i++)
         copied =
             copy_world(session, &session->variants[i].world,

@@ -208,7 +208,7 @@ static bool verb_execute(struct session *session, struct call *call)
     if (strcmp(name, "seed") == 0 && session->seeded && call->source == SOURCE_FILE)
         return true;
     if (strcmp(name, "edit") == 0)
-        warnings_judge_steps(session);
+        warnings_check_steps(session);
     if (!hidden_tell(session, call->command, call->error) || !session_try(session, call, verb_try))
         return false;
     for (uint32_t i = 0; i < session->variant_count; i++) {
@@ -246,7 +246,7 @@ static bool row_execute(struct session *session, const struct lab_command *row, 
                          session->variants[call->named].name);
     if (call->source == SOURCE_DUE && (row->flags & COMMAND_TIMED) && row->act != act_variant)
         return error_set(call->error, ERROR_NOT_SCHEDULABLE, 0, name);
-    if (!lab_command_works(row))
+    if (!lab_command_is_supported(row))
         return error_set(call->error, ERROR_NO_COMMAND, 0, name);
     return ((row->flags & COMMAND_FILES) && is_of_link(session, call)) || row->act(session, call);
 }
@@ -292,7 +292,7 @@ static bool call_execute(struct session *session, struct call *call)
                 : verb_find(name) ? verb_execute(session, call)
                                   : unknown_command(name, 0, call->error);
     if (!done && !row)
-        habit_explain(call->command, call->error);
+        syntax_hint_explain(call->command, call->error);
     if (!done && parts)
         branch_undo(session);
     if (!done)
@@ -314,7 +314,7 @@ bool session_execute(struct session *session, const struct command *command, uin
     if (command->count == 0 || (source != SOURCE_TYPED && options->leaves_out &&
                                 options->leaves_out(options->leaves_out_user, command)))
         return true;
-    warnings_judge_earlier(session);
+    warnings_check_earlier(session);
     bool prefixed = names_variant(command_word(command, 0));
     if (prefixed && source != SOURCE_DUE)
         session_settle(session);

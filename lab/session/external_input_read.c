@@ -21,8 +21,8 @@
 #include "sim/engine/need.h"
 #include "sim/net/redis_string.h"
 
-#define CONNECTIONS_MOST  65535u
-#define REQUEST_BYTES_MAX (16u << 20) /* Far more than a served port accepts. */
+#define CONNECTION_NUMBER_MAX 65535u
+#define REQUEST_BYTES_MAX     (16u << 20) /* Far more than a served port accepts. */
 
 /* A request that may continue on the next line. */
 struct heard_request {
@@ -34,28 +34,28 @@ struct heard_request {
     uint32_t count, limit, used, room;
 };
 
-static bool missing(const struct command *command, struct error *error)
+static bool report_missing_word(const struct command *command, struct error *error)
 {
     return error_set(error, ERROR_MISSING_WORD, (uint16_t)(command->count - 1),
                      command_word(command, command->count - 1u), lab_command_find("heard")->usage);
 }
 
-static bool counts(const struct command *command, unsigned word, uint64_t most, uint64_t *number,
-                   struct error *error)
+static bool parse_bounded_count(const struct command *command, unsigned word, uint64_t max,
+                                uint64_t *number, struct error *error)
 {
     char high[24];
     if (word >= command->count)
-        return missing(command, error);
+        return report_missing_word(command, error);
     if (!need_value(command, word, UNIT_COUNT, NULL, number, error))
         return false;
-    text_add_u64(&TEXT(high), most);
-    return *number <= most || error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word,
-                                        command_word(command, word), "0", high);
+    text_add_u64(&TEXT(high), max);
+    return *number <= max || error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word,
+                                       command_word(command, word), "0", high);
 }
 
 /* --- Arguments -------------------------------------------------------------------------------- */
 
-static int digit(char c)
+static int upper_hex_value(char c)
 {
     static const char digits[] = "0123456789ABCDEF";
     const char *at = c ? strchr(digits, c) : NULL;
@@ -79,7 +79,7 @@ static bool word_add(struct heard_request *request, const struct command *comman
             byte_add(request, *at);
             continue;
         }
-        int high = digit(at[1]), low = high < 0 ? -1 : digit(at[2]);
+        int high = upper_hex_value(at[1]), low = high < 0 ? -1 : upper_hex_value(at[2]);
         if (low < 0)
             return error_set(error, ERROR_BAD_BYTE, (uint16_t)word, command_word(command, word));
         byte_add(request, (char)(high * 16 + low));
@@ -127,7 +127,7 @@ uint32_t heard_wire_bytes(const char *words, uint32_t bytes)
     return all + 1 + digits_of(count) + 2;
 }
 
-static bool is_full(struct session *session, uint32_t line, struct error *error)
+static bool report_input_log_full(struct session *session, uint32_t line, struct error *error)
 {
     session->app.full = true;
     session_input_full(session, error);
@@ -154,9 +154,9 @@ bool heard_end(struct session *session, struct error *error)
     input->bytes = bytes;
     if (input->wire_bytes == 0)
         input->wire_bytes = heard_wire_bytes(packed, bytes);
-    bool room = input_log_put(&session->heard[request->heard].tape, &request->input);
+    bool room = input_log_append(&session->heard[request->heard].tape, &request->input);
     free(packed);
-    return room || is_full(session, request->line, error);
+    return room || report_input_log_full(session, request->line, error);
 }
 
 static struct heard_request *request_of(struct session *session)
@@ -177,14 +177,15 @@ void heard_request_close(struct session *session)
 }
 
 /* Parses a continuation line: `heard more WORD...` or `heard rest REST WORD...`. */
-static bool goes_on(struct session *session, const struct command *command, struct error *error)
+static bool parse_continuation_line(struct session *session, const struct command *command,
+                                    struct error *error)
 {
     struct heard_request *request = request_of(session);
     bool rest = strcmp(command_word(command, 1), "rest") == 0;
     if (!request->open)
         return error_set(error, ERROR_NOTHING_SAID, 1, command_word(command, 1));
     if (command->count < 3)
-        return missing(command, error);
+        return report_missing_word(command, error);
     return (!rest || word_add(request, command, 2, error)) &&
            words_add(request, command, rest ? 3 : 2, error);
 }
@@ -193,12 +194,13 @@ static bool goes_on(struct session *session, const struct command *command, stru
 
 /* Parses a component name and stores its index in heard_parts. The component's ID is known only
  * once the world is built. */
-static bool part_read(struct session *session, const struct command *command, unsigned word,
-                      struct external_app_input *input, struct error *error)
+static bool parse_component_name(struct session *session, const struct command *command,
+                                 unsigned word, struct external_app_input *input,
+                                 struct error *error)
 {
     const char *name = command_word(command, word);
     if (word >= command->count)
-        return missing(command, error);
+        return report_missing_word(command, error);
     if (!name_is_right(name))
         return error_set(error, ERROR_BAD_NAME, (uint16_t)word, name);
     for (input->to = 0; input->to < session->heard_part_count; input->to++)
@@ -218,13 +220,13 @@ static bool kind_read(const struct command *command, unsigned word,
     static const struct {
         const char *name;
         enum external_app_input_kind kind;
-    } kinds[] = {{"opens", EXTERNAL_APP_OPENS},   {"says", EXTERNAL_APP_SAYS},
-                 {"inline", EXTERNAL_APP_SAYS},   {"reads", EXTERNAL_APP_READS},
-                 {"rests", EXTERNAL_APP_RESTS},   {"closes", EXTERNAL_APP_CLOSES},
-                 {"writes", EXTERNAL_APP_WRITES}, {"leaves", EXTERNAL_APP_LEAVES},
-                 {"probes", EXTERNAL_APP_PROBES}, {"pipes", EXTERNAL_APP_PIPES}};
+    } kinds[] = {{"opens", EXTERNAL_APP_OPENS},         {"says", EXTERNAL_APP_SENDS},
+                 {"inline", EXTERNAL_APP_SENDS},        {"reads", EXTERNAL_APP_READS},
+                 {"rests", EXTERNAL_APP_STOPS_READING}, {"closes", EXTERNAL_APP_CLOSES},
+                 {"writes", EXTERNAL_APP_WRITES},       {"leaves", EXTERNAL_APP_LEAVES},
+                 {"probes", EXTERNAL_APP_PROBES},       {"pipes", EXTERNAL_APP_PIPES}};
     if (word >= command->count)
-        return missing(command, error);
+        return report_missing_word(command, error);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         input->kind = kinds[i].kind;
         if (strcmp(command_word(command, word), kinds[i].name) == 0)
@@ -244,24 +246,25 @@ static bool input_read(struct session *session, const struct command *command, u
     if (strcmp(first, "date") == 0) {
         input->kind = EXTERNAL_APP_DATE;
         *end = word + 2;
-        return counts(command, word + 1, UINT64_MAX / 2, &input->date_ms, error);
+        return parse_bounded_count(command, word + 1, UINT64_MAX / 2, &input->date_ms, error);
     }
     if (strcmp(first, "serves") == 0) {
         input->kind = EXTERNAL_APP_SERVES;
         *end = word + 3;
-        bool right = part_read(session, command, word + 1, input, error) &&
-                     counts(command, word + 2, UINT16_MAX, &number, error);
+        bool valid = parse_component_name(session, command, word + 1, input, error) &&
+                     parse_bounded_count(command, word + 2, UINT16_MAX, &number, error);
         input->port = (uint32_t)number;
-        return right;
+        return valid;
     }
-    if (!counts(command, word, CONNECTIONS_MOST, &number, error) ||
+    if (!parse_bounded_count(command, word, CONNECTION_NUMBER_MAX, &number, error) ||
         !kind_read(command, word + 1, input, error))
         return false;
     input->number = (uint32_t)number;
-    *end = input->kind == EXTERNAL_APP_OPENS  ? word + 3
-           : input->kind == EXTERNAL_APP_SAYS ? 0
-                                              : word + 2;
-    return input->kind != EXTERNAL_APP_OPENS || part_read(session, command, word + 2, input, error);
+    *end = input->kind == EXTERNAL_APP_OPENS   ? word + 3
+           : input->kind == EXTERNAL_APP_SENDS ? 0
+                                               : word + 2;
+    return input->kind != EXTERNAL_APP_OPENS ||
+           parse_component_name(session, command, word + 2, input, error);
 }
 
 static bool request_begin(struct session *session, const struct command *command, unsigned word,
@@ -271,10 +274,10 @@ static bool request_begin(struct session *session, const struct command *command
     struct heard_request *request = request_of(session);
     bool typed = strcmp(command_word(command, word), "inline") == 0;
     uint64_t wire_bytes = 0;
-    if (typed && !counts(command, ++word, REQUEST_BYTES_MAX, &wire_bytes, error))
+    if (typed && !parse_bounded_count(command, ++word, REQUEST_BYTES_MAX, &wire_bytes, error))
         return false;
     if (command->count <= word + 1)
-        return missing(command, error);
+        return report_missing_word(command, error);
     request->input = *input;
     request->input.input.wire_bytes = (uint32_t)wire_bytes;
     request->heard = (uint32_t)(heard - session->heard);
@@ -284,15 +287,16 @@ static bool request_begin(struct session *session, const struct command *command
     return words_add(request, command, word + 1, error);
 }
 
-static struct heard *heard_for(struct session *session, const char *name, struct error *error)
+static struct heard *find_or_add_recording(struct session *session, const char *name,
+                                           struct error *error)
 {
-    char most[8];
+    char max[8];
     struct heard *heard = heard_find(session, name);
     if (!heard && (heard = heard_new(session, name)) != NULL)
         heard->named = true;
-    text_add_u64(&TEXT(most), VARIANTS_MAX);
+    text_add_u64(&TEXT(max), VARIANTS_MAX);
     if (!heard)
-        error_set(error, ERROR_TOO_MANY_VARIANTS, 3, most);
+        error_set(error, ERROR_TOO_MANY_VARIANTS, 3, max);
     return heard;
 }
 
@@ -303,16 +307,16 @@ bool heard_read(struct session *session, const struct command *command, struct e
     struct input_log_input input = {0};
     unsigned end = 0;
     if (strcmp(first, "more") == 0 || strcmp(first, "rest") == 0)
-        return goes_on(session, command, error);
+        return parse_continuation_line(session, command, error);
     if (!heard_end(session, error))
         return false;
     if (command->count < 4)
-        return missing(command, error);
+        return report_missing_word(command, error);
     if (!need_value(command, 1, UNIT_DURATION, NULL, &input.time_ns, error) ||
         !need_value(command, 2, UNIT_COUNT, NULL, &input.events, error))
         return false;
     unsigned word = shared_label(command, 3, name);
-    struct heard *heard = heard_for(session, name, error);
+    struct heard *heard = find_or_add_recording(session, name, error);
     if (!heard || !input_read(session, command, word, &input.input, &end, error))
         return false;
     if (input.time_ns < heard->tape.time_ns || input.events < heard->tape.events)
@@ -322,5 +326,6 @@ bool heard_read(struct session *session, const struct command *command, struct e
     if (command->count > end)
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)end, command_word(command, end),
                          lab_command_find("heard")->usage);
-    return input_log_put(&heard->tape, &input) || is_full(session, command->line, error);
+    return input_log_append(&heard->tape, &input) ||
+           report_input_log_full(session, command->line, error);
 }

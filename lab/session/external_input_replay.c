@@ -60,26 +60,27 @@ uint64_t heard_inputs(const struct session *session, uint32_t variant)
 
 /* Returns how many recorded inputs the variant has replayed. Sets *live_app_connected if a live
  * app has connected. */
-static uint64_t heard_so_far(const struct history *history, bool *spoke)
+static uint64_t count_replayed_inputs(const struct history *history, bool *live_app_connected)
 {
-    uint64_t inputs, again = 0;
+    uint64_t inputs, replayed = 0;
     struct input_log_reader reader = input_log_at(history_tape(history, &inputs), 0);
     struct input_log_input input;
-    *spoke = false;
+    *live_app_connected = false;
     while (reader.number < inputs && input_log_next(&reader, &input)) {
-        again += input.repeated;
-        *spoke = *spoke || (!input.repeated && input.input.kind == EXTERNAL_APP_OPENS);
+        replayed += input.repeated;
+        *live_app_connected =
+            *live_app_connected || (!input.repeated && input.input.kind == EXTERNAL_APP_OPENS);
     }
-    return again;
+    return replayed;
 }
 
 static void place(const struct variant *variant, struct heard *heard)
 {
-    bool spoke;
-    uint64_t again = heard_so_far(variant->history, &spoke);
+    bool live_app_connected;
+    uint64_t replayed = count_replayed_inputs(variant->history, &live_app_connected);
     uint64_t passed = input_log_before(&heard->tape, variant->world->now_ns);
-    heard->reader = input_log_at(&heard->tape, again > passed ? again : passed);
-    heard->comes = !spoke && input_log_next(&heard->reader, &heard->next);
+    heard->reader = input_log_at(&heard->tape, replayed > passed ? replayed : passed);
+    heard->comes = !live_app_connected && input_log_next(&heard->reader, &heard->next);
     heard->placed = true;
 }
 
@@ -109,8 +110,8 @@ bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *
     return action || heard;
 }
 
-static bool part_find(struct session *session, uint32_t variant, const struct heard *heard,
-                      struct external_app_input *input)
+static bool resolve_input_component(struct session *session, uint32_t variant,
+                                    const struct heard *heard, struct external_app_input *input)
 {
     struct error error;
     if (!heard->named || (input->kind != EXTERNAL_APP_OPENS && input->kind != EXTERNAL_APP_SERVES))
@@ -127,13 +128,13 @@ static bool part_find(struct session *session, uint32_t variant, const struct he
 
 bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard)
 {
-    struct variant *of = &session->variants[variant];
+    struct variant *current = &session->variants[variant];
     struct external_app_input input = heard->next.input;
     struct error error;
     bool done;
-    if (!part_find(session, variant, heard, &input))
+    if (!resolve_input_component(session, variant, heard, &input))
         return false;
-    if (!history_input(of->history, of->world, &input, true, &done)) {
+    if (!history_input(current->history, current->world, &input, true, &done)) {
         session->app.full = true;
         session_input_full(session, &error);
         session_fail(session, &(struct command){0}, &error);
@@ -146,13 +147,14 @@ bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard
 void heard_kept(struct session *session, const char *name)
 {
     struct heard *before = heard_find(session, ""), *kept = heard_find(session, name);
-    bool spoke;
+    bool live_app_connected;
     if (kept == NULL)
         return;
     if (before == NULL) {
         kept->name[0] = '\0';
     } else {
-        input_log_cut(&before->tape, heard_so_far(session->base_history, &spoke));
+        input_log_truncate(&before->tape,
+                           count_replayed_inputs(session->base_history, &live_app_connected));
         if (!input_log_join(&before->tape, &kept->tape))
             abort(); /* Out of memory for the small array of stretches. */
         input_log_clear(&kept->tape);

@@ -12,7 +12,7 @@
 
 /* Returns true for the two commands that the lab issues by itself for an external app, which add
  * its machine and the app. */
-static bool is_of_guest(const struct session *session, uint32_t i)
+static bool is_external_app_setup(const struct session *session, uint32_t i)
 {
     const struct command *command = &session->typed[i].command;
     const struct command *next = &session->typed[i + (i + 1 < session->typed_count)].command;
@@ -34,7 +34,7 @@ static void lines_copy(struct input_history *typed, const struct session *sessio
         *line = (struct input_history_line){.command = action->command,
                                             .joins = action->joins,
                                             .repeated = action->repeated,
-                                            .of_guest = is_of_guest(session, i)};
+                                            .of_guest = is_external_app_setup(session, i)};
         memcpy(line->variant, action->name, sizeof line->variant);
     }
 }
@@ -49,7 +49,7 @@ static void fork_unwrap(struct input_history_line *line)
     command_tail(&line->command, &fork, 2);
 }
 
-void input_history_take(struct input_history *typed, struct session *session)
+void input_history_collect(struct input_history *typed, struct session *session)
 {
     if (session->ahead)
         snapshot_restore(session, session->ahead);
@@ -82,7 +82,7 @@ void input_history_join(struct session *session, uint32_t first)
         session->typed[i].joins = true;
 }
 
-static void line_again(struct session *session, const struct input_history_line *line)
+static void reexecute_history_line(struct session *session, const struct input_history_line *line)
 {
     struct error error;
     uint32_t before = session->typed_count;
@@ -96,7 +96,8 @@ static void line_again(struct session *session, const struct input_history_line 
 
 /* Appends the commands of one keypress. Each variant records its own copy, so only the first
  * variant's commands are listed. */
-static void key_add(struct text *what, const struct session *session, uint32_t first)
+static void append_keypress_commands(struct text *what, const struct session *session,
+                                     uint32_t first)
 {
     for (uint32_t i = first; i < session->typed_count; i++)
         if (strcmp(session->typed[i].name, session->typed[first].name) == 0) {
@@ -107,9 +108,9 @@ static void key_add(struct text *what, const struct session *session, uint32_t f
 
 bool input_history_undo(struct session *session, struct text *what)
 {
-    struct input_history same;
+    struct input_history same_instant;
     uint32_t first = typed_count(session), floor = session->floor_typed;
-    if (first <= floor || session->typed[--first].repeated || is_of_guest(session, first))
+    if (first <= floor || session->typed[--first].repeated || is_external_app_setup(session, first))
         return false;
     while (first > floor && session->typed[first].joins)
         first--;
@@ -120,17 +121,17 @@ bool input_history_undo(struct session *session, struct text *what)
     while (from > floor && session->typed[from - 1].time_ns == time_ns &&
            !session->typed[from - 1].repeated)
         from--;
-    key_add(what, session, first);
-    lines_copy(&same, session, from, first);
-    bool went = session_rewind(session, time_ns);
-    if (went)
+    append_keypress_commands(what, session, first);
+    lines_copy(&same_instant, session, from, first);
+    bool rewound = session_rewind(session, time_ns);
+    if (rewound)
         session_forget(session);
-    if (went && session_next_action(session) == time_ns)
+    if (rewound && session_next_action(session) == time_ns)
         session_advance(session, time_ns, 0);
-    for (uint32_t i = 0; went && i < same.count; i++)
-        line_again(session, &same.lines[i]);
-    input_history_release(&same);
-    return went;
+    for (uint32_t i = 0; rewound && i < same_instant.count; i++)
+        reexecute_history_line(session, &same_instant.lines[i]);
+    input_history_release(&same_instant);
+    return rewound;
 }
 
 /* Reduces `variant NAME COMMAND` and `NAME: COMMAND` to the command, if NAME is this variant. */

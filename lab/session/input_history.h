@@ -22,7 +22,7 @@ struct input_history {
 
 /* Collects all commands that changed the run, including those that lie in the future after a
  * rewind. Free the result with input_history_release. */
-void input_history_take(struct input_history *typed, struct session *session);
+void input_history_collect(struct input_history *typed, struct session *session);
 void input_history_release(struct input_history *typed);
 /* Returns true if the command applies to the variant. Without a fork, the variant's name is "". */
 bool input_history_is_for(const struct input_history_line *line, const char *variant);

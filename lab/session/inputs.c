@@ -5,7 +5,8 @@
 #include "sim/net/external_ports.h"
 #include "sim/client/external_app.h"
 
-static bool put(struct session *session, const struct external_app_input *input)
+static bool deliver_input_to_variants(struct session *session,
+                                      const struct external_app_input *input)
 {
     bool done = false, in_first = false;
     const struct history *history = session->variants[0].history;
@@ -20,7 +21,7 @@ static bool put(struct session *session, const struct external_app_input *input)
 
 /* --- Served ports and the date ---------------------------------------------------------------- */
 
-static void port_note(struct app *app, const struct external_app_input *input)
+static void remember_served_port(struct app *app, const struct external_app_input *input)
 {
     uint32_t i = 0;
     while (i < app->port_count && app->ports[i].to != input->to)
@@ -33,14 +34,14 @@ static void port_note(struct app *app, const struct external_app_input *input)
 
 /* Sends the date and the served ports again, because the worlds may have been rewound to before
  * they were first sent. */
-static void offers_put(struct session *session)
+static void resend_ports_and_date(struct session *session)
 {
     const struct app *app = &session->app;
     struct external_app_input date = {.kind = EXTERNAL_APP_DATE, .date_ms = app->date_ms};
     if (app->date_ms != 0)
-        put(session, &date);
+        deliver_input_to_variants(session, &date);
     for (uint32_t i = 0; i < app->port_count; i++)
-        put(session, &app->ports[i]);
+        deliver_input_to_variants(session, &app->ports[i]);
 }
 
 /* Restores the ports in each world so that the user still sees them. They are recorded only when
@@ -60,7 +61,7 @@ void app_moved(struct session *session)
 
 /* Closes the connections that are open in the worlds. They belong to another app, or to this app
  * before the session was rewound or switched. */
-static void others_close(struct session *session)
+static void close_stale_connections(struct session *session)
 {
     for (uint32_t i = 0; i < session->variant_count; i++) {
         struct variant *variant = &session->variants[i];
@@ -71,7 +72,7 @@ static void others_close(struct session *session)
     }
 }
 
-static bool is_offer(const struct external_app_input *input)
+static bool is_port_or_date_input(const struct external_app_input *input)
 {
     return input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE;
 }
@@ -79,16 +80,16 @@ static bool is_offer(const struct external_app_input *input)
 static bool app_begin(struct session *session, const struct external_app_input *input)
 {
     struct error error;
-    bool korean = session->options.language == LANGUAGE_KO, parts = session->ahead != NULL;
+    bool korean = session->options.language == LANGUAGE_KO, diverges = session->ahead != NULL;
     if (!branch_begin(session, NULL, &error))
         return false;
-    if (parts) {
+    if (diverges) {
         const char *to = component_at(session->variants[0].world, input->to)->name;
         TEXT_TEMPLATE(&TEXT(session->here.first),
                       korean ? "앱이 {0}에 연결" : "an app connects to {0}", to);
     }
-    others_close(session);
-    offers_put(session);
+    close_stale_connections(session);
+    resend_ports_and_date(session);
     session->app.connected = session->own_way = true;
     heard_moved(session); /* A shared run's recorded input ends here. */
     return true;
@@ -101,26 +102,26 @@ bool session_input(struct session *session, const struct external_app_input *inp
         return false;
     if (session->fork_open && !session_set_floor(session))
         return false;
-    if (is_offer(input)) {
+    if (is_port_or_date_input(input)) {
         if (input->kind == EXTERNAL_APP_SERVES)
-            port_note(app, input);
+            remember_served_port(app, input);
         else
             app->date_ms = input->date_ms;
-        return session->ahead || put(session, input);
+        return session->ahead || deliver_input_to_variants(session, input);
     }
     if (!app->connected && (input->kind != EXTERNAL_APP_OPENS || !app_begin(session, input)))
         return false;
-    return put(session, input);
+    return deliver_input_to_variants(session, input);
 }
 
 bool session_input_full(const struct session *session, struct error *error)
 {
-    char most[24];
+    char limit[24];
     uint64_t bytes =
-        session->options.tape_bytes ? session->options.tape_bytes : INPUT_LOG_BYTES_MOST;
-    value_add_exact(&TEXT(most), bytes, UNIT_SIZE, NULL);
+        session->options.tape_bytes ? session->options.tape_bytes : INPUT_LOG_BYTES_MAX;
+    value_add_exact(&TEXT(limit), bytes, UNIT_SIZE, NULL);
     if (session->app.full)
-        error_set(error, ERROR_TAPE_FULL, 0, most);
+        error_set(error, ERROR_TAPE_FULL, 0, limit);
     return session->app.full;
 }
 

@@ -34,10 +34,10 @@ static bool file_command_read(struct session *session, const struct command *com
                               uint32_t *limit, struct error *error)
 {
     bool taken = false;
-    if (!command_check(command, 0, false, error) || !habit_check_braces(command, error) ||
+    if (!command_check(command, 0, false, error) || !syntax_hint_check_braces(command, error) ||
         !shared_read(session, command, &taken, error)) {
         if (follows_route(session))
-            habit_explain_step(command, error);
+            syntax_hint_explain_step(command, error);
         if (session->line_count == 0 && has_settings(session->options.file))
             error_set(error, ERROR_SETTINGS_FILE, 0, session->options.file);
         session->failed_command = *command;
@@ -139,7 +139,7 @@ static void lines_carry(struct session *session, bool building)
         if ((is(&command, "run") || is(&command, "variant")) && !sets_act(session))
             return;
         if (is(&command, "run") || (is(&command, "variant") && !session->forked))
-            warnings_judge(session);
+            warnings_check(session);
         if (building && is(&command, "run"))
             return;
         if (!line_execute_next(session, &command, &error) &&
@@ -147,7 +147,7 @@ static void lines_carry(struct session *session, bool building)
             return;
     }
     if (session->cursor == session->line_count && sets_act(session))
-        warnings_judge(session);
+        warnings_check(session);
 }
 
 void lines_act(struct session *session, const struct running *before)

@@ -10,30 +10,30 @@
 #include "lab/session/language/commands.h"
 #include "lab/base/paths/address.h"
 
-#define SUM_BYTES 4
+#define CRC_BYTES 4
 
 static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /* Stores the script's CRC-32. Raw deflate has no checksum, so it would not detect a changed
  * character. */
-static void sum_put(unsigned char sum[SUM_BYTES], const char *script, size_t bytes)
+static void store_script_crc(unsigned char sum[CRC_BYTES], const char *script, size_t bytes)
 {
     uLong crc = crc32(0, (const Bytef *)script, (uInt)bytes);
-    for (unsigned i = 0; i < SUM_BYTES; i++)
+    for (unsigned i = 0; i < CRC_BYTES; i++)
         sum[i] = (unsigned char)(crc >> 8 * i);
 }
 
-static char *letters_of(const unsigned char *bytes, size_t count)
+static char *base64url_encode(const unsigned char *bytes, size_t count)
 {
     char *letters = xmalloc(count / 3 * 4 + 5), *to = letters;
-    unsigned held = 0, bits = 0;
+    unsigned accumulator = 0, bits = 0;
     for (size_t i = 0; i < count; i++) {
-        held = (held & 0xff) << 8 | bytes[i];
+        accumulator = (accumulator & 0xff) << 8 | bytes[i];
         for (bits += 8; bits >= 6; bits -= 6)
-            *to++ = alphabet[held >> (bits - 6) & 63];
+            *to++ = alphabet[accumulator >> (bits - 6) & 63];
     }
     if (bits)
-        *to++ = alphabet[held << (6 - bits) & 63];
+        *to++ = alphabet[accumulator << (6 - bits) & 63];
     *to = 0;
     return letters;
 }
@@ -45,11 +45,11 @@ char *link_pack(const char *script, size_t bytes)
                      Z_DEFAULT_STRATEGY) != Z_OK)
         abort();
     stream.avail_out = (uInt)deflateBound(&stream, (uLong)bytes);
-    unsigned char *packed = stream.next_out = xmalloc((size_t)stream.avail_out + SUM_BYTES);
+    unsigned char *packed = stream.next_out = xmalloc((size_t)stream.avail_out + CRC_BYTES);
     if (deflate(&stream, Z_FINISH) != Z_STREAM_END)
         abort();
-    sum_put(stream.next_out, script, bytes);
-    char *letters = letters_of(packed, stream.total_out + SUM_BYTES);
+    store_script_crc(stream.next_out, script, bytes);
+    char *letters = base64url_encode(packed, stream.total_out + CRC_BYTES);
     deflateEnd(&stream);
     free(packed);
     return letters;
@@ -59,9 +59,9 @@ char *link_pack(const char *script, size_t bytes)
 
 /* Decodes base64url up to the first character outside the alphabet, because punctuation may
  * follow a link. */
-static size_t bytes_of(const char *at, const char *end, unsigned char *bytes)
+static size_t base64url_decode(const char *at, const char *end, unsigned char *bytes)
 {
-    unsigned held = 0, bits = 0;
+    unsigned accumulator = 0, bits = 0;
     size_t count = 0;
     while (at < end) {
         char letter = address_byte(&at, end);
@@ -70,38 +70,39 @@ static size_t bytes_of(const char *at, const char *end, unsigned char *bytes)
             continue;
         if (!place)
             break;
-        held = (held & 0xff) << 6 | (unsigned)(place - alphabet);
+        accumulator = (accumulator & 0xff) << 6 | (unsigned)(place - alphabet);
         bits += 6;
         if (bits >= 8) {
             bits -= 8;
-            bytes[count++] = (unsigned char)(held >> bits);
+            bytes[count++] = (unsigned char)(accumulator >> bits);
         }
     }
     return count;
 }
 
 /* Decompresses and validates a script. `script` must have room for LINK_RUN_MAX_BYTES + 2 bytes. */
-static enum link_verdict inflated(const unsigned char *packed, size_t count, char *script)
+static enum link_verdict inflate_link_script(const unsigned char *packed, size_t count,
+                                             char *script)
 {
-    unsigned char sum[SUM_BYTES];
+    unsigned char sum[CRC_BYTES];
     z_stream stream = {.next_in = packed,
                        .avail_in = (uInt)count,
                        .next_out = (Bytef *)script,
-                       .avail_out = LINK_RUN_MOST + 1};
+                       .avail_out = LINK_RUN_MAX_BYTES + 1};
     if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)
         abort();
     int result = inflate(&stream, Z_FINISH);
     size_t bytes = stream.total_out, left = stream.avail_in;
     inflateEnd(&stream);
     script[bytes] = 0;
-    if (bytes > LINK_RUN_MOST)
+    if (bytes > LINK_RUN_MAX_BYTES)
         return LINK_HUGE;
     if (result != Z_STREAM_END)
-        return result == Z_BUF_ERROR ? LINK_CUT : LINK_DAMAGED;
-    if (left < SUM_BYTES)
-        return LINK_CUT;
-    sum_put(sum, script, bytes);
-    if (left > SUM_BYTES || memcmp(packed + count - left, sum, left) != 0 ||
+        return result == Z_BUF_ERROR ? LINK_TRUNCATED : LINK_DAMAGED;
+    if (left < CRC_BYTES)
+        return LINK_TRUNCATED;
+    store_script_crc(sum, script, bytes);
+    if (left > CRC_BYTES || memcmp(packed + count - left, sum, left) != 0 ||
         strlen(script) != bytes)
         return LINK_DAMAGED;
     return link_check(script);
@@ -110,13 +111,14 @@ static enum link_verdict inflated(const unsigned char *packed, size_t count, cha
 char *link_unpack(const char *letters, size_t count, enum link_verdict *state)
 {
     *state = LINK_HUGE;
-    if (count > LINK_RUN_MOST)
+    if (count > LINK_RUN_MAX_BYTES)
         return NULL;
     unsigned char *packed = xmalloc(count + 1);
-    char *script = xmalloc(LINK_RUN_MOST + 2);
-    *state = inflated(packed, bytes_of(letters, letters + count, packed), script);
+    char *script = xmalloc(LINK_RUN_MAX_BYTES + 2);
+    *state =
+        inflate_link_script(packed, base64url_decode(letters, letters + count, packed), script);
     free(packed);
-    if (*state == LINK_WHOLE)
+    if (*state == LINK_VALID)
         return script;
     free(script);
     return NULL;
@@ -128,19 +130,19 @@ static bool is_newer(const char *version)
 {
     const char *own = OUTAGE_VERSION;
     for (unsigned part = 0; part < 3; part++) {
-        char *behind[2];
-        unsigned long its = strtoul(version, &behind[0], 10), ours = strtoul(own, &behind[1], 10);
-        if (its != ours)
-            return its > ours;
-        version = behind[0] + (*behind[0] == '.');
-        own = behind[1] + (*behind[1] == '.');
+        char *ends[2];
+        unsigned long theirs = strtoul(version, &ends[0], 10), ours = strtoul(own, &ends[1], 10);
+        if (theirs != ours)
+            return theirs > ours;
+        version = ends[0] + (*ends[0] == '.');
+        own = ends[1] + (*ends[1] == '.');
     }
     return false;
 }
 
 /* Returns true if the command writes a file, including a nested one as in `act 1s 5 b: at 2s
  * chart FILE`. `again` counts because it can contain any command. */
-static bool writes(const struct command *command)
+static bool command_writes_file(const struct command *command)
 {
     for (unsigned at = 0; at < command->count;) {
         const char *word = command_word(command, at);
@@ -161,7 +163,7 @@ static bool writes(const struct command *command)
 
 /* Returns true if the text is valid UTF-8 without control characters that could manipulate a
  * terminal. */
-static bool is_text(const char *at)
+static bool is_terminal_safe_text(const char *at)
 {
     for (size_t bytes; *at; at += bytes) {
         unsigned char first = (unsigned char)at[0], second = (unsigned char)at[1];
@@ -177,11 +179,11 @@ enum link_verdict link_check(const char *script)
 {
     struct command command;
     struct error error;
-    enum link_verdict state = is_text(script) ? LINK_WHOLE : LINK_DAMAGED;
+    enum link_verdict state = is_terminal_safe_text(script) ? LINK_VALID : LINK_DAMAGED;
     bool shared = false;
     uint32_t count;
     char *lines = xstrdup(script), *rest = lines;
-    for (char *line; state == LINK_WHOLE && (line = language_next_line(&rest, &count)) != NULL;) {
+    for (char *line; state == LINK_VALID && (line = language_next_line(&rest, &count)) != NULL;) {
         if (!*line)
             continue;
         bool split = language_split(&command, line, 0, &error);
@@ -191,7 +193,7 @@ enum link_verdict link_check(const char *script)
             state = LINK_DAMAGED;
         else if (!shared && is_newer(command_word(&command, 1)))
             state = LINK_NEWER;
-        else if (writes(&command))
+        else if (command_writes_file(&command))
             state = LINK_WRITES;
         shared = true;
     }
@@ -202,8 +204,8 @@ enum link_verdict link_check(const char *script)
 const char *link_refusal(enum link_verdict state, enum language language)
 {
     static const char *const words[][2] = {
-        [LINK_WHOLE] = {"", ""},
-        [LINK_CUT] =
+        [LINK_VALID] = {"", ""},
+        [LINK_TRUNCATED] =
             {"This link is truncated. Copy the whole link, or ask the sender to resend it.",
              "링크가 잘렸습니다. 링크 전체를 복사하거나 보낸 사람에게 다시 요청하세요."},
         [LINK_DAMAGED] = {"This link is corrupt. Copy it again, or ask the sender for a new one.",

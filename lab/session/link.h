@@ -8,14 +8,14 @@
 #include "lab/session/session.h"
 
 /* Maximum characters, including the page's URL. Chat programs truncate longer links. */
-#define LINK_MOST 1900
+#define LINK_MAX_CHARS 1900
 /* Maximum decoded size, which is more than deflate can fit into LINK_MAX_CHARS. */
-#define LINK_RUN_MOST (2u << 20)
-#define LINK_FILE     "#run" /* The file name of a session opened from a link. */
+#define LINK_RUN_MAX_BYTES (2u << 20)
+#define LINK_FILE          "#run" /* The file name of a session opened from a link. */
 
 enum link_verdict {
-    LINK_WHOLE,
-    LINK_CUT,
+    LINK_VALID,
+    LINK_TRUNCATED,
     LINK_DAMAGED,
     LINK_NEWER, /* A later version created the link. */
     LINK_HUGE,
@@ -42,7 +42,7 @@ bool link_is_page_local(void);
 const char *link_page(void);
 
 struct link {
-    char url[LINK_MOST + 1]; /* Empty if the run does not fit into a link. */
+    char url[LINK_MAX_CHARS + 1]; /* Empty if the run does not fit into a link. */
     char words[400]; /* Why there is no URL; otherwise a note on the app data it contains, or "". */
 };
 /* Appends the run's lines as a link holds them, which is without comments. */

@@ -37,22 +37,22 @@ static const struct run_metrics *const *run_metrics_named(const struct world *wo
     return NULL;
 }
 
-static bool run_metric(const struct run_metrics *const *of, const char *name,
+static bool run_metric(const struct run_metrics *const *group, const char *name,
                        struct metric_ref *metric, struct error *error)
 {
     const char *best = NULL;
     unsigned distance = 99;
-    size_t before = strlen((*of)->name) + 1;
-    for (uint16_t i = 0; i < (*of)->count; i++) {
-        nearest_try(name + before, (*of)->rows[i].name, &best, &distance);
-        if (strcmp(name + before, (*of)->rows[i].name) != 0)
+    size_t before = strlen((*group)->name) + 1;
+    for (uint16_t i = 0; i < (*group)->count; i++) {
+        nearest_try(name + before, (*group)->rows[i].name, &best, &distance);
+        if (strcmp(name + before, (*group)->rows[i].name) != 0)
             continue;
-        *metric = (struct metric_ref){.component = UINT32_MAX - (uint32_t)(of - run_metrics),
+        *metric = (struct metric_ref){.component = UINT32_MAX - (uint32_t)(group - run_metrics),
                                       .metric = i};
         return true;
     }
-    error_set(error, ERROR_UNKNOWN_METRIC, 0, name + before, (*of)->name,
-              best ? best : (*of)->rows[0].name);
+    error_set(error, ERROR_UNKNOWN_METRIC, 0, name + before, (*group)->name,
+              best ? best : (*group)->rows[0].name);
     error->byte = (uint16_t)before;
     return false;
 }
@@ -77,7 +77,7 @@ bool session_read(struct session *session, uint32_t variant, struct metric_ref m
 
 /* Returns true for a file's `run`, `expect` and `goal` lines. Their metrics are not displayed,
  * so they may use a metric that an open prediction hides. */
-static bool is_on_no_screen(const struct command *command)
+static bool may_read_hidden_metrics(const struct command *command)
 {
     return command->line && word_listed(command_word(command, 0), "run expect goal");
 }
@@ -88,7 +88,7 @@ static bool variant_of_list(const struct session *session, const char *names, si
                             unsigned word, uint32_t *variant, struct error *error)
 {
     int32_t first = -1;
-    bool has = false;
+    bool listed = false;
     for (size_t at = 0; at <= bytes; at++) {
         size_t length = strcspn(names + at, ",:");
         int32_t named = variant_find(session, names + at, length);
@@ -98,10 +98,10 @@ static bool variant_of_list(const struct session *session, const char *names, si
             return false;
         }
         first = first < 0 ? named : first;
-        has = has || (uint32_t)named == *variant;
+        listed = listed || (uint32_t)named == *variant;
         at += length;
     }
-    if (!has)
+    if (!listed)
         *variant = (uint32_t)first;
     return true;
 }
@@ -119,7 +119,7 @@ bool metric_word(struct session *session, const struct command *command, unsigne
     const struct run_metrics *const *of_run;
     if (!strchr(name, '.')) {
         error_set(error, ERROR_NOT_A_METRIC, (uint16_t)word, name);
-    } else if (!is_on_no_screen(command) && !hidden_refuses(session, name, word, error)) {
+    } else if (!may_read_hidden_metrics(command) && !hidden_refuses(session, name, word, error)) {
         return false;
     } else if ((of_run = run_metrics_named(session->variants[*variant].world, name)) != NULL) {
         if (run_metric(of_run, name, metric, error))

@@ -43,7 +43,7 @@ static void word_add(struct text *text, const char *word, bool *in_braces)
 }
 
 /* Returns true if the word contains a character that no metric name has. */
-static bool has_sign(const char *word)
+static bool has_promql_operator(const char *word)
 {
     const char *greater = strchr(word, '>');
     return strpbrk(word, "()[]{}<=*/+'") || (greater && (greater == word || greater[-1] != '-'));
@@ -62,7 +62,7 @@ bool monitor_query_read(const struct world *world, const struct command *command
 {
     struct text text = TEXT_CLEARED(query->words);
     struct error error;
-    bool in_braces = false, bare = false, signs = false;
+    bool in_braces = false, bare = false, has_operators = false;
     query->alert = alert_named(world, command);
     if (query->alert) {
         int row = parameter_find(component_kind(world, query->alert), "expr");
@@ -73,20 +73,21 @@ bool monitor_query_read(const struct world *world, const struct command *command
         const char *word = command_word(command, i);
         text_add(&text, i > 1 ? " " : "");
         word_add(&text, word, &in_braces);
-        signs = signs || has_sign(word);
-        bare = bare || (!command->words[i].quoted && (has_sign(word) || !strchr(word, '.')) &&
-                        (has_sign(word) || command->count > 2));
+        has_operators = has_operators || has_promql_operator(word);
+        bare = bare ||
+               (!command->words[i].quoted && (has_promql_operator(word) || !strchr(word, '.')) &&
+                (has_promql_operator(word) || command->count > 2));
     }
-    bool good = monitor_samples(world) && promql_check(world, query->words, &error);
-    if (bare && (signs || good))
+    bool is_valid = monitor_samples(world) && promql_check(world, query->words, &error);
+    if (bare && (has_operators || is_valid))
         return true;
     if (command->count == 2 && !command->words[1].quoted) /* such as `up` or `cpu` */
-        return good && !strchr(query->words, '.');
+        return is_valid && !strchr(query->words, '.');
     /* A quoted argument is plain text, unless it names a metric and can only be meant as an
      * expression. */
     bool names = strpbrk(query->words, "abcdefghijklmnopqrstuvwxyz") != NULL;
     bool window = strstr(query->words, "])") != NULL || strstr(query->words, "{name") != NULL;
-    return signs && names && (good || (window && command->line == 0));
+    return has_operators && names && (is_valid || (window && command->line == 0));
 }
 
 bool monitor_query_check(const struct world *world, const struct query_words *query,
@@ -168,7 +169,7 @@ void monitor_query_add(struct text *text, struct world *world, const struct quer
     double compared;
     if (query->alert)
         alert_add(text, world, query, language);
-    if (promql_ask(world, samples, query->words, world->now_ns, row_add, &rows))
+    if (promql_evaluate(world, samples, query->words, world->now_ns, row_add, &rows))
         return;
     text_add(text, "Empty query result");
     if (promql_compared(world, samples, query->words, world->now_ns, &compared)) {

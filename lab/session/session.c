@@ -34,7 +34,7 @@ static struct session *open_expanded_script(const char *script, size_t bytes,
     if (options->file) /* the caller's may be gone when `share` asks for it */
         session->options.file = memcpy(session->script + bytes + 1, options->file, file_bytes);
     session->next_sample_ns = options->sample_ns;
-    session->heard_memory.most = options->tape_bytes ? options->tape_bytes : INPUT_LOG_BYTES_MOST;
+    session->heard_memory.most = options->tape_bytes ? options->tape_bytes : INPUT_LOG_BYTES_MAX;
     if (!lines_read(session, session->script, bytes, error) ||
         !session_first_world(session, error)) {
         if (!error->column && session->failed_command.count)
@@ -166,7 +166,7 @@ enum session_state session_finish(struct session *session, uint64_t until_ns)
     go_towards_end(session, until_ns, TIME_NEVER);
     if (!stopped(session) && clock_settle(session))
         shared_check(session);
-    warnings_judge(session);
+    warnings_check(session);
     return session_state(session);
 }
 
@@ -185,7 +185,7 @@ bool session_advance(struct session *session, uint64_t until_ns, uint64_t budget
     if (!session->floor && session_build(session) == SESSION_FAILED)
         return false;
     bool there = clock_advance(session, until_ns, budget);
-    warnings_judge_earlier(session);
+    warnings_check_earlier(session);
     return there;
 }
 
@@ -244,7 +244,7 @@ bool session_command(struct session *session, const struct command *command, str
         return false;
     if (session->touched_count)
         warnings_forget_typed(session);
-    warnings_judge(session);
+    warnings_check(session);
     if (!stopped(session))
         return true;
     *error = session->error;

@@ -41,7 +41,8 @@ static uint32_t target_of(const struct world *world, const struct command *comma
     return 0;
 }
 
-static void note(struct session *session, struct touched_setting setting, bool may_repeat)
+static void record_touched_setting(struct session *session, struct touched_setting setting,
+                                   bool may_repeat)
 {
     for (uint32_t i = 0; may_repeat && i < session->touched_count; i++) {
         struct touched_setting *earlier = &session->touched[i];
@@ -68,7 +69,7 @@ static void note_rewiring(struct session *session, uint32_t variant, const struc
                                       0, true,    false};
     while (rewires && (setting.id = component_next(world, setting.id, KIND_NONE)) != 0)
         if (warning_wired_setting(world, setting.id, &setting.parameter))
-            note(session, setting, false);
+            record_touched_setting(session, setting, false);
 }
 
 /* Records each line of a route with its position in the file. An edit has only the command's
@@ -91,7 +92,7 @@ static void note_route(struct session *session, uint32_t variant, const struct c
             old->id = 0;
     }
     if (!is_edit && command->line != 0) /* At the prompt, a route is defined before its use. */
-        note(session, step, false);
+        record_touched_setting(session, step, false);
     uint32_t line = 0, indentation = UINT32_MAX;
     for (step.parameter = 0; step.parameter < ROUTE_LINES_MAX; step.parameter++) {
         if (!is_edit) {
@@ -105,15 +106,15 @@ static void note_route(struct session *session, uint32_t variant, const struct c
             line = step.line;
             at += strcspn(at, ";\n");
         }
-        note(session, step, false);
+        record_touched_setting(session, step, false);
     }
 }
 
 static void report(struct session *session, const struct warning *warning, bool indirect);
 
 /* The key of `long-transaction` defaults to 0, which only an implicit table has. */
-static void judge_long_transaction(struct session *session, const struct world *world,
-                                   const struct command *command)
+static void check_long_transaction_key(struct session *session, const struct world *world,
+                                       const struct command *command)
 {
     const char *key = command_value_of(command, "key"), *op = command_value_of(command, "op");
     struct warning warning = {command->line, command->words[0].column,
@@ -127,7 +128,7 @@ static void judge_long_transaction(struct session *session, const struct world *
 }
 
 /* A simulated Sentinel names its master after the component, whereas tutorials use `mymaster`. */
-static void judge_master_name(struct session *session, const struct world *world,
+static void check_master_name(struct session *session, const struct world *world,
                               const struct command *command)
 {
     const unsigned verb = command_innermost(command);
@@ -162,29 +163,29 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
     if (word_listed(verb, "route edit"))
         note_route(session, variant, command);
     if (strcmp(verb, "long-transaction") == 0)
-        judge_long_transaction(session, world, command);
-    judge_master_name(session, world, command);
+        check_long_transaction_key(session, world, command);
+    check_master_name(session, world, command);
     uint32_t id = target_of(world, command, 0);
     if (id == 0 || strcmp(verb, "tell") == 0)
         return;
     struct touched_setting setting = {
         id, variant, command->line, command->words[0].column, SETTING_DEPLOY, false, false};
     if (strcmp(verb, "deploy") == 0)
-        note(session, setting, false);
+        record_touched_setting(session, setting, false);
     for (unsigned word = 1; word < command->count; word++) {
         int row = parameter_in(component_kind(world, id), command_word(command, word), word == 1);
         setting.column = command->words[word].column;
         setting.parameter = (uint32_t)row;
         if (row < 0 || !strchr(command_word(command, word), '='))
             continue;
-        note(session, setting, strcmp(verb, "set") == 0);
+        record_touched_setting(session, setting, strcmp(verb, "set") == 0);
         /* Unsetting cancels the earlier setting and needs no check of its own. */
         if (pair_unsets(&component_kind(world, id)->parameters[row], command_word(command, word)))
             session->touched_count--;
     }
 }
 
-static void plan(struct subject *subject, const struct command *command)
+static void mark_planned_settings(struct subject *subject, const struct command *command)
 {
     unsigned verb = command_innermost(command);
     bool sets = strcmp(command_word(command, verb), "set") == 0;
@@ -225,14 +226,14 @@ static void find_plans(const struct session *session, struct subject *subject)
         command_unpack(&command, session->lines[i]);
         command_tail(&held, &command, strcmp(first, "variant") == 0 ? 2 : 0);
         for (struct command_chain chain = {.line = &held}; command_chain_next(&chain, &command);)
-            plan(subject, &command);
+            mark_planned_settings(subject, &command);
     }
     for (uint32_t i = 0; i < subject->world->schedule.count; i++) {
         const struct command_packed *scheduled = world_scheduled_at(subject->world, i, &time_ns);
         if (!scheduled)
             continue;
         command_unpack(&command, scheduled);
-        plan(subject, &command);
+        mark_planned_settings(subject, &command);
     }
 }
 
@@ -253,7 +254,8 @@ static void report(struct session *session, const struct warning *warning, bool 
 }
 
 /* Checks the settings that one command gave to one component. */
-static void judge(struct session *session, const struct touched_setting *settings, uint32_t count)
+static void check_touched_settings(struct session *session, const struct touched_setting *settings,
+                                   uint32_t count)
 {
     struct subject subject = {.world = session->variants[settings->variant].world,
                               .id = settings->id};
@@ -279,7 +281,7 @@ static void judge(struct session *session, const struct touched_setting *setting
 }
 
 /* Checks the recorded routes, or only their lines, and removes them from the list. */
-static void judge_routes(struct session *session, bool only_lines)
+static void check_touched_routes(struct session *session, bool only_lines)
 {
     for (uint32_t i = 0; i < session->touched_count; i++) {
         struct touched_setting *touched = &session->touched[i];
@@ -296,14 +298,14 @@ static void judge_routes(struct session *session, bool only_lines)
     }
 }
 
-void warnings_judge_steps(struct session *session)
+void warnings_check_steps(struct session *session)
 {
-    judge_routes(session, true);
+    check_touched_routes(session, true);
 }
 
-void warnings_judge(struct session *session)
+void warnings_check(struct session *session)
 {
-    judge_routes(session, false);
+    check_touched_routes(session, false);
     for (uint32_t i = 0, end; i < session->touched_count; i = end) {
         const struct touched_setting *first = &session->touched[i], *all = session->touched;
         for (end = i + 1; first->id && end < session->touched_count; end++)
@@ -313,15 +315,15 @@ void warnings_judge(struct session *session)
         if (first->id && first->variant < session->variant_count &&
             session->warning_count < WARNINGS_MAX && session->options.output.warning &&
             component_kind(session->variants[first->variant].world, first->id))
-            judge(session, first, end - i);
+            check_touched_settings(session, first, end - i);
     }
     session->touched_count = 0;
 }
 
-void warnings_judge_earlier(struct session *session)
+void warnings_check_earlier(struct session *session)
 {
     if (session->touched_count && session->touched_ns != session_now(session))
-        warnings_judge(session);
+        warnings_check(session);
 }
 
 void warnings_forget_typed(struct session *session)

@@ -17,11 +17,11 @@ struct touched_setting {
 
 /* Records the settings of a command that has just been executed. */
 void warnings_note(struct session *session, uint32_t variant, const struct command *command);
-void warnings_judge(struct session *session);
+void warnings_check(struct session *session);
 /* Checks the lines of routes before an `edit` moves them. */
-void warnings_judge_steps(struct session *session);
+void warnings_check_steps(struct session *session);
 /* Checks only if the clock has moved since the last recorded command. */
-void warnings_judge_earlier(struct session *session);
+void warnings_check_earlier(struct session *session);
 /* Forgets the warnings for typed commands, so that repeating a mistake warns again. */
 void warnings_forget_typed(struct session *session);
 

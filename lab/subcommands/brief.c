@@ -20,35 +20,35 @@
 
 #define LINE_BYTES 8192
 
-struct asked {
+struct brief_arguments {
     struct brief_options options;
     bool json, plain, replay;
 };
 
-static bool option_take(void *user, const struct manual_row *option, const char *value)
+static bool apply_brief_option(void *user, const struct manual_row *option, const char *value)
 {
-    struct asked *asked = user;
+    struct brief_arguments *brief_arguments = user;
     struct error error;
     uint64_t number = 0;
     if (value && !value_parse(value, UNIT_COUNT, NULL, &number, &error)) {
         char name[32];
         snprintf(name, sizeof name, "--%s", option->name);
-        batch_error(name, NULL, &error, asked->options.language);
+        batch_error(name, NULL, &error, brief_arguments->options.language);
         return false;
     }
-    asked->json = asked->json || option->letter == 'j';
-    asked->plain = asked->plain || option->letter == 'l';
+    brief_arguments->json = brief_arguments->json || option->letter == 'j';
+    brief_arguments->plain = brief_arguments->plain || option->letter == 'l';
     if (option->letter == 's')
-        asked->options.seed = number;
+        brief_arguments->options.seed = number;
     if (option->letter == 'n')
-        asked->options.jobs = number > UINT16_MAX ? UINT16_MAX : (unsigned)number;
-    asked->replay = asked->replay || option->letter == 'r';
+        brief_arguments->options.jobs = number > UINT16_MAX ? UINT16_MAX : (unsigned)number;
+    brief_arguments->replay = brief_arguments->replay || option->letter == 'r';
     return true;
 }
 
 /* --- Printing the brief ----------------------------------------------------------------------- */
 
-static void line_put(const char *before, const char *words)
+static void print_brief_line(const char *before, const char *words)
 {
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
@@ -57,8 +57,8 @@ static void line_put(const char *before, const char *words)
     printf("%s%s\n", before, line);
 }
 
-static void section_put(const struct brief *brief, enum brief_section section,
-                        enum language language)
+static void print_brief_section(const struct brief *brief, enum brief_section section,
+                                enum language language)
 {
     const struct lesson_text *text = &brief->text[language];
     for (uint32_t i = 0; i < text->block_count[section]; i++) {
@@ -66,27 +66,27 @@ static void section_put(const struct brief *brief, enum brief_section section,
         bool item = block->kind == BLOCK_ITEM;
         if (!item || i == 0)
             putchar('\n');
-        line_put(item ? "- " : "", block->words);
+        print_brief_line(item ? "- " : "", block->words);
     }
 }
 
-static void brief_put(const struct brief *brief, const char *word, enum language language)
+static void print_brief(const struct brief *brief, const char *word, enum language language)
 {
     char line[200] = "";
-    line_put("", brief->text[language].title);
-    section_put(brief, SECTION_BRIEF, language);
+    print_brief_line("", brief->text[language].title);
+    print_brief_section(brief, SECTION_BRIEF, language);
     brief_budget_add(&TEXT(line), brief, language);
     printf("\n%s\n", line);
     for (uint32_t i = 0; i < brief->need_count; i++) {
         const struct brief_trial *trial = &brief->trials[brief->needs[i].trial];
         if (i == 0 || brief->needs[i].trial != brief->needs[i - 1].trial)
-            line_put("", trial->title[language]);
-        line_put("  - ", brief->needs[i].words[language]);
+            print_brief_line("", trial->title[language]);
+        print_brief_line("  - ", brief->needs[i].words[language]);
     }
     if (brief->yours[0])
-        line_put(tr(language, "\nClient settings that you may change: ",
-                    "\n변경할 수 있는 클라이언트 설정: "),
-                 brief->yours);
+        print_brief_line(tr(language, "\nClient settings that you may change: ",
+                            "\n변경할 수 있는 클라이언트 설정: "),
+                         brief->yours);
     if (access(brief->folder, F_OK) == 0)
         printf(tr(language, "\nStart with:  cp %s/world.lab my.lab\n",
                   "\n시작 파일 복사:  cp %s/world.lab my.lab\n"),
@@ -102,23 +102,23 @@ static void brief_put(const struct brief *brief, const char *word, enum language
 
 /* --- Printing the results of the trials ------------------------------------------------------- */
 
-static void needs_put(const struct brief *brief, const struct brief_result *result,
-                      enum language language)
+static void print_requirement_results(const struct brief *brief, const struct brief_result *result,
+                                      enum language language)
 {
     const char *held = tr(language, "  pass   ", "  통과   ");
-    const char *broke = tr(language, "  FAIL   ", "  실패   ");
+    const char *failed = tr(language, "  FAIL   ", "  실패   ");
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
     brief_budget_add(&text, brief, language);
-    line_put(result->within_budget ? held : broke, line);
+    print_brief_line(result->within_budget ? held : failed, line);
     for (uint32_t i = 0; i < brief->need_count; i++) {
-        line_put(result->needs[i].held ? held : broke, brief->needs[i].words[language]);
+        print_brief_line(result->needs[i].held ? held : failed, brief->needs[i].words[language]);
         text_clear(&text);
         brief_finding_add(&text, brief, result, i, language);
         if (!result->needs[i].held)
-            line_put("         ", line);
-        if (!result->needs[i].held && brief_miss(brief, result, i, language))
-            line_put("         ", brief_miss(brief, result, i, language));
+            print_brief_line("         ", line);
+        if (!result->needs[i].held && brief_failure_reason(brief, result, i, language))
+            print_brief_line("         ", brief_failure_reason(brief, result, i, language));
     }
 }
 
@@ -128,7 +128,7 @@ static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
     static struct brief_result known;
     char nothing[1];
     struct text why = TEXT(nothing);
-    char *design = brief_known(brief, brief->cheaper);
+    char *design = brief_read_reference_design(brief, brief->cheaper);
     if (!design)
         return 0;
     brief_trying_close(brief_trying_open(brief, design, &(struct brief_options){0}, &known, &why));
@@ -136,22 +136,22 @@ static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
     return known.cost < cost ? known.cost : 0;
 }
 
-static void result_put(const struct brief *brief, const struct brief_result *result,
-                       enum language language)
+static void print_brief_result(const struct brief *brief, const struct brief_result *result,
+                               enum language language)
 {
     char line[LINE_BYTES] = "";
     brief_sum_add(&TEXT(line), brief, result, language);
     puts(line);
-    needs_put(brief, result, language);
+    print_requirement_results(brief, result, language);
     if (!result->passed)
         return;
     puts(tr(language, "The design passes.", "설계가 통과했습니다."));
     bool cheaper = cheaper_cost(brief, result->cost) != 0;
     if (cheaper || !brief->cheaper)
-        section_put(brief, SECTION_PASSED, language);
+        print_brief_section(brief, SECTION_PASSED, language);
     if (cheaper)
         printf("  %s/%s\n", brief->folder, brief->cheaper);
-    section_put(brief, SECTION_TALK, language);
+    print_brief_section(brief, SECTION_TALK, language);
 }
 
 /* Dollar amounts are stored in cents. */
@@ -173,12 +173,13 @@ static void words_write(struct json *json, const char *name, const char *words)
         json_null(json, name);
 }
 
-static void need_write(struct json *json, const struct brief *brief,
-                       const struct brief_result *result, uint32_t i, enum language language)
+static void write_requirement_json(struct json *json, const struct brief *brief,
+                                   const struct brief_result *result, uint32_t i,
+                                   enum language language)
 {
     const struct brief_finding *finding = &result->needs[i];
     const struct brief_run *run = &result->runs[finding->run];
-    bool broke = finding->since_ns != TIME_NEVER;
+    bool failed = finding->since_ns != TIME_NEVER;
     json_open(json, NULL, '{');
     json_string(json, "text", brief->needs[i].words[language]);
     json_bool(json, "held", finding->held);
@@ -186,13 +187,14 @@ static void need_write(struct json *json, const struct brief *brief,
         json_value(json, "found", &finding->found);
     else
         json_null(json, "found");
-    if (broke)
+    if (failed)
         json_u64(json, "since_ns", finding->since_ns);
     else
         json_null(json, "since_ns");
-    words_write(json, "broken_part", !broke ? NULL : run->part[0] ? run->part : run->broken);
+    words_write(json, "broken_part", !failed ? NULL : run->part[0] ? run->part : run->broken);
     json_string(json, "trial", brief->trials[brief->needs[i].trial].title[language]);
-    words_write(json, "miss", finding->held ? NULL : brief_miss(brief, result, i, language));
+    words_write(json, "miss",
+                finding->held ? NULL : brief_failure_reason(brief, result, i, language));
     json_close(json, '}');
 }
 
@@ -224,14 +226,14 @@ static void result_write(const struct brief *brief, const struct brief_result *r
         json_null(&json, *key);
     json_close(&json, '}');
     for (uint32_t i = 0; i < brief->need_count; i++)
-        need_write(&json, brief, result, i, language);
+        write_requirement_json(&json, brief, result, i, language);
     json_close(&json, ']');
     json_close(&json, '}');
 }
 
 /* Prints the script that replays the first failed requirement, or the first run if none failed. */
-static void replay_put(const struct brief *brief, const char *design,
-                       const struct brief_result *result)
+static void print_replay_script(const struct brief *brief, const char *design,
+                                const struct brief_result *result)
 {
     uint32_t i = 0;
     while (i < brief->need_count && result->needs[i].since_ns == TIME_NEVER)
@@ -242,26 +244,27 @@ static void replay_put(const struct brief *brief, const char *design,
     free(script);
 }
 
-static int design_try(const struct brief *brief, const char *file, struct asked *asked)
+static int verify_design_file(const struct brief *brief, const char *file,
+                              struct brief_arguments *brief_arguments)
 {
     static struct brief_result result;
     char line[LINE_BYTES] = "";
     struct text why = TEXT(line);
-    enum language language = asked->options.language;
+    enum language language = brief_arguments->options.language;
     size_t bytes = 0;
     char *design = batch_read_file(file, &bytes, language);
     if (!design)
         return STATUS_WRONG;
-    asked->options.file = file;
+    brief_arguments->options.file = file;
     batch_warn(file, design, NULL, language);
     if (strlen(design) != bytes) {
         batch_error(file, NULL, &(struct error){.id = ERROR_ZERO_BYTE}, language);
-    } else if (!brief_try(brief, design, &asked->options, &result, &why)) {
+    } else if (!brief_try(brief, design, &brief_arguments->options, &result, &why)) {
         fprintf(stderr, "%s\n", PRINTABLE(line));
-    } else if (asked->replay) {
-        replay_put(brief, design, &result);
+    } else if (brief_arguments->replay) {
+        print_replay_script(brief, design, &result);
     } else {
-        (asked->json ? result_write : result_put)(brief, &result, language);
+        (brief_arguments->json ? result_write : print_brief_result)(brief, &result, language);
     }
     free(design);
     int status = batch_flush(!result.done    ? STATUS_WRONG
@@ -306,12 +309,13 @@ int brief_command(int argc, char **argv, enum language language)
 {
     char line[LINE_BYTES] = "";
     struct text why = TEXT(line);
-    struct asked asked = {.options = {.language = language}};
+    struct brief_arguments brief_arguments = {.options = {.language = language}};
     int first =
-        batch_options("brief", argc, argv, &(struct option_taker){language, option_take, &asked});
+        batch_options("brief", argc, argv,
+                      &(struct option_taker){language, apply_brief_option, &brief_arguments});
     if (!first)
         return STATUS_WRONG;
-    if (first + 2 > argc && (asked.json || asked.replay))
+    if (first + 2 > argc && (brief_arguments.json || brief_arguments.replay))
         return batch_usage("", "brief", language);
     if (first == argc) {
         list_shelf(SHELF_BRIEFS, LIST_UNIQUE_NAMES, language);
@@ -326,9 +330,9 @@ int brief_command(int argc, char **argv, enum language language)
         fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (first + 1 < argc) {
         batch_guard();
-        status = design_try(brief, argv[first + 1], &asked);
-    } else if (asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
-        brief_put(brief, argv[first], language);
+        status = verify_design_file(brief, argv[first + 1], &brief_arguments);
+    } else if (brief_arguments.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
+        print_brief(brief, argv[first], language);
         status = batch_flush(STATUS_HELD, language);
     } else {
         status = lab_main(

@@ -61,7 +61,7 @@ static void join_query_words(struct text *to, char **argv)
 }
 
 /* Searches for a phrase such as `split brain`, because several words cannot be a name. */
-static int words_looked_up(char **argv, enum language language)
+static int print_phrase_search(char **argv, enum language language)
 {
     char words[QUERY_BYTES];
     struct text text = TEXT_CLEARED(help_buffer);
@@ -82,7 +82,7 @@ int help_command(int argc, char **argv, enum language language)
     const struct manual_row *row = argc > 1 ? find_manual_page(argv + 1) : NULL;
     text_clear(&text);
     if (argc > 2 && !(row && row->type == MANUAL_PART))
-        return words_looked_up(argv + 1, language);
+        return print_phrase_search(argv + 1, language);
     text_clear(&about);
     if (row)
         manual_page(&text, row, language);

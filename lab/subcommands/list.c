@@ -26,7 +26,7 @@ static const char *const kinds[SHELVES][LANGUAGES] = {
     [SHELF_BRIEFS] = {[LANGUAGE_EN] = "brief", [LANGUAGE_KO] = "설계"},
     [SHELF_WORLDS] = {[LANGUAGE_EN] = "world", [LANGUAGE_KO] = "시나리오"}};
 
-static void put_column(const char *words, int cells)
+static void print_padded_column(const char *words, int cells)
 {
     int blanks = cells - canvas_width(words);
     printf("%s%*s", words, blanks > 1 ? blanks : 2, "");
@@ -34,8 +34,8 @@ static void put_column(const char *words, int cells)
 
 /* Appends the title of the item at `path`. If it cannot be read, appends nothing and stores the
  * reason in `why`. */
-static void append_place_title(struct text *to, enum shelf shelf, const char *path,
-                               enum language language, struct text *why)
+static void append_content_title(struct text *to, enum shelf shelf, const char *path,
+                                 enum language language, struct text *why)
 {
     if (shelf == SHELF_LESSONS) {
         struct lesson *lesson = lesson_look(path, language, why);
@@ -60,39 +60,39 @@ static void append_place_title(struct text *to, enum shelf shelf, const char *pa
     }
 }
 
-static void put_place(enum shelf shelf, const struct content *place, enum list_style style,
-                      enum language language)
+static void print_content_row(enum shelf shelf, const struct content *item, enum list_style style,
+                              enum language language)
 {
-    char title[1024] = "", why[1024] = "", name[PLACE_BYTES] = "";
-    append_place_title(&TEXT(title), shelf, place->path, language, &TEXT(why));
+    char title[1024] = "", why[1024] = "", name[CONTENT_PATH_BYTES] = "";
+    append_content_title(&TEXT(title), shelf, item->path, language, &TEXT(why));
     if (!title[0] && why[0]) {
         fprintf(stderr, "%s\n", PRINTABLE(why));
         return;
     }
-    place_word(place->path, &TEXT(name));
+    content_short_name(item->path, &TEXT(name));
     if (style == LIST_UNIQUE_NAMES) {
-        bool is_subcommand = !place->number && manual_find(name);
-        content_paths_append_unique_name(&TEXT_CLEARED(name), shelf, place->path, is_subcommand);
-        put_column(kinds[shelf][language], KIND_CELLS);
+        bool is_subcommand = !item->number && manual_find(name);
+        content_paths_append_unique_name(&TEXT_CLEARED(name), shelf, item->path, is_subcommand);
+        print_padded_column(kinds[shelf][language], KIND_CELLS);
     }
     bool is_wide = style == LIST_UNIQUE_NAMES && shelf == SHELF_EXPERIMENTS;
-    put_column(make_printable(name), is_wide ? WIDE_NAME_CELLS : NAME_CELLS);
+    print_padded_column(make_printable(name), is_wide ? WIDE_NAME_CELLS : NAME_CELLS);
     printf("%s%s\n", make_printable(title),
-           place->own ? tr(language, "  yours", "  직접 만듦") : "");
+           item->own ? tr(language, "  yours", "  직접 만듦") : "");
 }
 
 void list_shelf(enum shelf shelf, enum list_style style, enum language language)
 {
     uint32_t count;
-    struct content *places = content_paths_list(shelf, &count);
+    struct content *entries = content_paths_list(shelf, &count);
     if (shelf_has_files(shelf))
-        content_paths_order(shelf, places, count, NULL);
+        content_paths_order(shelf, entries, count, NULL);
     for (uint32_t i = 0; i < count; i++)
-        put_place(shelf, &places[i], style, language);
-    content_paths_free(places, count);
+        print_content_row(shelf, &entries[i], style, language);
+    content_paths_free(entries, count);
 }
 
-static void put_chapters(enum language language)
+static void print_chapter_list(enum language language)
 {
     static struct book book;
     uint32_t count;
@@ -106,7 +106,8 @@ static void put_chapters(enum language language)
         printf(tr(language, "\nChapter %u: %s\n", "\n%u장 %s\n"), chapter->number,
                chapter->name[language]);
         for (uint32_t i = 0; i < chapter->count; i++)
-            put_place(SHELF_LESSONS, &lessons[chapter->lessons[i]], LIST_UNIQUE_NAMES, language);
+            print_content_row(SHELF_LESSONS, &lessons[chapter->lessons[i]], LIST_UNIQUE_NAMES,
+                              language);
     }
     content_paths_free(lessons, count);
 }
@@ -117,7 +118,7 @@ int list_command(int argc, char **argv, enum language language)
     if (argc > 1 + chapters)
         return batch_usage(argv[1 + chapters], "list", language);
     if (chapters) {
-        put_chapters(language);
+        print_chapter_list(language);
         return batch_flush(STATUS_HELD, language);
     }
     static const enum shelf order[SHELVES] = {SHELF_EXPERIMENTS, SHELF_LESSONS, SHELF_WORLDS,

@@ -10,12 +10,12 @@
 #include "lab/course/incident/play/incident_list.h"
 #include "lab/app/plain/plain_on_call.h"
 
-#define OFFERS_MOST 64
+#define LISTED_INCIDENTS_MAX 64
 
-static int list_say(enum language language)
+static int print_incident_list(enum language language)
 {
-    static struct oncall_offer offers[OFFERS_MOST];
-    uint32_t count = oncall_offers(offers, OFFERS_MOST);
+    static struct oncall_offer offers[LISTED_INCIDENTS_MAX];
+    uint32_t count = oncall_offers(offers, LISTED_INCIDENTS_MAX);
     for (uint32_t i = 0; i < count; i++)
         printf("%u  %s%s%s\n", offers[i].number, offers[i].sentence[language],
                offers[i].own ? "  " : "",
@@ -38,7 +38,7 @@ int on_call_command(int argc, char **argv, enum language language)
         else
             name = argv[i];
     if (!name)
-        return list_say(language);
+        return print_incident_list(language);
     if (!plain)
         return lab_main(
             &(struct lab_options){.on_call = name, .language = language, .language_told = true});

@@ -11,8 +11,8 @@
 
 int lab_serve_command(int argc, char **argv, enum language language)
 {
-    static struct serve_asked asked;
-    int status = serve_read(argc, argv, language, &asked);
+    static struct serve_arguments asked;
+    int status = serve_parse_arguments(argc, argv, language, &asked);
     if (status)
         return status;
     bool plain = asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO);

@@ -10,70 +10,73 @@
 #include "lab/world_edit/spring.h"
 #include "lab/world_edit/wiring.h"
 
-static const char *put_visitors(struct plan *plan, const char *to)
+static const char *plan_http_client(struct plan *plan, const char *to)
 {
-    return put_with(plan, "client", "users", "users-1", "to", to, "op=http rate=200/s");
+    return plan_component_with(plan, "client", "users", "users-1", "to", to, "op=http rate=200/s");
 }
 
-static const char *put_people(struct plan *plan, const char *to)
+static const char *plan_chat_client(struct plan *plan, const char *to)
 {
-    return put_with(plan, "client", "people", "phones-1", "to", to,
-                    "op=ws connections=200 room=10 send=0.2/s retry=unlimited retry_delay=1s "
-                    "jitter=full permessage-deflate=yes");
+    return plan_component_with(
+        plan, "client", "people", "phones-1", "to", to,
+        "op=ws connections=200 room=10 send=0.2/s retry=unlimited retry_delay=1s "
+        "jitter=full permessage-deflate=yes");
 }
 
 #define ORDER_RATE "100/s"
 
-static const char *put_orders(struct plan *plan, const char *key, const char *to, const char *op)
+static const char *plan_order_client(struct plan *plan, const char *key, const char *to,
+                                     const char *op)
 {
     char settings[60];
     snprintf(settings, sizeof settings, "op=%s rate=" ORDER_RATE, op);
-    return put_with(plan, "client", "orders", "shop-1", key, to, settings);
+    return plan_component_with(plan, "client", "orders", "shop-1", key, to, settings);
 }
 
 /* The mark is a setting, so it survives undo, saving and sharing, and the user can clear it. */
-void put_placeholder(struct plan *plan, const char *key, const char *to, const char *op)
+void plan_placeholder_client(struct plan *plan, const char *key, const char *to, const char *op)
 {
     char settings[60];
     snprintf(settings, sizeof settings, "op=%s rate=" ORDER_RATE " placeholder=yes", op);
-    put_with(plan, "client", "orders", "shop-1", key, to, settings);
+    plan_component_with(plan, "client", "orders", "shop-1", key, to, settings);
 }
 
-static const char *put_web(struct plan *plan, const char *like, const char *settings)
+static const char *plan_web_server(struct plan *plan, const char *like, const char *settings)
 {
     char all[LIST_BYTES];
     snprintf(all, sizeof all, "service=2ms%s", settings);
-    return put_part(plan, "server", like, "app-1", all);
+    return plan_new_component(plan, "server", like, "app-1", all);
 }
 
-const char *put_site(struct plan *plan, const char *settings)
+const char *plan_site(struct plan *plan, const char *settings)
 {
-    const char *web = put_web(plan, "web", settings);
-    put_visitors(plan, web);
+    const char *web = plan_web_server(plan, "web", settings);
+    plan_http_client(plan, web);
     return web;
 }
 
 /* --- Clients and servers ---------------------------------------------------------------------- */
 
-static const char *put_users_of(struct plan *plan, uint32_t to)
+static const char *plan_client_for(struct plan *plan, uint32_t to)
 {
     const struct world *world = plan->world;
     char list[LIST_BYTES];
-    uint32_t answers = to;
-    for (unsigned i = 0; is_kind(world, answers, KIND_BALANCER) && i < FOLLOWED_MOST; i++)
-        answers = asked_by(world, answers);
+    uint32_t backend_id = to;
+    for (unsigned i = 0; is_kind(world, backend_id, KIND_BALANCER) && i < CALL_CHAIN_MAX_HOPS; i++)
+        backend_id = first_target_of(world, backend_id);
     members_add(&TEXT(list), world, to);
     if (is_kind(world, to, KIND_RABBITMQ) || is_kind(world, to, KIND_KAFKA))
-        return put_orders(plan, "to", list, is_kind(world, to, KIND_KAFKA) ? "produce" : "publish");
+        return plan_order_client(plan, "to", list,
+                                 is_kind(world, to, KIND_KAFKA) ? "produce" : "publish");
     if (is_clustered(world, to))
-        return put_orders(plan, "via", list, "set");
+        return plan_order_client(plan, "via", list, "set");
     if (speaks_sql(world, to))
-        return put_orders(plan, "to", name_of(world, master_of(world, to)), "insert");
-    if (is_kind(world, answers, KIND_STORE))
-        return put_orders(plan, "to", name_of(world, master_of(world, to)), "set");
-    if (answers && setting_is(world, answers, "websocket", "yes"))
-        return put_people(plan, name_of(world, to));
-    return put_visitors(plan, name_of(world, to));
+        return plan_order_client(plan, "to", name_of(world, master_of(world, to)), "insert");
+    if (is_kind(world, backend_id, KIND_STORE))
+        return plan_order_client(plan, "to", name_of(world, master_of(world, to)), "set");
+    if (backend_id && setting_is(world, backend_id, "websocket", "yes"))
+        return plan_chat_client(plan, name_of(world, to));
+    return plan_http_client(plan, name_of(world, to));
 }
 
 void add_users(struct plan *plan, uint32_t chosen)
@@ -81,31 +84,31 @@ void add_users(struct plan *plan, uint32_t chosen)
     const struct world *world = plan->world;
     uint32_t to = chosen;
     if (is_kind(world, chosen, KIND_CLIENT)) {
-        plan_choose(plan, put_like(plan, chosen, "start,placeholder", ""));
+        plan_choose(plan, plan_component_copy(plan, chosen, "start,placeholder", ""));
         return;
     }
     if (is_kind(world, to, KIND_WORKER) || is_kind(world, to, KIND_SENTINEL))
-        to = asked_by(world, to);
+        to = first_target_of(world, to);
     if (!to || !component_kind(world, to)->process || is_kind(world, to, KIND_MONITOR) ||
         is_kind(world, to, KIND_GUEST))
         to = nearest_of(world, 0, KIND_SERVER);
     if (to && is_kind(world, to, KIND_SERVER) && balancer_before(world, to))
         to = balancer_before(world, to);
-    plan_choose(plan, to ? put_users_of(plan, to) : put_site(plan, ""));
+    plan_choose(plan, to ? plan_client_for(plan, to) : plan_site(plan, ""));
 }
 
 /* Adds a load balancer and redirects the server's callers to it. */
-static void put_balancer(struct plan *plan, uint32_t server, const char *list)
+static void plan_load_balancer(struct plan *plan, uint32_t server, const char *list)
 {
     static const char *const keys[] = {"to", "calls"};
     const struct world *world = plan->world;
-    bool stays = setting_is(world, server, "websocket", "yes");
-    const char *balancer =
-        put_with(plan, "balancer", "lb", "edge-1", "to", list, stays ? "policy=leastconn" : "");
+    bool is_websocket = setting_is(world, server, "websocket", "yes");
+    const char *balancer = plan_component_with(plan, "balancer", "lb", "edge-1", "to", list,
+                                               is_websocket ? "policy=leastconn" : "");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         for (unsigned i = 0; i < sizeof keys / sizeof *keys; i++)
             if (strcmp(setting_text(world, id, keys[i]), name_of(world, server)) == 0)
-                put_towards(plan, id, keys[i], balancer);
+                plan_redirect(plan, id, keys[i], balancer);
     plan_choose(plan, balancer);
 }
 
@@ -114,13 +117,15 @@ void add_second(struct plan *plan, uint32_t chosen)
     const struct world *world = plan->world;
     char list[LIST_BYTES];
     uint32_t server = nearest_of(world, chosen, KIND_SERVER);
-    const char *first = server ? name_of(world, server) : put_web(plan, "web", "");
-    const char *second = server ? put_like(plan, server, "", "") : put_web(plan, "web", "");
+    const char *first = server ? name_of(world, server) : plan_web_server(plan, "web", "");
+    const char *second =
+        server ? plan_component_copy(plan, server, "", "") : plan_web_server(plan, "web", "");
     snprintf(list, sizeof list, "%s,%s", first, second);
     if (!server)
-        put_visitors(plan, put_with(plan, "balancer", "lb", "edge-1", "to", list, ""));
+        plan_http_client(plan,
+                         plan_component_with(plan, "balancer", "lb", "edge-1", "to", list, ""));
     else if (!balancer_before(world, server))
-        put_balancer(plan, server, list);
+        plan_load_balancer(plan, server, list);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         if (server && list_has(setting_text(world, id, "to"), first))
             plan_line(plan, "set %s to=%s,%s", name_of(world, id), setting_text(world, id, "to"),
@@ -140,16 +145,16 @@ void add_balancer(struct plan *plan, uint32_t chosen)
     if (balancer) {
         for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
             if (*setting_text(world, id, "standby") &&
-                (id == balancer || names_part(world, id, name_of(world, balancer))))
+                (id == balancer || refers_to_component(world, id, name_of(world, balancer))))
                 plan->refusal = has_two;
-        plan_choose(plan, put_like(plan, balancer, "standby", ""));
+        plan_choose(plan, plan_component_copy(plan, balancer, "standby", ""));
         plan_set(plan, name_of(world, balancer), "standby", plan->chosen);
     } else if (server) {
-        put_balancer(plan, server, name_of(world, server));
+        plan_load_balancer(plan, server, name_of(world, server));
     } else {
-        const char *web = put_web(plan, "web", "");
-        plan_choose(plan, put_with(plan, "balancer", "lb", "edge-1", "to", web, ""));
-        put_visitors(plan, plan->chosen);
+        const char *web = plan_web_server(plan, "web", "");
+        plan_choose(plan, plan_component_with(plan, "balancer", "lb", "edge-1", "to", web, ""));
+        plan_http_client(plan, plan->chosen);
     }
 }
 
@@ -161,8 +166,8 @@ const char *threads_for_calls(const struct world *world, uint32_t server)
 }
 
 /* Makes the server and its peers call the new component and nothing else. */
-static void peers_call(struct plan *plan, uint32_t server, const char *callee, const char *op,
-                       const char *keys)
+static void redirect_peer_calls(struct plan *plan, uint32_t server, const char *callee,
+                                const char *op, const char *keys)
 {
     static const char *const others[] = {"via", "cache", "read_from"};
     const struct world *world = plan->world;
@@ -188,33 +193,33 @@ static void peers_call(struct plan *plan, uint32_t server, const char *callee, c
 }
 
 /* Adds a second tier, which takes over the calls of the server in front of it. */
-static const char *put_tier(struct plan *plan, uint32_t server)
+static const char *plan_second_tier(struct plan *plan, uint32_t server)
 {
     static const char *const keys[] = {"calls",       "via",   "calls_op", "calls_keys",
                                        "calls_value", "cache", "read_from"};
     const struct world *world = plan->world;
     char settings[LIST_BYTES / 2] = "";
     struct text text = TEXT(settings);
-    for (unsigned i = 0; i < sizeof keys / sizeof *keys && !calls_nobody(world, server); i++) {
+    for (unsigned i = 0; i < sizeof keys / sizeof *keys && !has_no_calls(world, server); i++) {
         char value[LIST_BYTES / 4] = "";
         setting_add(&TEXT(value), world, server, keys[i]);
         if (*value)
             pair_add(&text, keys[i], value);
     }
-    const char *api = put_web(plan, "api", settings);
-    peers_call(plan, server, api, NULL, NULL);
+    const char *api = plan_web_server(plan, "api", settings);
+    redirect_peer_calls(plan, server, api, NULL, NULL);
     return api;
 }
 
 /* A Redis, database or queue that was added before any server came with a placeholder client, so
  * that it had traffic. The first web server replaces that client, unless the user has customized
  * it by changing its rate or sharing its host. */
-static void remove_stand_ins(struct plan *plan, uint32_t backend)
+static void remove_placeholder_clients(struct plan *plan, uint32_t backend)
 {
     const struct world *world = plan->world;
     for (uint32_t id = 0; backend && (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         uint32_t host = component_at(world, id)->machine;
-        if (asked_by(world, id) != backend || !setting_is(world, id, "placeholder", "yes") ||
+        if (first_target_of(world, id) != backend || !setting_is(world, id, "placeholder", "yes") ||
             !setting_is(world, id, "rate", ORDER_RATE) || !is_alone_on_host(world, id))
             continue;
         plan_line(plan, "remove %s", name_of(world, id));
@@ -245,7 +250,7 @@ static uint32_t backend_of(const struct world *world, uint32_t chosen,
 
 /* A web server with its own users.  The first one uses the database, Redis and queue that exist, so
  * the order in which they were added does not matter. */
-static const char *put_new_site(struct plan *plan, uint32_t at)
+static const char *plan_new_site(struct plan *plan, uint32_t at)
 {
     const struct world *world = plan->world;
     char settings[LIST_BYTES / 2] = "", brokers[LIST_BYTES / 4] = "";
@@ -257,38 +262,39 @@ static const char *put_new_site(struct plan *plan, uint32_t at)
     if (queue)
         members_add(&TEXT(brokers), world, queue);
     if (first) {
-        remove_stand_ins(plan, queue);
-        remove_stand_ins(plan, database);
-        remove_stand_ins(plan, redis);
+        remove_placeholder_clients(plan, queue);
+        remove_placeholder_clients(plan, database);
+        remove_placeholder_clients(plan, redis);
     }
     if (first && database && redis)
-        put_empty_again(plan, redis);
+        plan_empty_redis(plan, redis);
     if (database)
-        return put_site_before(plan, name_of(world, database), redis ? name_of(world, redis) : NULL,
-                               brokers);
+        return plan_site_with_database(plan, name_of(world, database),
+                                       redis ? name_of(world, redis) : NULL, brokers);
     if (redis || is_clustered(world, at))
         text_printf(&text, " %s=%s calls_op=set calls_keys=unique", redis ? "calls" : "via",
                     name_of(world, redis ? redis : master_of(world, at)));
     if (queue)
         pair_add(&text, "publish", brokers);
-    return put_site(plan, settings);
+    return plan_site(plan, settings);
 }
 
 void add_web(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    uint32_t at = is_kind(world, chosen, KIND_CLIENT) ? asked_by(world, chosen) : chosen;
-    if (is_kind(world, at, KIND_BALANCER) && is_kind(world, asked_by(world, at), KIND_SERVER)) {
+    uint32_t at = is_kind(world, chosen, KIND_CLIENT) ? first_target_of(world, chosen) : chosen;
+    if (is_kind(world, at, KIND_BALANCER) &&
+        is_kind(world, first_target_of(world, at), KIND_SERVER)) {
         add_second(plan, at);
     } else if (is_kind(world, at, KIND_SERVER) && !setting_is(world, at, "websocket", "yes") &&
                !runs_routes(world, at)) {
-        plan_choose(plan, put_tier(plan, at));
-    } else if (is_kind(world, at, KIND_WORKER) && calls_nobody(world, at) &&
+        plan_choose(plan, plan_second_tier(plan, at));
+    } else if (is_kind(world, at, KIND_WORKER) && has_no_calls(world, at) &&
                component_next(world, 0, KIND_SERVER)) {
-        plan_choose(plan, put_web(plan, "api", ""));
+        plan_choose(plan, plan_web_server(plan, "api", ""));
         plan_set(plan, name_of(world, at), "calls", plan->chosen);
     } else {
-        plan_choose(plan, put_new_site(plan, at));
+        plan_choose(plan, plan_new_site(plan, at));
     }
 }
 
@@ -297,44 +303,45 @@ void add_chat(struct plan *plan, uint32_t chosen)
     const struct world *world = plan->world;
     bool stores = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen);
     const char *hub = stores ? name_of(world, master_of(world, chosen))
-                             : put_part(plan, "store", "hub", "redis-1", "save=\"\"");
-    plan_choose(
-        plan, put_with(plan, "server", "chat", "app-1", "bus", hub, "stack=tomcat websocket=yes"));
-    put_people(plan, plan->chosen);
+                             : plan_new_component(plan, "store", "hub", "redis-1", "save=\"\"");
+    plan_choose(plan, plan_component_with(plan, "server", "chat", "app-1", "bus", hub,
+                                          "stack=tomcat websocket=yes"));
+    plan_chat_client(plan, plan->chosen);
 }
 
 /* --- Redis ------------------------------------------------------------------------------------ */
 
-#define AT_ONCE "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds. */
+#define NO_SYNC_DELAY "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds.  \
+                                                    */
 
-static const char *put_cache(struct plan *plan, uint32_t chosen)
+static const char *plan_redis_cache(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    const char *cache = put_part(plan, "store", "cache", "redis-1", "");
+    const char *cache = plan_new_component(plan, "store", "cache", "redis-1", "");
     uint32_t at = nearest_of(world, chosen, KIND_SERVER);
-    if (is_kind(world, chosen, KIND_WORKER) && calls_nobody(world, chosen)) {
+    if (is_kind(world, chosen, KIND_WORKER) && has_no_calls(world, chosen)) {
         plan_set(plan, name_of(world, chosen), "calls", cache);
         return cache;
     }
-    if (put_in_front(plan, database_near(world, chosen ? chosen : at), cache))
+    if (plan_cache_in_front(plan, database_near(world, chosen ? chosen : at), cache))
         return cache;
-    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
-        if (is_kind(world, at, KIND_SERVER) && calls_nobody(world, at)) {
-            peers_call(plan, at, cache, "set", "unique");
+    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
+        if (is_kind(world, at, KIND_SERVER) && has_no_calls(world, at)) {
+            redirect_peer_calls(plan, at, cache, "set", "unique");
             return cache;
         }
-    put_placeholder(plan, "to", cache, "set");
+    plan_placeholder_client(plan, "to", cache, "set");
     return cache;
 }
 
 void add_cache(struct plan *plan, uint32_t chosen)
 {
-    plan_choose(plan, put_cache(plan, chosen));
+    plan_choose(plan, plan_redis_cache(plan, chosen));
 }
 
 /* Returns the name of the master that gets a replica or Sentinels, adding one if necessary. *id
  * is 0 if it is new. */
-static const char *need_master(struct plan *plan, uint32_t chosen, uint32_t *id)
+static const char *find_or_add_master(struct plan *plan, uint32_t chosen, uint32_t *id)
 {
     static const char *const in_cluster[LANGUAGES] = {
         "A Redis Cluster has its own replicas and failover. Select another Redis instance.",
@@ -343,17 +350,17 @@ static const char *need_master(struct plan *plan, uint32_t chosen, uint32_t *id)
     if (is_clustered(plan->world, store))
         plan->refusal = in_cluster;
     *id = store ? master_of(plan->world, store) : 0;
-    return *id ? name_of(plan->world, *id) : put_cache(plan, chosen);
+    return *id ? name_of(plan->world, *id) : plan_redis_cache(plan, chosen);
 }
 
-static const char *put_replica(struct plan *plan, const char *master, uint32_t id)
+static const char *plan_redis_replica(struct plan *plan, const char *master, uint32_t id)
 {
     char more[NAME_BYTES + 60];
     snprintf(more, sizeof more, " replicaof=%s", master);
     if (!id || !setting_is(plan->world, id, "repl-diskless-sync-delay", "0"))
-        plan_line(plan, "set %s " AT_ONCE, master);
-    return id ? put_like(plan, id, "replicaof,config-file", more)
-              : put_part(plan, "store", master, "redis-1", more + 1);
+        plan_line(plan, "set %s " NO_SYNC_DELAY, master);
+    return id ? plan_component_copy(plan, id, "replicaof,config-file", more)
+              : plan_new_component(plan, "store", master, "redis-1", more + 1);
 }
 
 void add_replica(struct plan *plan, uint32_t chosen)
@@ -361,17 +368,18 @@ void add_replica(struct plan *plan, uint32_t chosen)
     const struct world *world = plan->world;
     uint32_t id = database_near(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
     if (id) {
-        put_standby(plan, id);
+        plan_database_replica(plan, id);
         if (!plan->is_design)
             spring_prepare_for_replica(plan, id);
         return;
     }
-    const char *master = need_master(plan, chosen, &id);
-    put_replica(plan, master, id);
+    const char *master = find_or_add_master(plan, chosen, &id);
+    plan_redis_replica(plan, master, id);
     plan_choose(plan, master); /* The user will want to break the master next. */
 }
 
-static void callers_follow(struct plan *plan, const char *master, const char *sentinels)
+static void route_callers_via_sentinels(struct plan *plan, const char *master,
+                                        const char *sentinels)
 {
     static const char *const buses[] = {"bus", "subscribe", "publish", "cache", "sessions"};
     const struct world *world = plan->world;
@@ -399,25 +407,25 @@ void add_sentinels(struct plan *plan, uint32_t chosen)
     char list[3 * NAME_BYTES] = "";
     struct text text = TEXT(list);
     uint32_t master;
-    bool copied = false;
-    const char *name = need_master(plan, chosen, &master);
+    bool has_replica = false;
+    const char *name = find_or_add_master(plan, chosen, &master);
     if (!master) {
         plan->refusal = no_redis;
         return;
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;)
-        if (asked_by(world, id) && master_of(world, asked_by(world, id)) == master)
+        if (first_target_of(world, id) && master_of(world, first_target_of(world, id)) == master)
             plan->refusal = watched;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        copied = copied || (id != master && master_of(world, id) == master);
-    if (!copied)
-        put_replica(plan, name, master);
+        has_replica = has_replica || (id != master && master_of(world, id) == master);
+    if (!has_replica)
+        plan_redis_replica(plan, name, master);
     for (unsigned i = 0; i < 3; i++) {
         text_add(&text, i ? "," : "");
-        text_add(&text, put_with(plan, "sentinel", "s1", "sentinel-1", "watch", name,
-                                 "quorum=2 down-after-milliseconds=5000"));
+        text_add(&text, plan_component_with(plan, "sentinel", "s1", "sentinel-1", "watch", name,
+                                            "quorum=2 down-after-milliseconds=5000"));
     }
-    callers_follow(plan, name, list);
+    route_callers_via_sentinels(plan, name, list);
     plan_choose(plan, name);
 }
 
@@ -433,14 +441,14 @@ void add_cluster(struct plan *plan, uint32_t chosen)
         if (is_clustered(world, id))
             plan->refusal = has_one;
     for (unsigned i = 0; i < 6; i++)
-        nodes[i] = put_part(plan, "store", "n1", "redis-1",
-                            "cluster-enabled=yes cluster-node-timeout=5s " AT_ONCE);
+        nodes[i] = plan_new_component(plan, "store", "n1", "redis-1",
+                                      "cluster-enabled=yes cluster-node-timeout=5s " NO_SYNC_DELAY);
     snprintf(masters, sizeof masters, "%s,%s,%s", nodes[0], nodes[1], nodes[2]);
     plan_line(plan, "cluster create %s replicas=%s,%s,%s", masters, nodes[3], nodes[4], nodes[5]);
-    if (!server || !calls_nobody(world, server))
-        put_placeholder(plan, "via", masters, "set");
+    if (!server || !has_no_calls(world, server))
+        plan_placeholder_client(plan, "via", masters, "set");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
-        if (calls_nobody(world, server) && is_peer(world, server, id))
+        if (has_no_calls(world, server) && is_peer(world, server, id))
             plan_line(plan, "set %s via=%s calls_op=set calls_keys=unique", name_of(world, id),
                       masters);
     plan_choose(plan, nodes[0]);
@@ -455,7 +463,7 @@ void add_monitor(struct plan *plan, uint32_t chosen)
     (void)chosen;
     if (component_next(plan->world, 0, KIND_MONITOR))
         plan->refusal = has_one;
-    put_part(plan, "monitor", "prom", "ops-1",
-             "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
+    plan_new_component(plan, "monitor", "prom", "ops-1",
+                       "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
     plan_line(plan, "alert %s \"up == 0\" for=10s", plan_new_name(plan, "down"));
 }

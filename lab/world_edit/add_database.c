@@ -17,13 +17,13 @@
 
 uint32_t database_near(const struct world *world, uint32_t chosen)
 {
-    for (unsigned i = 0; chosen && i < FOLLOWED_MOST; i++) {
+    for (unsigned i = 0; chosen && i < CALL_CHAIN_MAX_HOPS; i++) {
         uint32_t called = database_called(world, chosen);
         if (is_database(world, chosen))
             return master_of(world, chosen);
         if (is_kind(world, chosen, KIND_STORE))
             break;
-        chosen = called ? called : asked_by(world, chosen);
+        chosen = called ? called : first_target_of(world, chosen);
     }
     return 0;
 }
@@ -33,7 +33,7 @@ uint32_t database_near(const struct world *world, uint32_t chosen)
 static uint32_t server_for_database(const struct world *world, uint32_t chosen)
 {
     uint32_t server = nearest_of(world, chosen, KIND_SERVER), at = server;
-    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
         if (is_kind(world, at, KIND_SERVER))
             server = at;
     return !server || runs_routes(world, server) || setting_is(world, server, "websocket", "yes") ||
@@ -49,17 +49,17 @@ static bool workers_write(struct plan *plan, const char *brokers, const char *da
     const struct world *world = plan->world;
     bool any = false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;) {
-        if (!list_has(brokers, name_of(world, asked_by(world, id))))
+        if (!list_has(brokers, name_of(world, first_target_of(world, id))))
             continue;
-        if (calls_nobody(world, id))
+        if (has_no_calls(world, id))
             plan_set(plan, name_of(world, id), "calls", database);
-        any |= calls_nobody(world, id) || list_has(setting_text(world, id, "calls"), database);
+        any |= has_no_calls(world, id) || list_has(setting_text(world, id, "calls"), database);
     }
     return any;
 }
 
-const char *put_site_before(struct plan *plan, const char *database, const char *cache,
-                            const char *queue)
+const char *plan_site_with_database(struct plan *plan, const char *database, const char *cache,
+                                    const char *queue)
 {
     char settings[LIST_BYTES / 2] = "";
     struct text text = TEXT(settings);
@@ -74,7 +74,7 @@ const char *put_site_before(struct plan *plan, const char *database, const char 
         pair_add(&text, "publish", queue);
     if (cache)
         pair_add(&text, "cache", cache);
-    return put_site(plan, settings);
+    return plan_site(plan, settings);
 }
 
 /* Returns the Redis that is the server's only backend, or 0. */
@@ -101,15 +101,15 @@ static void redis_becomes_cache(struct text *pairs, struct callees *calls,
     callees_remove(calls, 0);
 }
 
-static void servers_call(struct plan *plan, uint32_t chosen, const char *database)
+static void connect_servers_to_database(struct plan *plan, uint32_t chosen, const char *database)
 {
     const struct world *world = plan->world;
     uint32_t server = server_for_database(world, chosen);
     bool queued = server && workers_write(plan, setting_text(world, server, "publish"), database);
     if (!server)
-        put_placeholder(plan, "to", database, "insert");
+        plan_placeholder_client(plan, "to", database, "insert");
     else if (only_redis(world, server))
-        put_empty_again(plan, only_redis(world, server));
+        plan_empty_redis(plan, only_redis(world, server));
     for (uint32_t id = 0; server && (id = component_next(world, id, KIND_SERVER)) != 0;) {
         char pairs[COMMAND_BYTES] = "";
         struct text text = TEXT(pairs);
@@ -129,37 +129,37 @@ static void servers_call(struct plan *plan, uint32_t chosen, const char *databas
 
 void add_mysql(struct plan *plan, uint32_t chosen)
 {
-    plan_choose(plan, put_part(plan, "mysql", "db", "mysql-1", DATABASE_SETTINGS));
-    servers_call(plan, chosen, plan->chosen);
+    plan_choose(plan, plan_new_component(plan, "mysql", "db", "mysql-1", DATABASE_SETTINGS));
+    connect_servers_to_database(plan, chosen, plan->chosen);
 }
 
 void add_postgres(struct plan *plan, uint32_t chosen)
 {
-    plan_choose(plan, put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS));
-    servers_call(plan, chosen, plan->chosen);
+    plan_choose(plan, plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS));
+    connect_servers_to_database(plan, chosen, plan->chosen);
 }
 
-void put_standby(struct plan *plan, uint32_t primary)
+void plan_database_replica(struct plan *plan, uint32_t primary)
 {
     char more[NAME_BYTES + 20];
     snprintf(more, sizeof more, " replicaof=%s", name_of(plan->world, primary));
-    put_like(plan, primary, "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled",
-             more);
+    plan_component_copy(plan, primary,
+                        "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled", more);
     /* The user will want to break the primary next. */
     plan_choose(plan, name_of(plan->world, primary));
 }
 
 /* --- PgBouncer and endpoints ------------------------------------------------------------------ */
 
-static void callers_turn(struct plan *plan, const char *from, const char *to)
+static void redirect_callers(struct plan *plan, const char *from, const char *to)
 {
     const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         bool single = is_kind(world, id, KIND_CLIENT) || is_kind(world, id, KIND_PGBOUNCER);
         const char *key = single ? "to" : "calls";
         const char *list = setting_text(world, id, key);
-        char name[NAME_BYTES], turned[LIST_BYTES] = "";
-        struct text text = TEXT(turned);
+        char name[NAME_BYTES], redirected[LIST_BYTES] = "";
+        struct text text = TEXT(redirected);
         if (is_kind(world, id, KIND_TABLE) && strcmp(table_target(world, id), from) == 0)
             plan_set(plan, name_of(world, id), "to", to);
         if (!list_has(list, from))
@@ -168,7 +168,7 @@ static void callers_turn(struct plan *plan, const char *from, const char *to)
             text_add(&text, text.used ? "," : "");
             text_add(&text, strcmp(name, from) == 0 ? to : name);
         }
-        put_towards(plan, id, key, turned);
+        plan_redirect(plan, id, key, redirected);
     }
 }
 
@@ -176,7 +176,8 @@ static void callers_turn(struct plan *plan, const char *from, const char *to)
 static uint32_t endpoint_before(const struct world *world, const char *database)
 {
     uint32_t id = 0;
-    while ((id = component_next(world, id, KIND_ENDPOINT)) != 0 && !names_part(world, id, database))
+    while ((id = component_next(world, id, KIND_ENDPOINT)) != 0 &&
+           !refers_to_component(world, id, database))
         continue;
     return id;
 }
@@ -195,19 +196,21 @@ void add_endpoint(struct plan *plan, uint32_t chosen)
             replica = other;
     }
     const char *primary =
-        id ? name_of(world, id) : put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
+        id ? name_of(world, id)
+           : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
     if (id && endpoint_before(world, primary))
         plan->refusal = has_one;
     if (!id)
-        put_with(plan, "postgres", "db", "pg-1", "replicaof", primary, DATABASE_SETTINGS);
+        plan_component_with(plan, "postgres", "db", "pg-1", "replicaof", primary,
+                            DATABASE_SETTINGS);
     else if (!replica)
-        put_standby(plan, id);
-    const char *endpoint =
-        put_with(plan, "endpoint", "writer", "dns-1", "to", primary, "failover_after=10s");
+        plan_database_replica(plan, id);
+    const char *endpoint = plan_component_with(plan, "endpoint", "writer", "dns-1", "to", primary,
+                                               "failover_after=10s");
     if (id)
-        callers_turn(plan, primary, endpoint);
+        redirect_callers(plan, primary, endpoint);
     else
-        servers_call(plan, chosen, endpoint);
+        connect_servers_to_database(plan, chosen, endpoint);
     plan_choose(plan, primary); /* The user will want to break the primary next. */
 }
 
@@ -220,19 +223,20 @@ void add_bouncer(struct plan *plan, uint32_t chosen)
     uint32_t near = database_near(world, chosen);
     uint32_t id =
         is_kind(world, near, KIND_POSTGRES) ? near : component_next(world, 0, KIND_POSTGRES);
-    const char *database = id ? name_of(world, master_of(world, id))
-                              : put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
+    const char *database =
+        id ? name_of(world, master_of(world, id))
+           : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
     if (id && endpoint_before(world, database))
         database = name_of(world, endpoint_before(world, database));
     for (uint32_t other = 0; (other = component_next(world, other, KIND_PGBOUNCER)) != 0;)
-        if (id && names_part(world, other, database))
+        if (id && refers_to_component(world, other, database))
             plan->refusal = has_one;
-    plan_choose(plan, put_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
-                               "pool_mode=transaction"));
+    plan_choose(plan, plan_component_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
+                                          "pool_mode=transaction"));
     if (id)
-        callers_turn(plan, database, plan->chosen);
+        redirect_callers(plan, database, plan->chosen);
     else
-        servers_call(plan, chosen, plan->chosen);
+        connect_servers_to_database(plan, chosen, plan->chosen);
 }
 
 /* --- A cache in front of the database --------------------------------------------------------- */
@@ -251,7 +255,7 @@ static void reads_add(struct callees *calls, const char *database)
     callees_insert(calls, first, database, "select", HOT_ROWS);
 }
 
-bool put_in_front(struct plan *plan, uint32_t database, const char *cache)
+bool plan_cache_in_front(struct plan *plan, uint32_t database, const char *cache)
 {
     const struct world *world = plan->world;
     bool any = false;

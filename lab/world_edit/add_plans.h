@@ -30,24 +30,24 @@ void add_endpoint(struct plan *plan, uint32_t chosen);
 /* --- Helpers shared by the plans -------------------------------------------------------------- */
 
 /* Adds three joined RabbitMQ nodes or Kafka brokers, selects the first, and lists their names. */
-void put_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names);
+void plan_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names);
 /* Adds a web server and its client. `settings` must begin with a space. */
-const char *put_site(struct plan *plan, const char *settings);
+const char *plan_site(struct plan *plan, const char *settings);
 /* Like plan_site, for a server that uses a database. `cache` may be NULL. If the server
  * publishes to `queue` (which may be ""), the workers of that queue do the writing. */
-const char *put_site_before(struct plan *plan, const char *database, const char *cache,
-                            const char *queue);
+const char *plan_site_with_database(struct plan *plan, const char *database, const char *cache,
+                                    const char *queue);
 /* Adds a client that sends traffic directly to a backend until the first web server replaces it.
  * `key` is "to" or "via". */
-void put_placeholder(struct plan *plan, const char *key, const char *to, const char *op);
+void plan_placeholder_client(struct plan *plan, const char *key, const char *to, const char *op);
 /* Returns " maxThreads=50" for a server that has too few threads to wait for calls, or else "". */
 const char *threads_for_calls(const struct world *world, uint32_t server);
 /* Returns the primary database that the component is, replicates or reaches through its calls,
  * or 0. */
 uint32_t database_near(const struct world *world, uint32_t chosen);
-void put_standby(struct plan *plan, uint32_t primary);
+void plan_database_replica(struct plan *plan, uint32_t primary);
 /* Makes the servers of this database read through the cache. Returns false if there is no such
  * server without a cache. */
-bool put_in_front(struct plan *plan, uint32_t database, const char *cache);
+bool plan_cache_in_front(struct plan *plan, uint32_t database, const char *cache);
 
 #endif

@@ -36,7 +36,7 @@ void add_pubsub(struct plan *plan, uint32_t chosen)
         if (is_peer(world, server, id) && *setting_text(world, id, "bus"))
             broker = setting_text(world, id, "bus");
     if (!broker) {
-        broker = put_part(plan, "store", "pubsub", "redis-1", "save=\"\"");
+        broker = plan_new_component(plan, "store", "pubsub", "redis-1", "save=\"\"");
         plan_choose(plan, broker);
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)

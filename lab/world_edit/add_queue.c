@@ -8,7 +8,8 @@
 
 /* Adds a worker that calls the chosen component for each message, if that component accepts
  * calls. */
-static const char *put_worker(struct plan *plan, const char *from, bool log, uint32_t chosen)
+static const char *plan_queue_worker(struct plan *plan, const char *from, bool is_kafka,
+                                     uint32_t chosen)
 {
     const struct world *world = plan->world;
     char settings[NAME_BYTES + 100];
@@ -16,12 +17,13 @@ static const char *put_worker(struct plan *plan, const char *from, bool log, uin
                  speaks_sql(world, chosen) ||
                  (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
     /* The settings of a design change threads=, so its workers do not get concurrency=. */
-    const char *listener = plan->is_design ? (log ? "threads=4" : "threads=4 prefetch=10")
-                                           : (log ? "concurrency=6 commit=batch" : "threads=4");
+    const char *listener = plan->is_design
+                               ? (is_kafka ? "threads=4" : "threads=4 prefetch=10")
+                               : (is_kafka ? "concurrency=6 commit=batch" : "threads=4");
     snprintf(settings, sizeof settings, "work=4ms %s%s%s%s", listener,
-             log ? " group=mail auto-offset-reset=earliest" : "", calls ? " calls=" : "",
+             is_kafka ? " group=mail auto-offset-reset=earliest" : "", calls ? " calls=" : "",
              calls ? name_of(world, master_of(world, chosen)) : "");
-    return put_with(plan, "worker", "mail", "worker-1", "from", from, settings);
+    return plan_component_with(plan, "worker", "mail", "worker-1", "from", from, settings);
 }
 
 /* The server publishes a message instead of its last insert.  Returns that database, or 0. */
@@ -45,53 +47,54 @@ static uint32_t publish_from(struct plan *plan, uint32_t server, const char *bro
 
 /* The web servers feed a new queue.  If they cannot, because they already publish or because their
  * routes replace publish=, the queue gets a client of its own. */
-static void put_producer_and_worker(struct plan *plan, const char *brokers, bool log,
-                                    uint32_t chosen)
+static void plan_producer_and_worker(struct plan *plan, const char *brokers, bool is_kafka,
+                                     uint32_t chosen)
 {
     const struct world *world = plan->world;
     uint32_t server = nearest_of(world, chosen, KIND_SERVER), database = 0;
     if (!server || setting_is(world, server, "websocket", "yes") ||
         *setting_text(world, server, "publish") || *setting_text(world, server, "bus") ||
         runs_routes(world, server)) {
-        put_placeholder(plan, "to", brokers, log ? "produce" : "publish");
-        put_worker(plan, brokers, log, speaks_sql(world, chosen) ? 0 : chosen);
+        plan_placeholder_client(plan, "to", brokers, is_kafka ? "produce" : "publish");
+        plan_queue_worker(plan, brokers, is_kafka, speaks_sql(world, chosen) ? 0 : chosen);
         return;
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (is_peer(world, server, id))
             database = publish_from(plan, id, brokers);
-    put_worker(plan, brokers, log, database);
+    plan_queue_worker(plan, brokers, is_kafka, database);
 }
 
 void add_queue(struct plan *plan, uint32_t chosen)
 {
-    plan_choose(plan, put_part(plan, "rabbitmq", "mq", "rabbit-1", ""));
-    put_producer_and_worker(plan, plan->chosen, false, chosen);
+    plan_choose(plan, plan_new_component(plan, "rabbitmq", "mq", "rabbit-1", ""));
+    plan_producer_and_worker(plan, plan->chosen, false, chosen);
 }
 
-void put_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names)
+void plan_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names)
 {
     const char *like = kind == KIND_KAFKA ? "k1" : "q1";
     const char *host = kind == KIND_KAFKA ? "kafka-1" : "rabbit-1";
-    plan_choose(plan, put_part(plan, catalog[kind]->name, like, host, settings));
+    plan_choose(plan, plan_new_component(plan, catalog[kind]->name, like, host, settings));
     text_add(names, plan->chosen);
     for (unsigned i = 0; i < 2; i++)
-        text_printf(names, ",%s",
-                    put_with(plan, catalog[kind]->name, like, host, "join", plan->chosen, ""));
+        text_printf(
+            names, ",%s",
+            plan_component_with(plan, catalog[kind]->name, like, host, "join", plan->chosen, ""));
 }
 
 void add_quorum_queue(struct plan *plan, uint32_t chosen)
 {
     char nodes[3 * NAME_BYTES] = "";
-    put_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
-    put_producer_and_worker(plan, nodes, false, chosen);
+    plan_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
+    plan_producer_and_worker(plan, nodes, false, chosen);
 }
 
 void add_kafka(struct plan *plan, uint32_t chosen)
 {
     char brokers[3 * NAME_BYTES] = "";
-    put_brokers(plan, KIND_KAFKA, "partitions=6 replication.factor=3", &TEXT(brokers));
-    put_producer_and_worker(plan, brokers, true, chosen);
+    plan_brokers(plan, KIND_KAFKA, "partitions=6 replication.factor=3", &TEXT(brokers));
+    plan_producer_and_worker(plan, brokers, true, chosen);
 }
 
 void add_worker(struct plan *plan, uint32_t chosen)
@@ -104,13 +107,13 @@ void add_worker(struct plan *plan, uint32_t chosen)
     queue = queue ? queue : nearest_of(world, chosen, KIND_KAFKA);
     if (worker) {
         /* Without a group, each worker would read the whole topic. */
-        if (is_kind(world, asked_by(world, worker), KIND_KAFKA) &&
+        if (is_kind(world, first_target_of(world, worker), KIND_KAFKA) &&
             !*setting_text(world, worker, "group"))
             pair_add(&text, "group", name_of(world, worker));
-        plan_choose(plan, put_like(plan, worker, "", words));
+        plan_choose(plan, plan_component_copy(plan, worker, "", words));
     } else if (queue) {
         members_add(&text, world, queue);
-        plan_choose(plan, put_worker(plan, words, is_kind(world, queue, KIND_KAFKA), 0));
+        plan_choose(plan, plan_queue_worker(plan, words, is_kind(world, queue, KIND_KAFKA), 0));
     } else {
         add_queue(plan, chosen);
     }

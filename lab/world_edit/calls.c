@@ -28,13 +28,13 @@ void callees_read(struct callees *calls, const struct world *world, uint32_t ser
     }
 }
 
-void callees_insert(struct callees *calls, unsigned place, const char *name, const char *op,
+void callees_insert(struct callees *calls, unsigned position, const char *name, const char *op,
                     const char *keys)
 {
-    struct callee *call = &calls->at[place];
+    struct callee *call = &calls->at[position];
     if (calls->count == CALLS_MOST)
         return;
-    memmove(call + 1, call, (++calls->count - place) * sizeof *call);
+    memmove(call + 1, call, (++calls->count - position) * sizeof *call);
     snprintf(call->name, sizeof call->name, "%s", name);
     if (op)
         snprintf(call->values[CALL_OP], sizeof call->values[0], "%s", op);
@@ -42,9 +42,10 @@ void callees_insert(struct callees *calls, unsigned place, const char *name, con
         snprintf(call->values[CALL_KEYS], sizeof call->values[0], "%s", keys);
 }
 
-void callees_remove(struct callees *calls, unsigned place)
+void callees_remove(struct callees *calls, unsigned position)
 {
-    memmove(&calls->at[place], &calls->at[place + 1], (calls->count-- - place) * sizeof *calls->at);
+    memmove(&calls->at[position], &calls->at[position + 1],
+            (calls->count-- - position) * sizeof *calls->at);
 }
 
 void callees_add(struct text *pairs, const struct callees *calls, const struct world *world,

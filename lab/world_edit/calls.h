@@ -25,9 +25,9 @@ struct callees {
 void callees_read(struct callees *calls, const struct world *world, uint32_t server);
 /* Inserts a call at index `position`. `op` and `keys` may be NULL. A full list is left
  * unchanged. */
-void callees_insert(struct callees *calls, unsigned place, const char *name, const char *op,
+void callees_insert(struct callees *calls, unsigned position, const char *name, const char *op,
                     const char *keys);
-void callees_remove(struct callees *calls, unsigned place);
+void callees_remove(struct callees *calls, unsigned position);
 /* Appends " calls=..." and any per-call settings that differ from the server's current ones. */
 void callees_add(struct text *pairs, const struct callees *calls, const struct world *world,
                  uint32_t server);

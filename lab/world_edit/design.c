@@ -18,7 +18,7 @@ static void redis_for_sessions(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
     uint32_t server = nearest_of(world, chosen, KIND_SERVER);
-    plan_choose(plan, put_part(plan, "store", "hub", "redis-1", ""));
+    plan_choose(plan, plan_new_component(plan, "store", "hub", "redis-1", ""));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (is_peer(world, server, id))
             plan_set(plan, name_of(world, id), "sessions", plan->chosen);
@@ -27,7 +27,7 @@ static void redis_for_sessions(struct plan *plan, uint32_t chosen)
 static void redis_for_code(struct plan *plan, uint32_t chosen)
 {
     (void)chosen;
-    plan_choose(plan, put_part(plan, "store", "redis", "redis-1", ""));
+    plan_choose(plan, plan_new_component(plan, "store", "redis", "redis-1", ""));
     if (component_next(plan->world, 0, KIND_STORE))
         plan->refusal = no_use;
 }
@@ -35,8 +35,8 @@ static void redis_for_code(struct plan *plan, uint32_t chosen)
 static void redis_for_reads(struct plan *plan, uint32_t chosen)
 {
     uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
-    plan_choose(plan, put_part(plan, "store", "cache", "redis-1", ""));
-    if (!put_in_front(plan, database_near(plan->world, server), plan->chosen))
+    plan_choose(plan, plan_new_component(plan, "store", "cache", "redis-1", ""));
+    if (!plan_cache_in_front(plan, database_near(plan->world, server), plan->chosen))
         plan->refusal = no_use;
 }
 
@@ -68,7 +68,7 @@ static void writers_move(struct plan *plan, const char *brokers, const char *op)
 static void one_queue(struct plan *plan, uint32_t chosen)
 {
     (void)chosen;
-    plan_choose(plan, put_part(plan, "rabbitmq", "mq", "rabbit-1", ""));
+    plan_choose(plan, plan_new_component(plan, "rabbitmq", "mq", "rabbit-1", ""));
     writers_move(plan, plan->chosen, "publish");
 }
 
@@ -76,15 +76,15 @@ static void quorum_queue(struct plan *plan, uint32_t chosen)
 {
     char nodes[3 * NAME_BYTES] = "";
     (void)chosen;
-    put_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
+    plan_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
     writers_move(plan, nodes, "publish");
 }
 
-static void one_log(struct plan *plan, uint32_t chosen)
+static void kafka_cluster_plan(struct plan *plan, uint32_t chosen)
 {
     char brokers[3 * NAME_BYTES] = "";
     (void)chosen;
-    put_brokers(plan, KIND_KAFKA, "replication.factor=3", &TEXT(brokers));
+    plan_brokers(plan, KIND_KAFKA, "replication.factor=3", &TEXT(brokers));
     writers_move(plan, brokers, "produce");
 }
 
@@ -112,8 +112,10 @@ static struct addition redis_addition(const struct world *world, uint32_t server
 
 struct addition design_addition(const struct world *world, enum addition_id what, uint32_t chosen)
 {
-    static void (*const own_plans[ADDITIONS])(struct plan *, uint32_t) = {
-        [ADD_QUEUE] = one_queue, [ADD_QUORUM_QUEUE] = quorum_queue, [ADD_KAFKA] = one_log};
+    static void (*const own_plans[ADDITIONS])(struct plan *,
+                                              uint32_t) = {[ADD_QUEUE] = one_queue,
+                                                           [ADD_QUORUM_QUEUE] = quorum_queue,
+                                                           [ADD_KAFKA] = kafka_cluster_plan};
     if (what == ADD_CACHE)
         return redis_addition(world, nearest_of(world, chosen, KIND_SERVER));
     struct addition addition = additions[what];
@@ -265,9 +267,9 @@ void design_adapt(struct plan *plan, const char *design, uint32_t id, const char
 void design_move(struct plan *plan, const struct world *world, const char *design, uint32_t id,
                  const char *to)
 {
-    const char *part = name_of(world, id);
+    const char *component_name = name_of(world, id);
     char settings[COMMAND_BYTES] = "";
-    written_settings_add(&TEXT(settings), design, part);
+    written_settings_add(&TEXT(settings), design, component_name);
     uint32_t from = component_at(world, id)->machine;
     plan_begin(plan, world);
     if (!to) {
@@ -280,11 +282,12 @@ void design_move(struct plan *plan, const struct world *world, const char *desig
         }
         plan_line(plan, "machine %s %s", to, size);
     }
-    plan_line(plan, "remove %s", part);
-    plan_line(plan, "add %s %s on %s%s", component_kind(world, id)->name, part, to, settings);
+    plan_line(plan, "remove %s", component_name);
+    plan_line(plan, "add %s %s on %s%s", component_kind(world, id)->name, component_name, to,
+              settings);
     if (is_alone_on_host(world, id))
         plan_line(plan, "remove %s", name_of(world, from));
-    plan_choose(plan, part);
+    plan_choose(plan, component_name);
 }
 
 /* --- Settings --------------------------------------------------------------------------------- */
@@ -323,7 +326,8 @@ static struct edit edit_for_replica(const struct world *world, uint32_t id)
 }
 
 /* Adds an edit, replacing any with the same key, and returns the new count. */
-static unsigned edit_put(struct edit edits[DESIGN_EDITS], unsigned count, struct edit edit)
+static unsigned add_or_replace_edit(struct edit edits[DESIGN_EDITS], unsigned count,
+                                    struct edit edit)
 {
     unsigned at = 0;
     while (edit.key && at < count && strcmp(edits[at].key, edit.key) != 0)
@@ -343,10 +347,10 @@ unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[
     unsigned usual_count = edits_of(world, id, &usual), count = 0;
     for (unsigned i = 0; i < usual_count; i++)
         if (!list_has(given, usual[i].key))
-            count = edit_put(edits, count, usual[i]);
+            count = add_or_replace_edit(edits, count, usual[i]);
     for (unsigned i = 0; i < DESIGN_EDITS; i++)
-        count = edit_put(edits, count, deciding[component_at(world, id)->kind][i]);
-    return edit_put(edits, count, edit_for_replica(world, id));
+        count = add_or_replace_edit(edits, count, deciding[component_at(world, id)->kind][i]);
+    return add_or_replace_edit(edits, count, edit_for_replica(world, id));
 }
 
 static bool changes_with(const struct world *world, uint32_t id, uint32_t other)
@@ -356,7 +360,7 @@ static bool changes_with(const struct world *world, uint32_t id, uint32_t other)
     if (is_kind(world, id, KIND_STORE))
         return master_of(world, id) == master_of(world, other);
     if (is_kind(world, id, KIND_SENTINEL) || is_kind(world, id, KIND_WORKER))
-        return asked_by(world, id) == asked_by(world, other);
+        return first_target_of(world, id) == first_target_of(world, other);
     return other == edit_owner(world, id);
 }
 

@@ -8,11 +8,11 @@
 #include "lab/world_edit/wiring.h"
 
 /* clang-format off */
-#define OF_INNODB {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \
+#define INNODB_EDITS {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \
                    {"sync_binlog", {"1", "0", "100"}},                  \
                    {"max_connections", {"5", "20", "151", "1000"}},     \
                    {"lock_wait_timeout", {"2s", "50s", "365d"}}}
-static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
+static const struct edit by_kind[KIND_COUNT][EDITS_MAX] = {
     [KIND_CLIENT] = {{"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}},
                      {"keepalive", {"yes", "no"}},
                      {"timeout", {"100ms", "500ms", "1s", "5s", "30s"}},
@@ -51,8 +51,8 @@ static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
                        {"max_connections", {"10", "20", "100", "1000"}},
                        {"lock_timeout", {"0s", "500ms", "2s"}},
                        {"idle_in_transaction_session_timeout", {"0s", "5s", "1min"}}},
-    [KIND_MYSQL] = OF_INNODB,
-    [KIND_MARIADB] = OF_INNODB,
+    [KIND_MYSQL] = INNODB_EDITS,
+    [KIND_MARIADB] = INNODB_EDITS,
     [KIND_PGBOUNCER] = {{"pool_mode", {"transaction", "session", "statement"}},
                         {"default_pool_size", {"1", "5", "20", "100"}},
                         {"max_client_conn", {"5", "100", "1000"}},
@@ -84,63 +84,64 @@ static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
                    {"jitter", {"0s", "1ms", "20ms"}},
                    {"bandwidth", {"1Mbit", "100Mbit", "1Gbit"}}},
 };
-static const struct edit of_people[EDITS_MOST] = {
+static const struct edit chat_client_edits[EDITS_MAX] = {
     {"connections", {"200", "1000", "5000", "20000"}}, {"send", {"0.1/s", "0.2/s", "1/s", "3/s"}},
     {"room", {"2", "10", "100"}}, {"jitter", {"none", "full"}}};
-static const struct edit of_followers[EDITS_MOST] = {
+static const struct edit location_client_edits[EDITS_MAX] = {
     {"connections", {"200", "1000", "5000", "20000"}}, {"mode", {"poll", "longpoll", "ws"}},
     {"interval", {"500ms", "1s", "5s"}}, {"update", {"1s", "3s", "10s"}}};
-static const struct edit of_publishers[EDITS_MOST] = {
+static const struct edit publisher_edits[EDITS_MAX] = {
     {"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}}, {"confirms", {"no", "yes"}},
     {"persistent", {"no", "yes"}}, {"retry", {"no", "1", "3", "unlimited"}}};
-static const struct edit of_producers[EDITS_MOST] = {
+static const struct edit producer_edits[EDITS_MAX] = {
     {"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}}, {"acks", {"all", "1", "0"}},
     {"idempotence", {"no", "yes"}}, {"linger", {"0s", "5ms", "100ms"}}};
-static const struct edit of_readers[EDITS_MOST] = {
+static const struct edit kafka_consumer_edits[EDITS_MAX] = {
     {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before", "batch"}},
     {"session-timeout", {"6s", "10s", "45s"}}, {"auto-offset-reset", {"latest", "earliest"}}};
-static const struct edit of_listeners[EDITS_MOST] = {
+static const struct edit listener_edits[EDITS_MAX] = {
     {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"concurrency", {"1", "4", "16", "64"}},
     {"prefetch", {"1", "10", "250", "0"}}, {"ack", {"after", "before", "none"}}};
-static const struct edit of_database_callers[EDITS_MOST] = {
+static const struct edit database_caller_edits[EDITS_MAX] = {
     {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"maxThreads", {"4", "10", "50", "200", "1000"}}};
-#define OF_WEBSOCKETS {"maxConnections", {"1000", "8192", "30000", "60000", "unlimited"}}, \
+#define WEBSOCKET_EDITS {"maxConnections", {"1000", "8192", "30000", "60000", "unlimited"}}, \
                       {"heap", {"256m", "512m", "1g", "3g", "6g"}}
 #define REQUEST_THREADS {"maxThreads", {"4", "10", "50", "200", "1000"}}
 #define INBOUND_THREADS {"inbound_threads", {"auto", "8", "32", "200"}}
 #define CHAT_STACKS {"stack", {"tomcat", "stomp", "webflux", "netty", "node"}}
-static const struct edit of_websocket_servers[EDITS_MOST] = {
-    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS,
+static const struct edit websocket_server_edits[EDITS_MAX] = {
+    WEBSOCKET_EDITS, REQUEST_THREADS, CHAT_STACKS,
     {"external", {"0s", "20ms", "100ms", "500ms", "2s"}}, {"calls_optional", {"no", "yes"}},
     {"permessage-deflate", {"yes", "no"}}};
-static const struct edit of_websocket_database_callers[EDITS_MOST] = {
-    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+static const struct edit websocket_database_caller_edits[EDITS_MAX] = {
+    WEBSOCKET_EDITS, REQUEST_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
-static const struct edit of_stomp_servers[EDITS_MOST] = {
-    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"external", {"0s", "20ms", "100ms", "500ms", "2s"}},
+static const struct edit stomp_server_edits[EDITS_MAX] = {
+    WEBSOCKET_EDITS, INBOUND_THREADS, CHAT_STACKS, {"external", {"0s", "20ms", "100ms", "500ms", "2s"}},
     {"broker_cache_limit", {"1024", "200000"}}, {"permessage-deflate", {"yes", "no"}}};
-static const struct edit of_stomp_database_callers[EDITS_MOST] = {
-    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+static const struct edit stomp_database_caller_edits[EDITS_MAX] = {
+    WEBSOCKET_EDITS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
 /* clang-format on */
 
 static const struct edit *table_of(const struct world *world, uint32_t id)
 {
-    if (is_kind(world, id, KIND_WORKER) && is_kind(world, asked_by(world, id), KIND_KAFKA))
-        return of_readers;
+    if (is_kind(world, id, KIND_WORKER) && is_kind(world, first_target_of(world, id), KIND_KAFKA))
+        return kafka_consumer_edits;
     if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
-        return of_listeners;
+        return listener_edits;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp"))
-        return database_called(world, id) ? of_stomp_database_callers : of_stomp_servers;
+        return database_called(world, id) ? stomp_database_caller_edits : stomp_server_edits;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes"))
-        return database_called(world, id) ? of_websocket_database_callers : of_websocket_servers;
+        return database_called(world, id) ? websocket_database_caller_edits
+                                          : websocket_server_edits;
     if (is_kind(world, id, KIND_SERVER) && database_called(world, id))
-        return of_database_callers;
-    return setting_is(world, id, "op", "ws")         ? of_people
-           : setting_is(world, id, "op", "location") ? of_followers
-           : setting_is(world, id, "op", "publish")  ? of_publishers
-           : setting_is(world, id, "op", "produce")  ? of_producers
+        return database_caller_edits;
+    return setting_is(world, id, "op", "ws")         ? chat_client_edits
+           : setting_is(world, id, "op", "location") ? location_client_edits
+           : setting_is(world, id, "op", "publish")  ? publisher_edits
+           : setting_is(world, id, "op", "produce")  ? producer_edits
                                                      : by_kind[component_at(world, id)->kind];
 }
 
@@ -148,7 +149,7 @@ unsigned edits_of(const struct world *world, uint32_t id, const struct edit **ed
 {
     *edits = id ? table_of(world, id) : NULL;
     unsigned count = 0;
-    while (id && count < EDITS_MOST && (*edits)[count].key)
+    while (id && count < EDITS_MAX && (*edits)[count].key)
         count++;
     return count;
 }
@@ -177,7 +178,7 @@ bool edit_has_effect(const struct world *world, uint32_t id, const char *key)
     if (strcmp(key, "keepalive") == 0)
         return setting_is(world, id, "op", "http");
     if (strcmp(key, "calls_optional") == 0)
-        return !calls_nobody(world, id);
+        return !has_no_calls(world, id);
     if (strcmp(key, "inter") == 0 || strcmp(key, "fall") == 0)
         return setting_is(world, id, "check", "yes");
     return true;
@@ -214,7 +215,7 @@ static struct edit name_edit(const struct world *world, const char *key, enum ki
 {
     struct edit edit = {key, {""}};
     uint32_t id = 0;
-    for (unsigned i = 1; i < EDIT_VALUES_MOST && (id = component_next(world, id, kind)) != 0; i++)
+    for (unsigned i = 1; i < EDIT_VALUES_MAX && (id = component_next(world, id, kind)) != 0; i++)
         edit.values[i] = name_of(world, id);
     return edit;
 }

@@ -4,12 +4,12 @@
 
 #include "lab/world_edit/plan.h"
 
-#define EDITS_MOST       7
-#define EDIT_VALUES_MOST 5
+#define EDITS_MAX       7
+#define EDIT_VALUES_MAX 5
 
 struct edit {
     const char *key;
-    const char *values[EDIT_VALUES_MOST + 1]; /* NULL-terminated. */
+    const char *values[EDIT_VALUES_MAX + 1]; /* NULL-terminated. */
 };
 
 /* Gets the editable settings of a component and returns their number. */

@@ -12,9 +12,9 @@
 #include "sim/machine/machine.h"
 #include "sim/server/server.h"
 
-#define USUAL_RATE  100 /* Requests per second, if no client has a rate. */
-#define USUAL_CALLS 25  /* Resilience4j's default for concurrent calls. */
-#define RATE_MOST   100000
+#define DEFAULT_CLIENT_RATE    100 /* Requests per second, if no client has a rate. */
+#define DEFAULT_BULKHEAD_CALLS 25  /* Resilience4j's default for concurrent calls. */
+#define MITIGATION_RATE_MAX    100000
 
 static const char *const no_caller[LANGUAGES] = {
     "No component sends requests yet. Add a client first.",
@@ -25,14 +25,14 @@ static const char *const no_retries[LANGUAGES] = {
     "No component in this system retries requests. To turn retries on, select the client and press "
     "e.",
     "재시도하는 구성 요소가 없습니다. 클라이언트를 선택하고 e를 눌러 retry를 설정하세요."};
-static const char *const has_it[LANGUAGES] = {"This option is already applied.",
-                                              "이미 적용되어 있습니다."};
+static const char *const already_applied[LANGUAGES] = {"This option is already applied.",
+                                                       "이미 적용되어 있습니다."};
 
 /* --- Estimating capacity ---------------------------------------------------------------------- */
 
-static uint64_t within(uint64_t number, uint64_t least, uint64_t most)
+static uint64_t clamp_estimate(uint64_t number, uint64_t min, uint64_t max)
 {
-    return number < least ? least : number > most ? most : number;
+    return number < min ? min : number > max ? max : number;
 }
 
 /* Rounds down to two significant digits, so 3,847 becomes 3,800. */
@@ -52,8 +52,8 @@ static bool has_rate(const struct world *world, uint32_t id)
 
 static bool reaches(const struct world *world, uint32_t from, uint32_t id)
 {
-    for (unsigned i = 0; from && i < FOLLOWED_MOST; i++, from = asked_by(world, from))
-        if (from == id || names_part(world, from, name_of(world, id)))
+    for (unsigned i = 0; from && i < CALL_CHAIN_MAX_HOPS; i++, from = first_target_of(world, from))
+        if (from == id || refers_to_component(world, from, name_of(world, id)))
             return true;
     return false;
 }
@@ -70,8 +70,9 @@ uint32_t users_of(const struct world *world, uint32_t id)
 
 uint64_t users_rate(const struct world *world, uint32_t client)
 {
-    return client ? within(parameter_by_name(world, client, "rate") / RATE_ONE, 1, RATE_MOST)
-                  : USUAL_RATE;
+    return client ? clamp_estimate(parameter_by_name(world, client, "rate") / RATE_ONE, 1,
+                                   MITIGATION_RATE_MAX)
+                  : DEFAULT_CLIENT_RATE;
 }
 
 static uint64_t peers_of(const struct world *world, uint32_t server)
@@ -89,31 +90,31 @@ static uint64_t service_ns(const struct world *world, uint32_t server)
 
 /* These two return the requests per second that one server's cores, and its threads, can
  * sustain. */
-static uint64_t cores_allow(const struct world *world, uint32_t server)
+static uint64_t cpu_bound_rate(const struct world *world, uint32_t server)
 {
     bool loops = setting_is(world, server, "model", "eventloop");
     uint64_t cores = parameter_by_name(world, component_at(world, server)->machine, "cores");
     if (loops)
-        cores =
-            within(server_loop_count(parameter_by_name(world, server, "loops"), cores), 1, cores);
-    return cores * SECOND_NS / within(service_ns(world, server), 1, UINT64_MAX);
+        cores = clamp_estimate(server_loop_count(parameter_by_name(world, server, "loops"), cores),
+                               1, cores);
+    return cores * SECOND_NS / clamp_estimate(service_ns(world, server), 1, UINT64_MAX);
 }
 
-static uint64_t threads_allow(const struct world *world, uint32_t server)
+static uint64_t thread_bound_rate(const struct world *world, uint32_t server)
 {
     uint64_t busy_ns = service_ns(world, server) + parameter_by_name(world, server, "external");
     if (setting_is(world, server, "model", "eventloop") || !busy_ns)
         return UINT64_MAX;
-    return within(parameter_by_name(world, server, "maxThreads"), 1, RATE_MOST) * SECOND_NS /
-           busy_ns;
+    return clamp_estimate(parameter_by_name(world, server, "maxThreads"), 1, MITIGATION_RATE_MAX) *
+           SECOND_NS / busy_ns;
 }
 
 /* Estimates a server's capacity to choose an initial value, ignoring the time of its calls.
  * `limit` measures the real capacity. */
 static uint64_t capacity_of(const struct world *world, uint32_t server)
 {
-    uint64_t cores = cores_allow(world, server), threads = threads_allow(world, server);
-    return within(cores < threads ? cores : threads, 1, RATE_MOST);
+    uint64_t cores = cpu_bound_rate(world, server), threads = thread_bound_rate(world, server);
+    return clamp_estimate(cores < threads ? cores : threads, 1, MITIGATION_RATE_MAX);
 }
 
 /* --- Choosing the component ------------------------------------------------------------------- */
@@ -141,10 +142,11 @@ static uint32_t caller_of(struct plan *plan, uint32_t chosen,
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         if (!fits(world, id))
             continue;
-        int near = !chosen                                         ? 0
-                   : id == chosen                                  ? 3
-                   : names_part(world, id, name_of(world, chosen)) ? 2
-                                                                   : reaches(world, id, chosen);
+        int near = !chosen        ? 0
+                   : id == chosen ? 3
+                   : refers_to_component(world, id, name_of(world, chosen))
+                       ? 2
+                       : reaches(world, id, chosen);
         found = near > best ? id : found;
         best = near > best ? near : best;
     }
@@ -155,11 +157,11 @@ static uint32_t caller_of(struct plan *plan, uint32_t chosen,
 
 /* Returns the server that handles a caller's requests, even behind a balancer, or 0 if the
  * target is not a server. */
-static uint32_t server_asked(const struct world *world, uint32_t caller)
+static uint32_t find_target_server(const struct world *world, uint32_t caller)
 {
     uint32_t to = component_find(world, setting_text(world, caller, "calls"));
-    to = to ? to : asked_by(world, caller);
-    to = is_kind(world, to, KIND_BALANCER) ? asked_by(world, to) : to;
+    to = to ? to : first_target_of(world, caller);
+    to = is_kind(world, to, KIND_BALANCER) ? first_target_of(world, to) : to;
     return is_kind(world, to, KIND_SERVER) ? to : 0;
 }
 
@@ -173,25 +175,25 @@ static uint32_t server_of(struct plan *plan, uint32_t chosen)
 
 /* Applies a setting to the component and to its peers behind the same balancer. `more` must
  * begin with a space. */
-static void put(struct plan *plan, uint32_t part, const char *key, const char *value,
-                const char *more)
+static void plan_setting_for_peers(struct plan *plan, uint32_t component, const char *key,
+                                   const char *value, const char *more)
 {
     const struct world *world = plan->world;
     char pair[COMMAND_BYTES / 2] = "";
     pair_add(&TEXT(pair), key, value);
-    for (uint32_t id = 0; part && (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (id == part || (is_kind(world, id, KIND_SERVER) && is_peer(world, part, id)))
+    for (uint32_t id = 0; component && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id == component || (is_kind(world, id, KIND_SERVER) && is_peer(world, component, id)))
             plan_line(plan, "set %s%s%s", name_of(world, id), pair, more);
-    if (part && setting_is(world, part, key, value))
-        plan->refusal = has_it;
+    if (component && setting_is(world, component, key, value))
+        plan->refusal = already_applied;
 }
 
-static void put_number(struct plan *plan, uint32_t part, const char *key, uint64_t number,
-                       const char *unit)
+static void plan_number_for_peers(struct plan *plan, uint32_t component, const char *key,
+                                  uint64_t number, const char *unit)
 {
     char value[32];
     snprintf(value, sizeof value, "%" PRIu64 "%s", rounded(number), unit);
-    put(plan, part, key, value, "");
+    plan_setting_for_peers(plan, component, key, value, "");
 }
 
 /* Returns the name of the balancer in front of a server, adding one if there is none. */
@@ -211,45 +213,48 @@ static const char *balancer_for(struct plan *plan, uint32_t server)
 
 static void breaker(struct plan *plan, uint32_t chosen)
 {
-    put(plan, caller_of(plan, chosen, is_caller), "breaker", "yes", " waitDurationInOpenState=5s");
+    plan_setting_for_peers(plan, caller_of(plan, chosen, is_caller), "breaker", "yes",
+                           " waitDurationInOpenState=5s");
 }
 
 static void rate_limiter(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
     uint32_t caller = caller_of(plan, chosen, is_caller);
-    uint32_t server = caller ? server_asked(world, caller) : 0;
-    put_number(plan, caller, "rate_limit",
-               server ? (capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10
-                      : 2 * users_rate(world, users_of(world, caller)),
-               "/s");
+    uint32_t server = caller ? find_target_server(world, caller) : 0;
+    plan_number_for_peers(plan, caller, "rate_limit",
+                          server
+                              ? (capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10
+                              : 2 * users_rate(world, users_of(world, caller)),
+                          "/s");
 }
 
 static void bulkhead(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
     uint32_t caller = caller_of(plan, chosen, is_caller);
-    uint32_t server = caller ? server_asked(world, caller) : 0;
-    uint64_t calls = USUAL_CALLS;
+    uint32_t server = caller ? find_target_server(world, caller) : 0;
+    uint64_t calls = DEFAULT_BULKHEAD_CALLS;
     if (is_kind(world, caller, KIND_SERVER)) /* Keep half of its threads free. */
-        calls = within(parameter_by_name(world, caller, "maxThreads") / 2, 1, USUAL_CALLS);
+        calls = clamp_estimate(parameter_by_name(world, caller, "maxThreads") / 2, 1,
+                               DEFAULT_BULKHEAD_CALLS);
     else if (server) /* Requests in progress plus 50 ms of capacity. */
         calls = peers_of(world, server) *
                 (1 + capacity_of(world, server) *
                          (service_ns(world, server) + parameter_by_name(world, server, "external") +
                           50 * MS_NS) /
                          SECOND_NS);
-    put_number(plan, caller, "bulkhead", calls, "");
+    plan_number_for_peers(plan, caller, "bulkhead", calls, "");
 }
 
 static void budget(struct plan *plan, uint32_t chosen)
 {
-    put(plan, caller_of(plan, chosen, retries), "retry_budget", "grpc", "");
+    plan_setting_for_peers(plan, caller_of(plan, chosen, retries), "retry_budget", "grpc", "");
 }
 
 static void no_retry(struct plan *plan, uint32_t chosen)
 {
-    put(plan, caller_of(plan, chosen, retries), "retry", "no", "");
+    plan_setting_for_peers(plan, caller_of(plan, chosen, retries), "retry", "no", "");
 }
 
 /* --- Lettuce --- */
@@ -278,7 +283,8 @@ static void redis_timeout(struct plan *plan, uint32_t chosen)
         has_redis |= is_redis;
     }
     has_redis &= !*setting_text(world, caller, "cache");
-    put(plan, caller, lettuce_timeout_key(world, caller), has_redis ? list : "200ms", "");
+    plan_setting_for_peers(plan, caller, lettuce_timeout_key(world, caller),
+                           has_redis ? list : "200ms", "");
 }
 
 static void follow_failover(struct plan *plan, uint32_t chosen)
@@ -286,7 +292,7 @@ static void follow_failover(struct plan *plan, uint32_t chosen)
     uint32_t caller = caller_of(plan, chosen, can_follow_failover);
     const struct edit *edit = caller ? lettuce_failover_edit(plan->world, caller) : NULL;
     if (edit)
-        put(plan, caller, edit->key, edit->values[1], "");
+        plan_setting_for_peers(plan, caller, edit->key, edit->values[1], "");
 }
 
 /* --- Server-side mitigations ------------------------------------------------------------------ */
@@ -295,21 +301,22 @@ static void follow_failover(struct plan *plan, uint32_t chosen)
  * form a queue, so they are reduced too. */
 static void short_queue(struct plan *plan, uint32_t chosen)
 {
-    enum { THREADS_A_CORE = 10 };
+    enum { THREADS_PER_CORE = 10 };
     const struct world *world = plan->world;
     uint32_t server = server_of(plan, chosen);
     char value[32], more[48] = "";
     if (!server)
         return;
     uint64_t threads =
-        THREADS_A_CORE * parameter_by_name(world, component_at(world, server)->machine, "cores");
-    if (calls_nobody(world, server) && !parameter_by_name(world, server, "external") &&
+        THREADS_PER_CORE * parameter_by_name(world, component_at(world, server)->machine, "cores");
+    if (has_no_calls(world, server) && !parameter_by_name(world, server, "external") &&
         !setting_is(world, server, "model", "eventloop") &&
         threads < parameter_by_name(world, server, "maxThreads"))
         snprintf(more, sizeof more, " maxThreads=%" PRIu64, threads);
     snprintf(value, sizeof value, "%" PRIu64, rounded((capacity_of(world, server) + 5) / 10));
-    put(plan, server, "queue", value, more);
-    if (*more && plan->refusal == has_it) /* The queue is short already, but the threads are not. */
+    plan_setting_for_peers(plan, server, "queue", value, more);
+    if (*more &&
+        plan->refusal == already_applied) /* The queue is short already, but the threads are not. */
         plan->refusal = NULL;
 }
 
@@ -317,14 +324,15 @@ static void short_queue(struct plan *plan, uint32_t chosen)
 static void queue_timeout(struct plan *plan, uint32_t chosen)
 {
     uint32_t server = server_of(plan, chosen), users = users_of(plan->world, server);
-    uint64_t waits_ns = users ? parameter_by_name(plan->world, users, "timeout") : 0;
-    put_number(plan, server, "queue_timeout",
-               within((waits_ns ? waits_ns : SECOND_NS) / 4 / MS_NS, 1, 900), "ms");
+    uint64_t timeout_ns = users ? parameter_by_name(plan->world, users, "timeout") : 0;
+    plan_number_for_peers(plan, server, "queue_timeout",
+                          clamp_estimate((timeout_ns ? timeout_ns : SECOND_NS) / 4 / MS_NS, 1, 900),
+                          "ms");
 }
 
 static void concurrency_limit(struct plan *plan, uint32_t chosen)
 {
-    put(plan, server_of(plan, chosen), "concurrency_limit", "gradient2", "");
+    plan_setting_for_peers(plan, server_of(plan, chosen), "concurrency_limit", "gradient2", "");
 }
 
 static void limit_req(struct plan *plan, uint32_t chosen)
@@ -338,15 +346,15 @@ static void limit_req(struct plan *plan, uint32_t chosen)
     snprintf(value, sizeof value, "rate=%" PRIu64 "r/s burst=%" PRIu64 " nodelay", rate,
              rounded(rate / 4));
     if (balancer_before(world, server))
-        put(plan, balancer_before(world, server), "limit_req", value, "");
+        plan_setting_for_peers(plan, balancer_before(world, server), "limit_req", value, "");
     else
         plan_set(plan, balancer_for(plan, server), "limit_req", value);
 }
 
 static void probes(struct plan *plan, uint32_t chosen)
 {
-    put(plan, server_of(plan, chosen), "livenessProbe", "/health",
-        " readinessProbe=/health restart=always");
+    plan_setting_for_peers(plan, server_of(plan, chosen), "livenessProbe", "/health",
+                           " readinessProbe=/health restart=always");
 }
 
 /* --- Scaling and deployment ------------------------------------------------------------------- */
@@ -360,15 +368,16 @@ static void autoscaler(struct plan *plan, uint32_t chosen)
     char settings[100] = " averageUtilization=50";
     if (!server)
         return;
-    if (threads_allow(world, server) < cores_allow(world, server))
+    if (thread_bound_rate(world, server) < cpu_bound_rate(world, server))
         snprintf(settings, sizeof settings, " metric=requests averageValue=%" PRIu64 "/s",
                  rounded(capacity_of(world, server) / 2));
     balancer_for(plan, server);
-    put_with(plan, "hpa", "scale", "control-1", "target", name_of(world, server), settings);
+    plan_component_with(plan, "hpa", "scale", "control-1", "target", name_of(world, server),
+                        settings);
     plan_choose(plan, name_of(world, server));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (is_peer(world, server, component_find(world, setting_text(world, id, "target"))))
-            plan->refusal = has_it;
+            plan->refusal = already_applied;
 }
 
 static void deploy_with(struct plan *plan, uint32_t server, const char *settings)
@@ -391,8 +400,9 @@ static void deploy_slow(struct plan *plan, uint32_t chosen)
     char settings[64];
     if (!server)
         return;
-    snprintf(settings, sizeof settings, " external=%" PRIu64 "ms preStop=5s",
-             within(parameter_by_name(plan->world, server, "external") * 3 / MS_NS, 300, 60000));
+    snprintf(
+        settings, sizeof settings, " external=%" PRIu64 "ms preStop=5s",
+        clamp_estimate(parameter_by_name(plan->world, server, "external") * 3 / MS_NS, 300, 60000));
     deploy_with(plan, server, settings);
 }
 
@@ -459,7 +469,7 @@ const struct cure cures[] = {
     {0}};
 /* clang-format on */
 
-bool cure_is_offered(const struct cure *cure, const struct world *world)
+bool mitigation_is_offered(const struct cure *cure, const struct world *world)
 {
     for (uint32_t id = 0;
          cure->group == lettuce && (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -468,8 +478,8 @@ bool cure_is_offered(const struct cure *cure, const struct world *world)
     return cure->group != lettuce;
 }
 
-void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
-               const char *chosen)
+void plan_standard_mitigation(struct plan *plan, const struct world *world, const struct cure *cure,
+                              const char *chosen)
 {
     plan_begin(plan, world);
     cure->plan(plan, component_find(world, chosen));

@@ -16,10 +16,10 @@ struct cure {
 extern const struct cure cures[];
 
 /* The menu lists Lettuce's mitigations only in a system where they have an effect. */
-bool cure_is_offered(const struct cure *cure, const struct world *world);
+bool mitigation_is_offered(const struct cure *cure, const struct world *world);
 /* Plans a mitigation for the component `chosen`, or else for the nearest one that supports it. */
-void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
-               const char *chosen);
+void plan_standard_mitigation(struct plan *plan, const struct world *world, const struct cure *cure,
+                              const char *chosen);
 
 /* Returns a fixed-rate client whose requests reach this component, or 0. */
 uint32_t users_of(const struct world *world, uint32_t id);

@@ -8,7 +8,7 @@
 
 #include "lab/session/language/script.h"
 
-#define STEM_MOST 24 /* A name has at most 31 characters, including its number. */
+#define NAME_STEM_MAX 24 /* A name has at most 31 characters, including its number. */
 
 const char *const naming_keys[] = {
     "via",         "to",        "calls",     "from",           "watch", "bus",
@@ -132,8 +132,8 @@ const char *plan_new_name(struct plan *plan, const char *like)
     const char *dash = like[stem] ? "" : "-";
     snprintf(name, NAME_BYTES, "%s", like);
     for (unsigned number = 2; is_taken(plan, name); number++)
-        snprintf(name, NAME_BYTES, "%.*s%s%u", (int)(stem < STEM_MOST ? stem : STEM_MOST), like,
-                 dash, number);
+        snprintf(name, NAME_BYTES, "%.*s%s%u", (int)(stem < NAME_STEM_MAX ? stem : NAME_STEM_MAX),
+                 like, dash, number);
     plan->name_count++;
     return name;
 }
@@ -186,8 +186,8 @@ void pair_add(struct text *text, const char *key, const char *value)
 
 uint32_t master_of(const struct world *world, uint32_t store)
 {
-    enum { STEPS_MOST = 16 }; /* Replicas may form a cycle. */
-    for (unsigned i = 0; i < STEPS_MOST; i++) {
+    enum { MAX_REPLICA_HOPS = 16 }; /* Replicas may form a cycle. */
+    for (unsigned i = 0; i < MAX_REPLICA_HOPS; i++) {
         uint32_t master = component_find(world, setting_text(world, store, "replicaof"));
         if (!is_kind(world, master, KIND_STORE) && !is_database(world, master))
             break;

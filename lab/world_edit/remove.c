@@ -13,14 +13,14 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/sql/table.h"
 
-#define GONE_MOST 256
+#define REMOVALS_MAX 256
 
 struct removal {
     const struct world *world;
-    uint32_t gone[GONE_MOST], count;
+    uint32_t gone[REMOVALS_MAX], count;
 };
 
-static bool goes(const struct removal *removal, uint32_t id)
+static bool is_being_removed(const struct removal *removal, uint32_t id)
 {
     for (uint32_t i = 0; i < removal->count; i++)
         if (removal->gone[i] == id)
@@ -28,69 +28,69 @@ static bool goes(const struct removal *removal, uint32_t id)
     return false;
 }
 
-static bool take(struct removal *removal, uint32_t id)
+static bool mark_for_removal(struct removal *removal, uint32_t id)
 {
-    if (goes(removal, id) || removal->count == GONE_MOST)
+    if (is_being_removed(removal, id) || removal->count == REMOVALS_MAX)
         return false;
     removal->gone[removal->count++] = id;
     return true;
 }
 
 /* Returns the first component in the list that is not being removed, or 0. */
-static uint32_t first_left(const struct removal *removal, const char *list)
+static uint32_t first_remaining(const struct removal *removal, const char *list)
 {
     char name[NAME_BYTES];
     while (text_list_next(&list, name, sizeof name)) {
         uint32_t id = component_find(removal->world, name);
-        if (id && !goes(removal, id))
+        if (id && !is_being_removed(removal, id))
             return id;
     }
     return 0;
 }
 
 /* Returns the master of this replication group after the removal, or 0 if no member remains. */
-static uint32_t master_left(const struct removal *removal, uint32_t store)
+static uint32_t remaining_master(const struct removal *removal, uint32_t store)
 {
     const struct world *world = removal->world;
     uint32_t master = master_of(world, store);
-    if (!goes(removal, master))
+    if (!is_being_removed(removal, master))
         return master;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (!goes(removal, id) && master_of(world, id) == master)
+        if (!is_being_removed(removal, id) && master_of(world, id) == master)
             return id;
     return 0;
 }
 
 /* Returns the component that replaces `id` for a caller that refers to it with this key, or 0. */
-static uint32_t heir_of(const struct removal *removal, uint32_t id, const char *key)
+static uint32_t find_replacement(const struct removal *removal, uint32_t id, const char *key)
 {
     const struct world *world = removal->world;
     if (is_kind(world, id, KIND_SENTINEL))
-        id = asked_by(world, id);
+        id = first_target_of(world, id);
     if (list_has("watch,standby,dead-letter,read_from", key))
         return 0;
     if (is_kind(world, id, KIND_STORE))
-        return is_clustered(world, id) ? 0 : master_left(removal, id);
+        return is_clustered(world, id) ? 0 : remaining_master(removal, id);
     if (is_kind(world, id, KIND_PGBOUNCER))
-        id = asked_by(world, id);
-    if (is_kind(world, id, KIND_ENDPOINT) && !goes(removal, id))
+        id = first_target_of(world, id);
+    if (is_kind(world, id, KIND_ENDPOINT) && !is_being_removed(removal, id))
         return id;
     if (is_kind(world, id, KIND_ENDPOINT))
-        id = asked_by(world, id);
+        id = first_target_of(world, id);
     if (is_database(world, id))
-        return master_left(removal, id);
+        return remaining_master(removal, id);
     if (is_kind(world, id, KIND_BALANCER)) {
-        uint32_t standby = first_left(removal, setting_text(world, id, "standby"));
-        return standby ? standby : first_left(removal, setting_text(world, id, "to"));
+        uint32_t standby = first_remaining(removal, setting_text(world, id, "standby"));
+        return standby ? standby : first_remaining(removal, setting_text(world, id, "to"));
     }
     bool passes = is_kind(world, id, KIND_SERVER) && strcmp(key, "calls") == 0;
-    return passes ? first_left(removal, setting_text(world, id, "calls")) : 0;
+    return passes ? first_remaining(removal, setting_text(world, id, "calls")) : 0;
 }
 
 /* Writes a setting's list without the removed components. Returns the last removed one, or 0 if
  * the list has none. */
-static uint32_t list_left(const struct removal *removal, uint32_t id, const char *key,
-                          struct text *left)
+static uint32_t write_remaining_list(const struct removal *removal, uint32_t id, const char *key,
+                                     struct text *left)
 {
     char name[NAME_BYTES];
     uint32_t lost = 0;
@@ -98,7 +98,7 @@ static uint32_t list_left(const struct removal *removal, uint32_t id, const char
     for (const char *list = setting_text(removal->world, id, key);
          text_list_next(&list, name, sizeof name);) {
         uint32_t named = component_find(removal->world, name);
-        if (named && goes(removal, named)) {
+        if (named && is_being_removed(removal, named)) {
             lost = named;
         } else if (named) {
             text_add(left, left->used ? "," : "");
@@ -112,19 +112,19 @@ static uint32_t list_left(const struct removal *removal, uint32_t id, const char
 static bool rewired(const struct removal *removal, uint32_t id, const char *key, struct text *value)
 {
     const struct world *world = removal->world;
-    uint32_t lost = list_left(removal, id, key, value);
+    uint32_t lost = write_remaining_list(removal, id, key, value);
     if (list_has("to,calls", key) && *setting_text(world, id, "via")) {
         char via[LIST_BYTES];
-        uint32_t guide = list_left(removal, id, "via", &TEXT(via));
-        if (guide && !*via) { /* Without Sentinels, name the master directly. */
+        uint32_t removed_via = write_remaining_list(removal, id, "via", &TEXT(via));
+        if (removed_via && !*via) { /* Without Sentinels, name the master directly. */
             text_clear(value);
-            lost = guide;
+            lost = removed_via;
         }
     }
-    uint32_t heir =
-        lost && !value->used && strcmp(key, "via") != 0 ? heir_of(removal, lost, key) : 0;
-    if (heir && heir != id)
-        text_add(value, name_of(world, heir));
+    uint32_t replacement =
+        lost && !value->used && strcmp(key, "via") != 0 ? find_replacement(removal, lost, key) : 0;
+    if (replacement && replacement != id)
+        text_add(value, name_of(world, replacement));
     if (lost && !value->used && strcmp(key, "sessions") == 0)
         text_add(value, "memory");
     return lost != 0;
@@ -140,13 +140,13 @@ static bool is_orphan(const struct removal *removal, uint32_t id)
 {
     const struct world *world = removal->world;
     const struct component *part = component_at(world, id);
-    if (part->machine && goes(removal, part->machine))
+    if (part->machine && is_being_removed(removal, part->machine))
         return true;
     if (part->kind == KIND_ALERT)
-        return goes(removal, component_next(world, 0, KIND_MONITOR));
-    if (part->kind == KIND_SENTINEL && goes(removal, sentinel_ask(world, part->name)))
+        return is_being_removed(removal, component_next(world, 0, KIND_MONITOR));
+    if (part->kind == KIND_SENTINEL && is_being_removed(removal, sentinel_ask(world, part->name)))
         return true; /* The master that it promoted is being removed. */
-    if (part->kind == KIND_CLIENT && first_left(removal, setting_text(world, id, "via")))
+    if (part->kind == KIND_CLIENT && first_remaining(removal, setting_text(world, id, "via")))
         return false;
     return loses_all(removal, id, "to") || loses_all(removal, id, "from") ||
            loses_all(removal, id, "watch");
@@ -163,7 +163,7 @@ static void weights_add(struct text *pairs, const struct removal *removal, uint3
         return;
     while (text_list_next(&servers, name, sizeof name) &&
            text_list_next(&weights, weight, sizeof weight))
-        if (first_left(removal, name)) {
+        if (first_remaining(removal, name)) {
             text_add(&text, text.used ? "," : "");
             text_add(&text, weight);
         }
@@ -172,29 +172,30 @@ static void weights_add(struct text *pairs, const struct removal *removal, uint3
 
 /* Appends the remaining calls, each with its own settings. The calls of a removed server pass to
  * its caller. */
-static void calls_left_add(struct text *pairs, const struct removal *removal, uint32_t id)
+static void append_remaining_calls(struct text *pairs, const struct removal *removal, uint32_t id)
 {
     const struct world *world = removal->world;
-    struct callees calls, its;
+    struct callees calls, callee_calls;
     char via[LIST_BYTES];
-    uint32_t guide = list_left(removal, id, "via", &TEXT(via));
+    uint32_t removed_via = write_remaining_list(removal, id, "via", &TEXT(via));
     callees_read(&calls, world, id);
     for (unsigned i = calls.count; i-- > 0;) {
         uint32_t named = component_find(world, calls.at[i].name);
-        bool unguided = guide && !*via && is_kind(world, named, KIND_STORE);
-        if (!named || !(goes(removal, named) || unguided))
+        bool loses_via = removed_via && !*via && is_kind(world, named, KIND_STORE);
+        if (!named || !(is_being_removed(removal, named) || loses_via))
             continue;
-        uint32_t heir = heir_of(removal, unguided ? guide : named, "calls");
-        if (heir && heir != id && is_kind(world, named, KIND_SERVER)) {
-            callees_read(&its, world, named);
+        uint32_t replacement = find_replacement(removal, loses_via ? removed_via : named, "calls");
+        if (replacement && replacement != id && is_kind(world, named, KIND_SERVER)) {
+            callees_read(&callee_calls, world, named);
             callees_remove(&calls, i);
-            for (unsigned k = its.count; k-- > 0;)
-                if (first_left(removal, its.at[k].name) &&
-                    component_find(world, its.at[k].name) != id)
-                    callees_insert(&calls, i, its.at[k].name, its.at[k].values[CALL_OP],
-                                   its.at[k].values[CALL_KEYS]);
-        } else if (heir && heir != id) {
-            memcpy(calls.at[i].name, name_of(world, heir), NAME_BYTES);
+            for (unsigned k = callee_calls.count; k-- > 0;)
+                if (first_remaining(removal, callee_calls.at[k].name) &&
+                    component_find(world, callee_calls.at[k].name) != id)
+                    callees_insert(&calls, i, callee_calls.at[k].name,
+                                   callee_calls.at[k].values[CALL_OP],
+                                   callee_calls.at[k].values[CALL_KEYS]);
+        } else if (replacement && replacement != id) {
+            memcpy(calls.at[i].name, name_of(world, replacement), NAME_BYTES);
         } else {
             callees_remove(&calls, i);
         }
@@ -213,7 +214,7 @@ static void rewire(struct plan *plan, const struct removal *removal, uint32_t id
             continue;
         if (is_kind(plan->world, id, KIND_SERVER) && strcmp(*key, "calls") == 0 &&
             (!*setting_text(plan->world, id, "via") || database_called(plan->world, id)))
-            calls_left_add(&text, removal, id);
+            append_remaining_calls(&text, removal, id);
         else
             pair_add(&text, *key, value);
         if (strcmp(*key, "to") == 0)
@@ -230,7 +231,7 @@ static void promotion_keep(struct plan *plan, const struct removal *removal, uin
     const struct world *world = plan->world;
     uint32_t master = master_of(world, store);
     int row = parameter_find(catalog[KIND_STORE], "replicaof");
-    if (!goes(removal, master) && parameter_is_written(world, master, (unsigned)row))
+    if (!is_being_removed(removal, master) && parameter_is_written(world, master, (unsigned)row))
         plan_set(plan, name_of(world, master), "replicaof", "");
 }
 
@@ -238,7 +239,8 @@ static bool is_empty(const struct removal *removal, uint32_t machine)
 {
     const struct world *world = removal->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (id != machine && component_at(world, id)->machine == machine && !goes(removal, id))
+        if (id != machine && component_at(world, id)->machine == machine &&
+            !is_being_removed(removal, id))
             return false;
     return true;
 }
@@ -246,15 +248,17 @@ static bool is_empty(const struct removal *removal, uint32_t machine)
 static void removal_find(struct removal *removal, uint32_t first)
 {
     const struct world *world = removal->world;
-    for (bool more = take(removal, first); more;) {
+    for (bool more = mark_for_removal(removal, first); more;) {
         more = false;
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            more = (!goes(removal, id) && is_orphan(removal, id) && take(removal, id)) || more;
+            more = (!is_being_removed(removal, id) && is_orphan(removal, id) &&
+                    mark_for_removal(removal, id)) ||
+                   more;
     }
     for (uint32_t i = 0; i < removal->count; i++) {
         uint32_t machine = component_at(world, removal->gone[i])->machine;
         if (machine && is_empty(removal, machine))
-            take(removal, machine);
+            mark_for_removal(removal, machine);
     }
 }
 
@@ -286,7 +290,8 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
         promotion_keep(plan, &removal, first);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         size_t before = plan->used;
-        if (!goes(&removal, id) && !is_clustered(world, id)) /* A cluster reconfigures itself. */
+        if (!is_being_removed(&removal, id) &&
+            !is_clustered(world, id)) /* A cluster reconfigures itself. */
             rewire(plan, &removal, id);
         if (plan->used > before && !plan->chosen[0])
             plan_choose(plan, name_of(world, id));

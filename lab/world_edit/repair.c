@@ -6,7 +6,8 @@
 #include "sim/machine/inside.h"
 #include "sim/net/way.h"
 
-#define PAIRS_OF_MOST 64 /* Beyond this many machines, only the chosen one's links are checked. */
+#define CHECKED_MACHINES_MAX                                                                       \
+    64 /* Beyond this many machines, only the chosen one's links are checked. */
 
 static bool is_cut_from(const struct world *world, uint32_t machine)
 {
@@ -25,7 +26,7 @@ void broken_find(struct broken *broken, const struct world *world, const char *c
     *broken = (struct broken){0};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0; seen++) {
         const struct machine_state *machine = machine_at(world, id);
-        if (!broken->cut && (seen < PAIRS_OF_MOST || id == own))
+        if (!broken->cut && (seen < CHECKED_MACHINES_MAX || id == own))
             broken->cut = is_cut_from(world, id);
         if ((machine->disk.fails || machine->disk_filled) && (!broken->disk_verb || id == own)) {
             broken->disk_verb = machine->disk.fails ? "mend-disk" : "free-disk";

@@ -9,14 +9,14 @@
 #include "lab/session/language/language.h"
 #include "lab/session/language/text_file.h"
 
-#define SUFFIX      ".lab"
-#define FOLDER_MODE 0700
-#define STEM_MOST   (KEEP_NAME_BYTES - 12) /* Leaves room for a number. */
+#define SUFFIX        ".lab"
+#define FOLDER_MODE   0700
+#define FILE_STEM_MAX (SAVE_WORLD_NAME_BYTES - 12) /* Leaves room for a number. */
 
-static bool path_of(const char *name, char path[PLACE_BYTES])
+static bool path_of(const char *name, char path[CONTENT_PATH_BYTES])
 {
-    char data[PLACE_BYTES];
-    struct text text = {path, PLACE_BYTES, 0, false};
+    char data[CONTENT_PATH_BYTES];
+    struct text text = {path, CONTENT_PATH_BYTES, 0, false};
     text_clear(&text);
     if (!content_paths_user_data(data))
         return false;
@@ -29,9 +29,9 @@ static const char *const autosave_titles[LANGUAGES] = {"Autosaved on exit ({0})"
                                                        "종료 시 자동 저장 ({0})"};
 
 /* `format` is a template for the title, with {0} for the name. */
-static void head_add(struct text *text, const char *format, const char *name)
+static void append_world_title(struct text *text, const char *format, const char *name)
 {
-    char words[2 * KEEP_NAME_BYTES] = "";
+    char words[2 * SAVE_WORLD_NAME_BYTES] = "";
     struct command title;
     TEXT_TEMPLATE(&TEXT(words), format, name);
     command_of(&title, "world", words, (const char *)NULL);
@@ -41,15 +41,15 @@ static void head_add(struct text *text, const char *format, const char *name)
 }
 
 /* Returns true if the file contains exactly this title and text, so that saving may replace it. */
-static bool holds(const char *path, const char *name, const char *recipe)
+static bool file_matches_saved_world(const char *path, const char *name, const char *recipe)
 {
     size_t bytes;
     struct error error;
     char *text = text_file_read(path, &bytes, &error);
     bool same = false;
     for (unsigned i = 0; text && !same && i <= LANGUAGES; i++) {
-        char head[4 * KEEP_NAME_BYTES] = "";
-        head_add(&TEXT(head), i < LANGUAGES ? autosave_titles[i] : "{0}", name);
+        char head[4 * SAVE_WORLD_NAME_BYTES] = "";
+        append_world_title(&TEXT(head), i < LANGUAGES ? autosave_titles[i] : "{0}", name);
         same = strncmp(text, head, strlen(head)) == 0 && strcmp(text + strlen(head), recipe) == 0;
     }
     free(text);
@@ -61,28 +61,28 @@ static bool is_name(const char *name)
     for (const char *at = name; *at; at++)
         if (*at == '/' || (unsigned char)*at < ' ')
             return false;
-    return *name && *name != '.' && *name != '-' && strlen(name) < KEEP_NAME_BYTES;
+    return *name && *name != '.' && *name != '-' && strlen(name) < SAVE_WORLD_NAME_BYTES;
 }
 
 static bool is_taken(const char *name)
 {
-    char path[PLACE_BYTES], *known = content_paths_named(SHELF_WORLDS, name);
+    char path[CONTENT_PATH_BYTES], *known = content_paths_named(SHELF_WORLDS, name);
     bool taken = known || (path_of(name, path) && access(path, F_OK) == 0);
     free(known);
     return taken;
 }
 
-void keep_name(char name[KEEP_NAME_BYTES], const char *file, const char *kept)
+void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file, const char *kept)
 {
-    char stem[PLACE_BYTES] = "", path[PLACE_BYTES];
+    char stem[CONTENT_PATH_BYTES] = "", path[CONTENT_PATH_BYTES];
     const char *last = strrchr(file, '/') ? strrchr(file, '/') + 1 : file;
     const char *dot = strrchr(last, '.');
     text_add_bytes(&TEXT(stem), last, dot ? (size_t)(dot - last) : strlen(last));
-    bool own = is_name(stem) && path_of(stem, path) && holds(path, stem, kept);
-    if (!own && (!is_name(stem) || strlen(stem) > STEM_MOST || strcmp(stem, "world") == 0))
+    bool own = is_name(stem) && path_of(stem, path) && file_matches_saved_world(path, stem, kept);
+    if (!own && (!is_name(stem) || strlen(stem) > FILE_STEM_MAX || strcmp(stem, "world") == 0))
         strcpy(stem, "my-world");
     for (unsigned number = 1; number == 1 || (!own && is_taken(name)); number++) {
-        struct text text = {name, KEEP_NAME_BYTES, 0, false};
+        struct text text = {name, SAVE_WORLD_NAME_BYTES, 0, false};
         text_clear(&text);
         text_add(&text, stem);
         if (number > 1)
@@ -106,10 +106,10 @@ static bool refuse(struct text *why, enum language language, const char *en, con
     return false;
 }
 
-bool keep_write(const char *name, const char *recipe, const char *kept, bool automatic,
-                char path[PLACE_BYTES], struct text *why, enum language language)
+bool save_world_write(const char *name, const char *recipe, const char *kept, bool automatic,
+                      char path[CONTENT_PATH_BYTES], struct text *why, enum language language)
 {
-    char head[4 * KEEP_NAME_BYTES] = "";
+    char head[4 * SAVE_WORLD_NAME_BYTES] = "";
     struct error error;
     if (!is_name(name))
         return refuse(
@@ -122,7 +122,7 @@ bool keep_write(const char *name, const char *recipe, const char *kept, bool aut
             "HOME이 설정되지 않아 저장하지 못했습니다. `share 파일`로 실행 기록을 저장할 수 "
             "있습니다.",
             name);
-    bool replaces = holds(path, name, kept);
+    bool replaces = file_matches_saved_world(path, name, kept);
     if (!replaces && access(path, F_OK) == 0)
         return refuse(why, language, "Not saved because `{0}` already exists. Choose another name.",
                       "저장하지 못했습니다. `{0}` 파일이 이미 있습니다. 다른 이름을 입력하세요.",
@@ -131,11 +131,11 @@ bool keep_write(const char *name, const char *recipe, const char *kept, bool aut
     struct output_file *output =
         replaces ? output_file_open(path, NULL, &error) : output_file_new(path, &error);
     if (output) {
-        head_add(&TEXT(head), automatic ? autosave_titles[language] : "{0}", name);
+        append_world_title(&TEXT(head), automatic ? autosave_titles[language] : "{0}", name);
         fputs(head, output->stream);
         fputs(recipe, output->stream);
     }
-    if (output && output_file_keep(output, &error))
+    if (output && output_file_commit(output, &error))
         return true;
     refuse(why, language, "Not saved, but the system is still open. ",
            "저장하지 못했습니다. 시스템은 그대로 열려 있습니다. ", name);

@@ -4,17 +4,17 @@
 
 #include "lab/base/paths/content_paths.h"
 
-#define KEEP_NAME_BYTES 64
+#define SAVE_WORLD_NAME_BYTES 64
 
 /* Suggests a name for a world that was opened from `file` ("" if none) and whose last saved text
  * is `kept`. This is the file's own name if the file may be replaced, and otherwise a name that
  * no world has. */
-void keep_name(char name[KEEP_NAME_BYTES], const char *file, const char *kept);
+void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file, const char *kept);
 
 /* Writes the world text `recipe` with `name` as its title, which also says if the save was
  * `automatic`. An existing file is replaced only if it contains exactly the text `kept`. On
  * failure, returns false with the reason in `why`, and no file has changed. */
-bool keep_write(const char *name, const char *recipe, const char *kept, bool automatic,
-                char path[PLACE_BYTES], struct text *why, enum language language);
+bool save_world_write(const char *name, const char *recipe, const char *kept, bool automatic,
+                      char path[CONTENT_PATH_BYTES], struct text *why, enum language language);
 
 #endif

@@ -105,8 +105,8 @@ static uint64_t kinds_named(const struct planned *planned, const char *key, bool
     for (const char *list = value; text_list_next(&list, name, sizeof name);) {
         struct planned named = {planned->world, planned->plan, name};
         uint32_t id = component_find(planned->world, name);
-        if (is_kind(planned->world, id, KIND_BALANCER) && asked_by(planned->world, id))
-            named.name = name_of(planned->world, asked_by(planned->world, id));
+        if (is_kind(planned->world, id, KIND_BALANCER) && first_target_of(planned->world, id))
+            named.name = name_of(planned->world, first_target_of(planned->world, id));
         enum kind_id kind = planned_kind(&named);
         kinds |= kind == KIND_NONE ? 0 : UINT64_C(1) << kind;
         *is_cluster |= is_clustered(planned->world, id);
@@ -158,7 +158,7 @@ static bool calls_replicated_database(const struct planned *planned)
     planned_value(planned, "calls", &TEXT(value));
     for (const char *list = value; text_list_next(&list, name, sizeof name);) {
         uint32_t called = component_find(world, name);
-        called = is_kind(world, called, KIND_PGBOUNCER) ? asked_by(world, called) : called;
+        called = is_kind(world, called, KIND_PGBOUNCER) ? first_target_of(world, called) : called;
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (is_database(world, id) && id != called && master_of(world, id) == called)
                 return true;

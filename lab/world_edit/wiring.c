@@ -8,7 +8,7 @@
 
 /* --- Finding components ----------------------------------------------------------------------- */
 
-uint32_t asked_by(const struct world *world, uint32_t id)
+uint32_t first_target_of(const struct world *world, uint32_t id)
 {
     char name[NAME_BYTES];
     for (const char *const *key = naming_keys; *key; key++) {
@@ -19,7 +19,7 @@ uint32_t asked_by(const struct world *world, uint32_t id)
     return 0;
 }
 
-bool names_part(const struct world *world, uint32_t id, const char *name)
+bool refers_to_component(const struct world *world, uint32_t id, const char *name)
 {
     for (const char *const *key = naming_keys; *key; key++)
         if (list_has(setting_text(world, id, *key), name))
@@ -30,11 +30,11 @@ bool names_part(const struct world *world, uint32_t id, const char *name)
 uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind)
 {
     uint32_t at = chosen;
-    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
         if (is_kind(world, at, kind))
             return at;
     for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
-        if (chosen && names_part(world, id, name_of(world, chosen)))
+        if (chosen && refers_to_component(world, id, name_of(world, chosen)))
             return id;
     return component_next(world, 0, kind);
 }
@@ -66,7 +66,7 @@ bool runs_routes(const struct world *world, uint32_t id)
            *setting_text(world, id, "route");
 }
 
-bool calls_nobody(const struct world *world, uint32_t id)
+bool has_no_calls(const struct world *world, uint32_t id)
 {
     return !*setting_text(world, id, "calls") && !*setting_text(world, id, "via") &&
            !runs_routes(world, id);
@@ -99,8 +99,8 @@ void members_add(struct text *list, const struct world *world, uint32_t member)
 
 /* --- Adding components ------------------------------------------------------------------------ */
 
-const char *put_part(struct plan *plan, const char *kind, const char *like, const char *on,
-                     const char *settings)
+const char *plan_new_component(struct plan *plan, const char *kind, const char *like,
+                               const char *on, const char *settings)
 {
     const char *name = plan_new_name(plan, like), *machine = plan_new_name(plan, on);
     plan_line(plan, "machine %s", machine);
@@ -108,22 +108,24 @@ const char *put_part(struct plan *plan, const char *kind, const char *like, cons
     return name;
 }
 
-const char *put_with(struct plan *plan, const char *kind, const char *like, const char *on,
-                     const char *key, const char *list, const char *settings)
+const char *plan_component_with(struct plan *plan, const char *kind, const char *like,
+                                const char *on, const char *key, const char *list,
+                                const char *settings)
 {
     char all[COMMAND_BYTES];
     snprintf(all, sizeof all, "%s=%s%s%s", key, list, *settings ? " " : "", settings);
-    return put_part(plan, kind, like, on, all);
+    return plan_new_component(plan, kind, like, on, all);
 }
 
 /* Appends the settings that commands have given the component, except for the keys listed in
  * `except`. */
-static void written_add(struct text *text, const struct world *world, uint32_t id, const char *but)
+static void written_add(struct text *text, const struct world *world, uint32_t id,
+                        const char *except)
 {
     const struct kind *kind = component_kind(world, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         char value[LIST_BYTES] = "";
-        if (!parameter_is_written(world, id, i) || list_has(but, kind->parameters[i].name))
+        if (!parameter_is_written(world, id, i) || list_has(except, kind->parameters[i].name))
             continue;
         setting_add(&TEXT(value), world, id, kind->parameters[i].name);
         if (*value || *kind->parameters[i].initial)
@@ -143,7 +145,8 @@ static const char *new_host_name(struct plan *plan, const char *component, const
     return plan_new_name(plan, host);
 }
 
-const char *put_like(struct plan *plan, uint32_t id, const char *but, const char *more)
+const char *plan_component_copy(struct plan *plan, uint32_t id, const char *except,
+                                const char *more)
 {
     const struct world *world = plan->world;
     char settings[COMMAND_BYTES] = "";
@@ -154,7 +157,7 @@ const char *put_like(struct plan *plan, uint32_t id, const char *but, const char
     written_add(&text, world, on, "");
     plan_line(plan, "machine %s%s", machine, settings);
     text_clear(&text);
-    written_add(&text, world, id, but);
+    written_add(&text, world, id, except);
     plan_line(plan, "add %s %s on %s%s%s", component_kind(world, id)->name, name, machine, settings,
               more);
     if (!plan->refusal)
@@ -162,35 +165,36 @@ const char *put_like(struct plan *plan, uint32_t id, const char *but, const char
     return name;
 }
 
-void put_empty_again(struct plan *plan, uint32_t redis)
+void plan_empty_redis(struct plan *plan, uint32_t redis)
 {
     const struct world *world = plan->world;
-    const struct component *part = component_at(world, redis);
+    const struct component *existing = component_at(world, redis);
     char settings[COMMAND_BYTES] = "";
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        if (names_part(world, id, part->name) &&
+        if (refers_to_component(world, id, existing->name) &&
             !plan_find(plan, PLAN_REMOVE, name_of(world, id)) &&
-            !(is_kind(world, id, KIND_SERVER) && setting_is(world, id, "calls", part->name)))
+            !(is_kind(world, id, KIND_SERVER) && setting_is(world, id, "calls", existing->name)))
             return;
     }
-    if (!part->up || world->now_ns == 0 || master_of(world, redis) != redis)
+    if (!existing->up || world->now_ns == 0 || master_of(world, redis) != redis)
         return;
     written_add(&TEXT(settings), world, redis, "");
-    plan_line(plan, "remove %s", part->name);
-    plan_line(plan, "add store %s on %s%s", part->name, name_of(world, part->machine), settings);
+    plan_line(plan, "remove %s", existing->name);
+    plan_line(plan, "add store %s on %s%s", existing->name, name_of(world, existing->machine),
+              settings);
 }
 
-void put_towards(struct plan *plan, uint32_t id, const char *key, const char *to)
+void plan_redirect(struct plan *plan, uint32_t id, const char *key, const char *to)
 {
     const struct world *world = plan->world;
-    const struct component *part = component_at(world, id);
+    const struct component *existing = component_at(world, id);
     char settings[COMMAND_BYTES] = "";
-    if (part->kind != KIND_CLIENT || !part->up || world->now_ns == 0) {
-        plan_set(plan, part->name, key, to);
+    if (existing->kind != KIND_CLIENT || !existing->up || world->now_ns == 0) {
+        plan_set(plan, existing->name, key, to);
         return;
     }
     written_add(&TEXT(settings), world, id, key);
-    plan_line(plan, "remove %s", part->name);
-    plan_line(plan, "add client %s on %s %s=%s%s", part->name, name_of(world, part->machine), key,
-              to, settings);
+    plan_line(plan, "remove %s", existing->name);
+    plan_line(plan, "add client %s on %s %s=%s%s", existing->name,
+              name_of(world, existing->machine), key, to, settings);
 }

@@ -7,12 +7,12 @@
 
 #include "lab/world_edit/plan.h"
 
-#define FOLLOWED_MOST 8 /* Maximum hops along a call chain, since calls may form a cycle. */
-#define LIST_BYTES    (COMMAND_BYTES / 2)
+#define CALL_CHAIN_MAX_HOPS 8 /* Maximum hops along a call chain, since calls may form a cycle. */
+#define LIST_BYTES          (COMMAND_BYTES / 2)
 
 /* Returns the first component that `id` calls, monitors or consumes from, or 0. */
-uint32_t asked_by(const struct world *world, uint32_t id);
-bool names_part(const struct world *world, uint32_t id, const char *name);
+uint32_t first_target_of(const struct world *world, uint32_t id);
+bool refers_to_component(const struct world *world, uint32_t id, const char *name);
 /* Finds a component of this kind: the chosen one, or else one downstream of it, one that calls
  * it, or the first in the world. */
 uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind);
@@ -23,24 +23,26 @@ bool is_peer(const struct world *world, uint32_t server, uint32_t other);
 bool is_clustered(const struct world *world, uint32_t id);
 /* Routes replace calls=, cache= and publish=, so a plan must not rely on those settings. */
 bool runs_routes(const struct world *world, uint32_t id);
-bool calls_nobody(const struct world *world, uint32_t id);
+bool has_no_calls(const struct world *world, uint32_t id);
 bool is_alone_on_host(const struct world *world, uint32_t id);
 /* Lists all brokers of a RabbitMQ or Kafka cluster, or all nodes of a Redis Cluster. */
 void members_add(struct text *list, const struct world *world, uint32_t member);
 /* Adds a component on a new machine and returns its name. */
-const char *put_part(struct plan *plan, const char *kind, const char *like, const char *on,
-                     const char *settings);
+const char *plan_new_component(struct plan *plan, const char *kind, const char *like,
+                               const char *on, const char *settings);
 /* Like plan_new_component, with one setting that refers to other components. */
-const char *put_with(struct plan *plan, const char *kind, const char *like, const char *on,
-                     const char *key, const char *list, const char *settings);
+const char *plan_component_with(struct plan *plan, const char *kind, const char *like,
+                                const char *on, const char *key, const char *list,
+                                const char *settings);
 /* Adds a copy of a component on a copy of its machine, omitting the settings listed in `except`.
  * `more` must begin with a space. */
-const char *put_like(struct plan *plan, uint32_t id, const char *but, const char *more);
+const char *plan_component_copy(struct plan *plan, uint32_t id, const char *except,
+                                const char *more);
 /* Replaces a Redis that turns into a cache with an empty one.  Otherwise a later crash would report
  * its earlier writes as lost.  It does nothing if other components still use that Redis. */
-void put_empty_again(struct plan *plan, uint32_t redis);
+void plan_empty_redis(struct plan *plan, uint32_t redis);
 /* Redirects a component to another target. A running client is replaced by a copy instead,
  * because it would keep its connections, and a restart would be a fault with failed requests. */
-void put_towards(struct plan *plan, uint32_t id, const char *key, const char *to);
+void plan_redirect(struct plan *plan, uint32_t id, const char *key, const char *to);
 
 #endif

@@ -14,14 +14,14 @@
 #include "lab/session/language/script.h"
 #include "sim/pairs.h"
 
-enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };
+enum writing { UNWRITTEN, WRITING_IN_PROGRESS, WRITTEN };
 
 struct entry {
     struct command command;
     unsigned name;           /* Index of the name, or 0 if the line creates no component. */
     unsigned pairs;          /* Index of the first key=value. */
     const struct kind *kind; /* NULL if the line creates no component. */
-    bool gone; /* Removed, and written only if another entry cannot be created without it. */
+    bool removed; /* Removed, and written only if another entry cannot be created without it. */
     enum writing writing;
 };
 
@@ -31,7 +31,7 @@ struct world_writer {
     FILE *out, *late; /* `late` collects the settings that must wait until all components exist. */
 };
 
-static bool is(const struct command *command, const char *verbs_list)
+static bool command_verb_is(const struct command *command, const char *verbs_list)
 {
     return list_has(verbs_list, command_word(command, 0));
 }
@@ -41,10 +41,10 @@ bool command_builds(const struct command *command)
     return command_effect(command) == EFFECT_BUILD;
 }
 
-static struct entry *entry_named(const struct world_writer *recipe, const char *name)
+static struct entry *entry_named(const struct world_writer *writer, const char *name)
 {
-    for (uint32_t i = recipe->count; i-- > 0;) {
-        struct entry *entry = &recipe->entries[i];
+    for (uint32_t i = writer->count; i-- > 0;) {
+        struct entry *entry = &writer->entries[i];
         if (entry->name && strcmp(command_word(&entry->command, entry->name), name) == 0)
             return entry;
     }
@@ -129,25 +129,27 @@ static bool pairs_merge(struct entry *entry, const struct command *pairs)
 
 /* --- Merging commands ------------------------------------------------------------------------- */
 
-static struct entry *entry_new(struct world_writer *recipe, const struct command *command)
+static struct entry *entry_new(struct world_writer *writer, const struct command *command)
 {
-    recipe->entries =
-        array_grow(recipe->entries, recipe->count, &recipe->limit, sizeof *recipe->entries);
-    recipe->entries[recipe->count] = (struct entry){.command = *command};
-    return &recipe->entries[recipe->count++];
+    writer->entries =
+        array_grow(writer->entries, writer->count, &writer->limit, sizeof *writer->entries);
+    writer->entries[writer->count] = (struct entry){.command = *command};
+    return &writer->entries[writer->count++];
 }
 
-static void part_fold(struct world_writer *recipe, const struct command *command)
+static void fold_component(struct world_writer *writer, const struct command *command)
 {
-    bool added = is(command, "add"), alert = is(command, "alert");
+    bool added = command_verb_is(command, "add"), alert = command_verb_is(command, "alert");
     unsigned name = added ? 2 : 1;
-    struct entry *entry = entry_named(recipe, command_word(command, name));
+    struct entry *entry = entry_named(writer, command_word(command, name));
     if (entry) /* The name is being reused. */
         entry->name = 0;
-    entry = entry_new(recipe, command);
+    entry = entry_new(writer, command);
     entry->name = name;
-    entry->pairs = added ? 5 : is(command, "machine") ? 2 : 3;
-    entry->kind = catalog[alert ? KIND_ALERT : is(command, "route") ? KIND_ROUTE : KIND_MACHINE];
+    entry->pairs = added ? 5 : command_verb_is(command, "machine") ? 2 : 3;
+    entry->kind = catalog[alert                               ? KIND_ALERT
+                          : command_verb_is(command, "route") ? KIND_ROUTE
+                                                              : KIND_MACHINE];
     for (unsigned k = 1; k < KIND_COUNT && added; k++)
         if (kind_is_called(catalog[k], command_word(command, 1)))
             entry->kind = catalog[k];
@@ -155,14 +157,14 @@ static void part_fold(struct world_writer *recipe, const struct command *command
 
 /* Merges `set NAME key=value ...` or `set NAME.key=value ...`. Returns false if that is
  * impossible, as for a link or the network. */
-static bool set_fold(struct world_writer *recipe, const struct command *command)
+static bool set_fold(struct world_writer *writer, const struct command *command)
 {
     char name[NAME_BYTES];
     struct command pairs = {0};
     const char *first = command_word(command, 1);
     size_t bytes = strcspn(first, ".");
     snprintf(name, sizeof name, "%.*s", (int)bytes, first);
-    struct entry *entry = entry_named(recipe, name);
+    struct entry *entry = entry_named(writer, name);
     if (first[bytes])
         word_push(&pairs, first + bytes + 1);
     for (unsigned i = 2; i < command->count; i++)
@@ -185,33 +187,36 @@ static bool mentions(const struct command *command, const char *name)
 }
 
 /* Marks a component as removed, together with the links and scheduled commands that mention it. */
-static void remove_fold(struct world_writer *recipe, const struct command *command)
+static void remove_fold(struct world_writer *writer, const struct command *command)
 {
     const char *name = command_word(command, 1);
-    struct entry *part = entry_named(recipe, name);
+    struct entry *part = entry_named(writer, name);
     if (!part) {
-        entry_new(recipe, command); /* This removes a link. */
+        entry_new(writer, command); /* This removes a link. */
         return;
     }
-    part->gone = true;
-    for (uint32_t i = 0; i < recipe->count; i++) {
-        struct entry *entry = &recipe->entries[i];
-        if (is(&entry->command, "route,edit") ? strcmp(command_word(&entry->command, 1), name) == 0
-                                              : !entry->kind && !is(&entry->command, "cluster") &&
-                                                    mentions(&entry->command, name))
-            entry->gone = true;
+    part->removed = true;
+    for (uint32_t i = 0; i < writer->count; i++) {
+        struct entry *entry = &writer->entries[i];
+        if (command_verb_is(&entry->command, "route,edit")
+                ? strcmp(command_word(&entry->command, 1), name) == 0
+                : !entry->kind && !command_verb_is(&entry->command, "cluster") &&
+                      mentions(&entry->command, name))
+            entry->removed = true;
     }
 }
 
-static void fold(struct world_writer *recipe, const struct command *command)
+static void fold(struct world_writer *writer, const struct command *command)
 {
-    const struct entry *named = entry_named(recipe, command_word(command, 1));
-    if (is(command, "machine,add,alert") || (is(command, "route") && (!named || named->gone)))
-        part_fold(recipe, command);
-    else if (is(command, "remove"))
-        remove_fold(recipe, command);
-    else if (!is(command, "world") && !(is(command, "set") && set_fold(recipe, command)))
-        entry_new(recipe, command);
+    const struct entry *named = entry_named(writer, command_word(command, 1));
+    if (command_verb_is(command, "machine,add,alert") ||
+        (command_verb_is(command, "route") && (!named || named->removed)))
+        fold_component(writer, command);
+    else if (command_verb_is(command, "remove"))
+        remove_fold(writer, command);
+    else if (!command_verb_is(command, "world") &&
+             !(command_verb_is(command, "set") && set_fold(writer, command)))
+        entry_new(writer, command);
 }
 
 /* --- Writing ---------------------------------------------------------------------------------- */
@@ -223,25 +228,25 @@ static void line_write(FILE *out, const struct command *command)
     fprintf(out, "%s\n", line);
 }
 
-static void entry_write(struct world_writer *recipe, struct entry *entry);
+static void entry_write(struct world_writer *writer, struct entry *entry);
 
 /* Writes the listed components first. Returns false if one of them depends on the entry being
  * written. A route's step never calls a client, so with `of_route` such a name is only a
  * variable. */
-static bool list_write(struct world_writer *recipe, const char *list, bool of_route)
+static bool list_write(struct world_writer *writer, const char *list, bool of_route)
 {
     char name[NAME_BYTES];
-    bool there = true;
+    bool all_written = true;
     while (text_list_next(&list, name, sizeof name)) {
         name[strcspn(name, ":;\n")] = 0; /* Strip the share in a mix, or the end of a step. */
-        struct entry *named = entry_named(recipe, name);
+        struct entry *named = entry_named(writer, name);
         if (named && of_route && named->kind == catalog[KIND_CLIENT])
             continue;
         if (named)
-            entry_write(recipe, named);
-        there = there && (!named || named->writing == WRITTEN);
+            entry_write(writer, named);
+        all_written = all_written && (!named || named->writing == WRITTEN);
     }
-    return there;
+    return all_written;
 }
 
 static bool is_naming(const struct entry *entry, const char *pair)
@@ -258,62 +263,63 @@ static bool is_naming(const struct entry *entry, const char *pair)
 
 /* Writes the components that a route's steps name. Returns false if one of them cannot be
  * written yet. */
-static bool targets_write(struct world_writer *recipe, struct entry *entry)
+static bool targets_write(struct world_writer *writer, struct entry *entry)
 {
     unsigned name = entry->name;
-    bool there = true;
+    bool all_written = true;
     entry->name = 0; /* An item may have the name of its route. */
     for (unsigned i = 2; i < entry->command.count; i++)
-        there = list_write(recipe, command_word(&entry->command, i), true) && there;
+        all_written = list_write(writer, command_word(&entry->command, i), true) && all_written;
     entry->name = name;
-    return there;
+    return all_written;
 }
 
-static void entry_write(struct world_writer *recipe, struct entry *entry)
+static void entry_write(struct world_writer *writer, struct entry *entry)
 {
     const struct command *command = &entry->command;
-    if (entry->writing != UNWRITTEN || (is(command, "route,edit") && !targets_write(recipe, entry)))
+    if (entry->writing != UNWRITTEN ||
+        (command_verb_is(command, "route,edit") && !targets_write(writer, entry)))
         return;
     /* On the heap, because the recursion is as deep as the dependencies. */
     struct command *line = calloc(1, sizeof *line);
     if (!line)
         abort();
-    entry->writing = UNDER_WAY;
-    if (is(command, "add"))
-        list_write(recipe, command_word(command, 4), false);
+    entry->writing = WRITING_IN_PROGRESS;
+    if (command_verb_is(command, "add"))
+        list_write(writer, command_word(command, 4), false);
     for (unsigned i = 0; i < command->count; i++) {
         const char *word = command_word(command, i), *value = strchr(word, '=');
-        if (is(command, "cluster") && i >= 2)
-            list_write(recipe, value ? value + 1 : word, false);
+        if (command_verb_is(command, "cluster") && i >= 2)
+            list_write(writer, value ? value + 1 : word, false);
         if (entry->kind && i >= entry->pairs && value && is_naming(entry, word) &&
-            !list_write(recipe, value + 1, false))
-            fprintf(recipe->late, "set %s %s\n", command_word(command, entry->name), word);
+            !list_write(writer, value + 1, false))
+            fprintf(writer->late, "set %s %s\n", command_word(command, entry->name), word);
         else
             word_push(line, word);
     }
-    line_write(recipe->out, line);
+    line_write(writer->out, line);
     free(line);
     entry->writing = WRITTEN;
 }
 
-static void entries_write(struct world_writer *recipe, const char *verbs_list)
+static void entries_write(struct world_writer *writer, const char *verbs_list)
 {
-    for (uint32_t i = 0; i < recipe->count; i++)
-        if (!recipe->entries[i].gone &&
-            (!verbs_list || is(&recipe->entries[i].command, verbs_list)))
-            entry_write(recipe, &recipe->entries[i]);
+    for (uint32_t i = 0; i < writer->count; i++)
+        if (!writer->entries[i].removed &&
+            (!verbs_list || command_verb_is(&writer->entries[i].command, verbs_list)))
+            entry_write(writer, &writer->entries[i]);
 }
 
-static void gone_write(const struct world_writer *recipe, const char *verb)
+static void write_removals(const struct world_writer *writer, const char *verb)
 {
-    for (uint32_t i = 0; i < recipe->count; i++) {
-        const struct entry *entry = &recipe->entries[i];
-        if (entry->gone && entry->writing == WRITTEN && is(&entry->command, verb))
-            fprintf(recipe->out, "remove %s\n", command_word(&entry->command, entry->name));
+    for (uint32_t i = 0; i < writer->count; i++) {
+        const struct entry *entry = &writer->entries[i];
+        if (entry->removed && entry->writing == WRITTEN && command_verb_is(&entry->command, verb))
+            fprintf(writer->out, "remove %s\n", command_word(&entry->command, entry->name));
     }
 }
 
-static void watched_write(const struct world_writer *recipe, const struct session *session)
+static void watched_write(const struct world_writer *writer, const struct session *session)
 {
     enum { EACH_LINE = 8 };
     unsigned count = 0;
@@ -321,31 +327,31 @@ static void watched_write(const struct world_writer *recipe, const struct sessio
         char owner[NAME_BYTES];
         const char *metric = session_watched_name(session, i);
         snprintf(owner, sizeof owner, "%.*s", (int)strcspn(metric, "."), metric);
-        const struct entry *entry = entry_named(recipe, owner);
-        if (entry ? entry->gone || (!entry->kind->own_metric &&
-                                    metric_find(entry->kind, metric + strlen(owner) + 1) < 0)
+        const struct entry *entry = entry_named(writer, owner);
+        if (entry ? entry->removed || (!entry->kind->own_metric &&
+                                       metric_find(entry->kind, metric + strlen(owner) + 1) < 0)
                   : strcmp(owner, "world") != 0)
             continue;
-        fprintf(recipe->out, "%s %s",
+        fprintf(writer->out, "%s %s",
                 count == 0          ? "watch"
                 : count % EACH_LINE ? ""
                                     : "\nwatch",
                 metric);
         count++;
     }
-    fputs(count ? "\n" : "", recipe->out);
+    fputs(count ? "\n" : "", writer->out);
 }
 
 /* A variant's change can be several commands, joined with `&&`. */
-static void chain_fold(struct world_writer *recipe, const struct command *line)
+static void chain_fold(struct world_writer *writer, const struct command *line)
 {
     struct command part;
     for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
         if (command_builds(&part))
-            fold(recipe, &part);
+            fold(writer, &part);
 }
 
-static void session_fold(struct world_writer *recipe, struct session *session, uint32_t variant,
+static void session_fold(struct world_writer *writer, struct session *session, uint32_t variant,
                          bool own)
 {
     const char *name = session_variant(session, variant)->name;
@@ -353,71 +359,71 @@ static void session_fold(struct world_writer *recipe, struct session *session, u
     struct input_history typed;
     bool building;
     for (uint32_t i = 0; session_file_line(session, variant, i, &command, &building); i++)
-        if (building && is(&command, "at,after,every,ramp,tell"))
-            fold(recipe, &command);
+        if (building && command_verb_is(&command, "at,after,every,ramp,tell"))
+            fold(writer, &command);
         else
-            chain_fold(recipe, &command);
-    input_history_take(&typed, session);
+            chain_fold(writer, &command);
+    input_history_collect(&typed, session);
     for (uint32_t i = 0; i < typed.count; i++) {
         const struct input_history_line *line = &typed.lines[i];
         if (!line->of_guest && input_history_is_for(line, name) && (own || line->repeated))
-            chain_fold(recipe, &line->command);
+            chain_fold(writer, &line->command);
     }
     input_history_release(&typed);
 }
 
 /* Returns the world text and frees the entries. `session` may be NULL. */
-static char *world_writer_text(struct world_writer *recipe, const struct session *session)
+static char *world_writer_text(struct world_writer *writer, const struct session *session)
 {
     char *text = NULL, *late = NULL;
     size_t bytes, late_bytes;
-    recipe->out = open_memstream(&text, &bytes);
-    recipe->late = open_memstream(&late, &late_bytes);
-    if (!recipe->out || !recipe->late)
+    writer->out = open_memstream(&text, &bytes);
+    writer->late = open_memstream(&late, &late_bytes);
+    if (!writer->out || !writer->late)
         abort();
-    entries_write(recipe, "seed,network");
-    entries_write(recipe, "machine");
-    entries_write(recipe, NULL);
-    fclose(recipe->late);
-    fputs(late, recipe->out);
-    gone_write(recipe, "route");
-    gone_write(recipe, "add");
-    gone_write(recipe, "machine");
+    entries_write(writer, "seed,network");
+    entries_write(writer, "machine");
+    entries_write(writer, NULL);
+    fclose(writer->late);
+    fputs(late, writer->out);
+    write_removals(writer, "route");
+    write_removals(writer, "add");
+    write_removals(writer, "machine");
     if (session)
-        watched_write(recipe, session);
-    fclose(recipe->out);
+        watched_write(writer, session);
+    fclose(writer->out);
     free(late);
-    free(recipe->entries);
+    free(writer->entries);
     return text;
 }
 
 char *world_writer_write(struct session *session, uint32_t variant, bool own)
 {
-    struct world_writer recipe = {0};
-    session_fold(&recipe, session, variant, own);
-    return world_writer_text(&recipe, session);
+    struct world_writer writer = {0};
+    session_fold(&writer, session, variant, own);
+    return world_writer_text(&writer, session);
 }
 
-static void lines_fold(struct world_writer *recipe, const char *lines)
+static void lines_fold(struct world_writer *writer, const char *lines)
 {
     struct script_line line;
     for (struct script_cursor cursor = {.rest = lines}; script_next(&cursor, &line);)
         if (command_builds(&line.whole))
-            fold(recipe, &line.whole);
+            fold(writer, &line.whole);
 }
 
 char *world_writer_fold(const char *script, const char *more)
 {
-    struct world_writer recipe = {0};
-    lines_fold(&recipe, script);
-    lines_fold(&recipe, more);
-    return world_writer_text(&recipe, NULL);
+    struct world_writer writer = {0};
+    lines_fold(&writer, script);
+    lines_fold(&writer, more);
+    return world_writer_text(&writer, NULL);
 }
 
 /* --- Replaying from the start ----------------------------------------------------------------- */
 
-bool world_writer_again(struct session *session, const struct input_history *typed,
-                        const char *variant)
+bool world_writer_replay(struct session *session, const struct input_history *typed,
+                         const char *variant)
 {
     bool same_key = false; /* Same keypress as the last replayed line. */
     uint32_t first = 0;

@@ -24,7 +24,7 @@ char *world_writer_fold(const char *script, const char *more);
 /* Re-executes the commands that built and configured components, after a session was rewound to
  * its start. `variant` selects whose commands apply if the fork no longer exists. Returns false
  * if a command fails because it needs a later moment. */
-bool world_writer_again(struct session *session, const struct input_history *typed,
-                        const char *variant);
+bool world_writer_replay(struct session *session, const struct input_history *typed,
+                         const char *variant);
 
 #endif

@@ -3,13 +3,13 @@
 
 #include "sim/balancer/balancer_state.h"
 
-static void connecting_count(const struct world *world, const struct balancer *b, uint32_t place,
-                             struct backend_view *view)
+static void count_pending_connects(const struct world *world, const struct balancer *b,
+                                   uint32_t index, struct backend_view *view)
 {
-    uint32_t left = b->backends[place].current; /* This count includes pending connects. */
+    uint32_t left = b->backends[index].current; /* This count includes pending connects. */
     for (uint32_t i = 1; left != 0 && i <= b->backs.used; i++) {
         const struct back *back = back_at(world, b, i);
-        if (back->state != BACK_CONNECTS || back->server != place + 1)
+        if (back->state != BACK_CONNECTS || back->server != index + 1)
             continue;
         left--;
         view->connecting++;
@@ -19,11 +19,11 @@ static void connecting_count(const struct world *world, const struct balancer *b
 }
 
 uint32_t backend_views(const struct world *world, uint32_t balancer, struct backend_view *rows,
-                       uint32_t most)
+                       uint32_t max_rows)
 {
     const struct balancer *b = balancer_of(world, balancer);
     uint32_t count = 0;
-    for (uint32_t i = 0; i < b->backend_count && count < most; i++) {
+    for (uint32_t i = 0; i < b->backend_count && count < max_rows; i++) {
         const struct backend *backend = &b->backends[i];
         if (backend->component == 0)
             continue;
@@ -35,7 +35,7 @@ uint32_t backend_views(const struct world *world, uint32_t balancer, struct back
             .against = backend->in_a_row,
             .checks_ns = backend->check != 0 ? world->now_ns - backend->check_ns : 0,
             .changed_ns = backend->changed_ns};
-        connecting_count(world, b, i, &rows[count++]);
+        count_pending_connects(world, b, i, &rows[count++]);
     }
     return count;
 }

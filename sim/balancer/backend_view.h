@@ -20,6 +20,6 @@ struct backend_view {
 
 /* Returns how many rows were filled. */
 uint32_t backend_views(const struct world *world, uint32_t balancer, struct backend_view *rows,
-                       uint32_t most);
+                       uint32_t max_rows);
 
 #endif

@@ -103,8 +103,8 @@ static void weights_read(struct world *world, uint32_t id)
 
 void backends_read(struct world *world, uint32_t id)
 {
-    if (copies_are_named(world, parameter_text(world, id, BALANCER_TO))) {
-        copies_read(world, id);
+    if (backend_list_names_fleet(world, parameter_text(world, id, BALANCER_TO))) {
+        backends_sync_instances(world, id);
         ring_update(world, id);
         return;
     }
@@ -227,7 +227,7 @@ static bool backends_panic(const struct world *world, uint32_t id)
 
 static bool backend_ready(const struct world *world, uint32_t id, const struct backend *backend)
 {
-    return backend_offered(backend) && !part_is_unready(world, backend->component) &&
+    return backend_offered(backend) && !component_is_unready(world, backend->component) &&
            ((backend->up && !backend_rests(world, id, backend)) || backends_panic(world, id));
 }
 
@@ -253,7 +253,7 @@ COLD bool backend_usable(const struct world *world, uint32_t id, const struct ba
 bool backend_out(const struct world *world, uint32_t id, const struct backend *backend)
 {
     return backend->component == 0 || !backend->up || backend->admin == BACKEND_MAINT ||
-           backend_rests(world, id, backend) || part_is_unready(world, backend->component);
+           backend_rests(world, id, backend) || component_is_unready(world, backend->component);
 }
 
 uint32_t backends_active(const struct world *world, uint32_t id)
@@ -265,7 +265,7 @@ uint32_t backends_active(const struct world *world, uint32_t id)
     for (uint32_t i = 0; i < b->backend_count; i++) {
         const struct backend *backend = &b->backends[i];
         count += backend_offered(backend) && (backend->up || panic) &&
-                 !part_is_unready(world, backend->component) &&
+                 !component_is_unready(world, backend->component) &&
                  (nginx || !backend->backup || !backup_waits(world, id, backend));
     }
     return count;
@@ -328,7 +328,7 @@ static inline bool better(const struct backend *one, const struct backend *best,
 static inline bool is_plainly_usable(const struct world *world, const struct backend *backend)
 {
     return backend->up && backend->fails == 0 && !backend->backup && backend_offered(backend) &&
-           !part_is_unready(world, backend->component);
+           !component_is_unready(world, backend->component);
 }
 
 static uint32_t pick_best(const struct world *world, uint32_t id, uint64_t policy, uint32_t but)
@@ -384,7 +384,7 @@ COLD static uint32_t pick_cookie(const struct world *world, uint32_t id, const s
     const struct backend *backend = &b->backends[place - 1];
     bool well = backend->up && !backend_rests(world, id, backend);
     return backend->component != 0 && backend->admin != BACKEND_MAINT &&
-                   !part_is_unready(world, backend->component) &&
+                   !component_is_unready(world, backend->component) &&
                    (well || backends_panic(world, id))
                ? place
                : 0;

@@ -96,7 +96,7 @@ static bool balancer_check(struct world *world, uint32_t id, const uint64_t *val
 
 static void balancer_start(struct world *world, uint32_t id)
 {
-    nginx_read(world, id);
+    nginx_load_settings(world, id);
     backends_read(world, id);
     tcp_listen(world, id, BACKLOG);
     health_begin(world, id);
@@ -116,7 +116,7 @@ static void balancer_gone(struct world *world, uint32_t id)
     world_cancel_timer(world, &b->idle_timer);
     b->idle_late = 0;
     vector_clear(&world->region, &b->ring);
-    limits_forget(world, id);
+    limits_reset(world, id);
     health_end(world, id);
     cpu_cancel_all(world, id);
     rows_clear(&world->region, &b->fronts, sizeof(struct front));
@@ -252,7 +252,7 @@ static void balancer_changed(struct world *world, uint32_t id, unsigned paramete
     if (parameter == BALANCER_TO || parameter == BALANCER_WEIGHTS || parameter == BALANCER_BACKUP)
         backends_read(world, id);
     if (parameter >= BALANCER_LIMIT_REQ && parameter <= BALANCER_WORKER_PROCESSES)
-        nginx_read(world, id);
+        nginx_load_settings(world, id);
     if (parameter == BALANCER_CHECK)
         health_changed(world, id);
     if (parameter == BALANCER_KEEPALIVE_TIMEOUT || parameter == BALANCER_TIMEOUT_SERVER)

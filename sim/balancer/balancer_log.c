@@ -1,7 +1,7 @@
 /* Writes the log lines that HAProxy 2.6 prints when a backend server changes state. */
 #include "sim/balancer/balancer_state.h"
 
-static const char *reason_of(enum check_status status)
+static const char *check_status_reason(enum check_status status)
 {
     switch (status) {
     case CHECK_L4OK:
@@ -22,8 +22,8 @@ static const char *reason_of(enum check_status status)
     return "unspecified";
 }
 
-static void left_add(const struct balancer *b, const struct backend *backend, bool up,
-                     struct text *text)
+static void append_remaining_servers(const struct balancer *b, const struct backend *backend,
+                                     bool up, struct text *text)
 {
     text_printf(text, ". %" PRIu64 " active and 0 backup servers ", backends_up(b));
     if (up)
@@ -33,7 +33,7 @@ static void left_add(const struct balancer *b, const struct backend *backend, bo
                     backend->current, b->queued);
 }
 
-static void nobody_left(struct world *world, uint32_t id)
+static void log_if_no_server_available(struct world *world, uint32_t id)
 {
     if (backends_up(balancer_of(world, id)) == 0)
         component_log(world, id, "backend back has no server available!");
@@ -42,21 +42,21 @@ static void nobody_left(struct world *world, uint32_t id)
 void balancer_log_turn(struct world *world, uint32_t id, const struct backend *backend,
                        const char *refused)
 {
-    char words[256];
-    struct text text = TEXT(words);
+    char message[256];
+    struct text text = TEXT(message);
     text_printf(&text, "Server back/%s is %s, reason: %s",
                 component_at(world, backend->component)->name, backend->up ? "UP" : "DOWN",
-                reason_of((enum check_status)backend->status));
+                check_status_reason((enum check_status)backend->status));
     if (backend->code != 0)
         text_printf(&text, ", code: %u", backend->code);
     if (refused != NULL)
         text_printf(&text, ", info: \"%s\"", refused);
     uint64_t duration_ms = (world->now_ns - backend->check_ns) / MS_NS;
     text_printf(&text, ", check duration: %" PRIu64 "ms", duration_ms);
-    left_add(balancer_of(world, id), backend, backend->up != 0, &text);
-    component_log(world, id, words);
+    append_remaining_servers(balancer_of(world, id), backend, backend->up != 0, &text);
+    component_log(world, id, message);
     if (!backend->up)
-        nobody_left(world, id);
+        log_if_no_server_available(world, id);
 }
 
 void balancer_log_admin(struct world *world, uint32_t id, const struct backend *backend,
@@ -66,15 +66,16 @@ void balancer_log_admin(struct world *world, uint32_t id, const struct backend *
                                            " is UP/READY (leaving forced maintenance)",
                                        [BACKEND_DRAIN] = " enters drain state",
                                        [BACKEND_MAINT] = " is going DOWN for maintenance"};
-    char words[256];
-    struct text text = TEXT(words);
+    char message[256];
+    struct text text = TEXT(message);
     if (backend->admin == before)
         return;
     text_printf(&text, "Server back/%s", component_at(world, backend->component)->name);
     text_add(&text, backend->admin == BACKEND_READY && before == BACKEND_DRAIN
                         ? " is UP (leaving forced drain)"
                         : ends[backend->admin]);
-    left_add(balancer_of(world, id), backend, backend->admin == BACKEND_READY, &text);
-    component_log(world, id, words);
-    nobody_left(world, id);
+    append_remaining_servers(balancer_of(world, id), backend, backend->admin == BACKEND_READY,
+                             &text);
+    component_log(world, id, message);
+    log_if_no_server_available(world, id);
 }

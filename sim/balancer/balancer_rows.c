@@ -228,7 +228,7 @@ static bool read_backends_up(struct world *world, uint32_t id, struct value *val
     value->number = (int64_t)backends_up(b);
     for (const struct backend *one = b->backends; one < b->backends + b->backend_count; one++)
         value->number -= one->component != 0 && one->up && one->admin == BACKEND_READY &&
-                         part_is_unready(world, one->component);
+                         component_is_unready(world, one->component);
     return true;
 }
 

@@ -185,7 +185,7 @@ static void front_choose(struct world *world, uint32_t id, uint32_t front, uint3
     f->server = server;
     if (server == 0) {
         if (b->nginx.next != 0)
-            next_nobody(world, id, front);
+            next_no_live_upstreams(world, id, front);
         else
             front_fail(world, id, front, backends_rest(world, id) ? 502 : 503);
         return;
@@ -375,7 +375,7 @@ COLD static bool front_secured(struct world *world, uint32_t id, uint32_t front,
         f->flags = (uint16_t)(f->flags | FRONT_SECURE);
         return false;
     }
-    if (!tls_side_hears(world, f->socket, id, HTTP_2, &side, message))
+    if (!tls_side_receive(world, f->socket, id, HTTP_2, &side, message))
         return false;
     f->tls = side.version;
     f->flags = (uint16_t)(f->flags | (side.resumed ? FRONT_RESUMED : 0) |

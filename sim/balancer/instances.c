@@ -9,24 +9,24 @@
 
 /* Finds or adds the backend slot of an instance. Instances come and go, so slots that are no
  * longer referenced are reused. Returns the index plus 1, or 0 if all slots are taken. */
-static uint32_t copy_place(struct world *world, uint32_t id, uint32_t component)
+static uint32_t find_or_add_instance_slot(struct world *world, uint32_t id, uint32_t component)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint32_t place = 0;
+    uint32_t slot = 0;
     for (uint32_t i = 0; i < b->backend_count; i++)
         if (b->backends[i].component == component)
             return i + 1;
-    while (place < b->backend_count &&
-           (b->backends[place].component != 0 || b->backends[place].current != 0 ||
-            b->backends[place].idle != 0))
-        place++;
-    if (place == BACKENDS_MAX)
+    while (slot < b->backend_count &&
+           (b->backends[slot].component != 0 || b->backends[slot].current != 0 ||
+            b->backends[slot].idle != 0))
+        slot++;
+    if (slot == BACKENDS_MAX)
         return 0;
-    backend_add(world, id, place, component);
-    return place + 1;
+    backend_add(world, id, slot, component);
+    return slot + 1;
 }
 
-bool copies_are_named(const struct world *world, const char *list)
+bool backend_list_names_fleet(const struct world *world, const char *list)
 {
     char word[NAME_BYTES];
     while (world->fleets.count != 0 && text_list_next(&list, word, sizeof word))
@@ -37,7 +37,7 @@ bool copies_are_named(const struct world *world, const char *list)
 
 /* Each name in the list expands to all of its ready instances, and each instance gets that
  * name's weight. */
-void copies_read(struct world *world, uint32_t id)
+void backends_sync_instances(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     const char *list = parameter_text(world, id, BALANCER_TO);
@@ -47,15 +47,15 @@ void copies_read(struct world *world, uint32_t id)
     struct error error;
     while (text_list_next(&list, word, sizeof word)) {
         uint64_t weight = 1;
-        uint32_t first = component_find(world, word), copy, at = 0;
+        uint32_t first = component_find(world, word), instance, at = 0;
         if (text_list_next(&weights, number, sizeof number))
             value_parse(number, UNIT_COUNT, NULL, &weight, &error);
-        while ((copy = fleet_next_listed(world, first, &at)) != 0) {
-            uint32_t place = copy_place(world, id, copy);
-            if (place == 0)
+        while ((instance = fleet_next_listed(world, first, &at)) != 0) {
+            uint32_t slot = find_or_add_instance_slot(world, id, instance);
+            if (slot == 0)
                 continue;
-            struct backend *backend = &b->backends[place - 1];
-            named[place - 1] = true;
+            struct backend *backend = &b->backends[slot - 1];
+            named[slot - 1] = true;
             backend->backup = list_has(parameter_text(world, id, BALANCER_BACKUP), word);
             if (backend->weight != weight) {
                 backend->weight = (uint32_t)weight;

@@ -4,9 +4,9 @@
 
 #include "sim/engine/world.h"
 
-bool copies_are_named(const struct world *world, const char *list);
-void copies_read(struct world *world, uint32_t id);
+bool backend_list_names_fleet(const struct world *world, const char *list);
+void backends_sync_instances(struct world *world, uint32_t id);
 
-void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t component);
+void backend_add(struct world *world, uint32_t id, uint32_t index, uint32_t component);
 
 #endif

@@ -8,13 +8,13 @@
  */
 #include "sim/balancer/balancer_state.h"
 
-#define PLACES_FIRST 16u
+#define LIMIT_KEY_SLOTS_MIN 16u
 
 struct limit_key {
     uint64_t name;    /* 0 marks a free slot. */
     uint64_t excess;  /* thousandths of a request */
     uint64_t last_ms; /* when the last request was admitted */
-    uint32_t under_way;
+    uint32_t in_progress;
     uint32_t seen; /* 1 once limit_req has admitted a request */
 };
 
@@ -33,14 +33,15 @@ static uint64_t excess_now(const struct world *world, const struct nginx *n,
 
 /* A key with no excess and no request in progress is equivalent to a new key, so it can be
  * dropped. */
-static bool key_matters(const struct world *world, const struct nginx *n,
-                        const struct limit_key *key)
+static bool limit_key_is_active(const struct world *world, const struct nginx *n,
+                                const struct limit_key *key)
 {
-    return key->under_way != 0 || excess_now(world, n, key) != 0;
+    return key->in_progress != 0 || excess_now(world, n, key) != 0;
 }
 
 /* Returns the key's slot, or the free slot where it would be inserted. */
-static struct limit_key *key_place(const struct world *world, const struct nginx *n, uint64_t name)
+static struct limit_key *limit_key_find_slot(const struct world *world, const struct nginx *n,
+                                             uint64_t name)
 {
     struct limit_key *keys = arena_at(&world->region, n->keys);
     uint32_t i = (uint32_t)(name * UINT64_C(0x9e3779b97f4a7c15) >> 32) & (n->key_places - 1);
@@ -49,33 +50,33 @@ static struct limit_key *key_place(const struct world *world, const struct nginx
     return &keys[i];
 }
 
-static void keys_give(struct world *world, ref keys, uint32_t places)
+static void limit_keys_free(struct world *world, ref keys, uint32_t slots)
 {
     if (keys != 0)
-        arena_give(&world->region, keys, (uint64_t)places * sizeof(struct limit_key));
+        arena_give(&world->region, keys, (uint64_t)slots * sizeof(struct limit_key));
 }
 
 /* Rebuilds the table with only the active keys, at a load factor of at most 25%. */
-static bool keys_renew(struct world *world, struct nginx *n)
+static bool limit_keys_rehash(struct world *world, struct nginx *n)
 {
     const ref old = n->keys;
-    const uint32_t old_places = n->key_places;
+    const uint32_t old_slots = n->key_places;
     const struct limit_key *keys = old != 0 ? arena_at(&world->region, old) : NULL;
-    uint32_t count = 0, places = PLACES_FIRST;
-    for (uint32_t i = 0; keys != NULL && i < old_places; i++)
-        count += key_matters(world, n, &keys[i]);
-    while (places < 4 * count)
-        places *= 2;
-    ref fresh = arena_take(&world->region, (uint64_t)places * sizeof *keys);
+    uint32_t count = 0, slots = LIMIT_KEY_SLOTS_MIN;
+    for (uint32_t i = 0; keys != NULL && i < old_slots; i++)
+        count += limit_key_is_active(world, n, &keys[i]);
+    while (slots < 4 * count)
+        slots *= 2;
+    ref fresh = arena_take(&world->region, (uint64_t)slots * sizeof *keys);
     if (fresh == 0)
         return false;
     n->keys = fresh;
-    n->key_places = places;
+    n->key_places = slots;
     n->key_count = count;
-    for (uint32_t i = 0; keys != NULL && i < old_places; i++)
-        if (key_matters(world, n, &keys[i]))
-            *key_place(world, n, keys[i].name) = keys[i];
-    keys_give(world, old, old_places);
+    for (uint32_t i = 0; keys != NULL && i < old_slots; i++)
+        if (limit_key_is_active(world, n, &keys[i]))
+            *limit_key_find_slot(world, n, keys[i].name) = keys[i];
+    limit_keys_free(world, old, old_slots);
     return true;
 }
 
@@ -85,20 +86,21 @@ static uint64_t key_name(const struct front *f)
 }
 
 /* Returns NULL if the region is full, in which case the simulation stops. */
-static struct limit_key *key_take(struct world *world, struct nginx *n, const struct front *f)
+static struct limit_key *limit_key_find_or_insert(struct world *world, struct nginx *n,
+                                                  const struct front *f)
 {
-    if (2 * n->key_count >= n->key_places && !keys_renew(world, n))
+    if (2 * n->key_count >= n->key_places && !limit_keys_rehash(world, n))
         return NULL;
-    struct limit_key *key = key_place(world, n, key_name(f));
+    struct limit_key *key = limit_key_find_slot(world, n, key_name(f));
     n->key_count += key->name == 0;
     key->name = key_name(f);
     return key;
 }
 
-void limits_forget(struct world *world, uint32_t id)
+void limits_reset(struct world *world, uint32_t id)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
-    keys_give(world, n->keys, n->key_places);
+    limit_keys_free(world, n->keys, n->key_places);
     *n = (struct nginx){
         .rate_limited = n->rate_limited, .delayed = n->delayed, .dropped = n->dropped};
 }
@@ -110,8 +112,8 @@ static void limit_log(struct world *world, uint32_t id, const struct front *f, c
                       uint64_t excess, const char *after)
 {
     const char *zone = balancer_of(world, id)->nginx.limit_req.zone;
-    char words[160];
-    struct text text = TEXT(words);
+    char message[160];
+    struct text text = TEXT(message);
     text_add(&text, what);
     if (after != NULL)
         text_printf(&text, ", excess: %" PRIu64 ".%03" PRIu64 "%s", excess / ONE_REQUEST,
@@ -119,14 +121,14 @@ static void limit_log(struct world *world, uint32_t id, const struct front *f, c
     text_printf(&text, " by zone \"%s\", client: ",
                 after != NULL && zone[0] != 0 ? zone : component_at(world, id)->name);
     text_add_ip(&text, (uint32_t)f->address);
-    component_log_often(world, id, words);
+    component_log_often(world, id, message);
 }
 
 static void limit_requests(struct world *world, uint32_t id, struct front *f)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
     const struct limit_req *limit = &n->limit_req;
-    struct limit_key *key = limit->rate != 0 ? key_take(world, n, f) : NULL;
+    struct limit_key *key = limit->rate != 0 ? limit_key_find_or_insert(world, n, f) : NULL;
     if (key == NULL)
         return;
     uint64_t excess = excess_now(world, n, key);
@@ -151,16 +153,16 @@ static void limit_requests(struct world *world, uint32_t id, struct front *f)
 static void limit_connections(struct world *world, uint32_t id, struct front *f)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
-    uint64_t most = parameter_get(world, id, BALANCER_LIMIT_CONN);
-    struct limit_key *key = most != 0 ? key_take(world, n, f) : NULL;
-    if (key != NULL && key->under_way >= most) {
+    uint64_t max_connections = parameter_get(world, id, BALANCER_LIMIT_CONN);
+    struct limit_key *key = max_connections != 0 ? limit_key_find_or_insert(world, n, f) : NULL;
+    if (key != NULL && key->in_progress >= max_connections) {
         n->rate_limited++;
         f->refusal = (uint32_t)parameter_get(world, id, BALANCER_LIMIT_CONN_STATUS);
         limit_log(world, id, f, "limiting connections", 0, NULL);
         return;
     }
     if (key != NULL) {
-        key->under_way++;
+        key->in_progress++;
         f->flags = (uint16_t)(f->flags | FRONT_COUNTED);
     }
     if (!workers_make_room(world, id)) {
@@ -207,7 +209,7 @@ void limits_leave(struct world *world, uint32_t id, uint32_t front)
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     if ((f->flags & FRONT_COUNTED) != 0)
-        key_place(world, &b->nginx, key_name(f))->under_way--;
+        limit_key_find_slot(world, &b->nginx, key_name(f))->in_progress--;
     b->nginx.upstreams -= (f->flags & FRONT_UPSTREAM) != 0;
     f->flags = (uint16_t)(f->flags & ~(FRONT_COUNTED | FRONT_UPSTREAM));
 }

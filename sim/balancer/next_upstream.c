@@ -19,25 +19,27 @@ uint32_t next_retries(const struct world *world, uint32_t id)
     return (uint32_t)(tries != 0 && tries - 1 < retries ? tries - 1 : retries);
 }
 
-static void failure_log(struct world *world, uint32_t id, const struct front *f, const char *what)
+static void log_upstream_failure(struct world *world, uint32_t id, const struct front *f,
+                                 const char *what)
 {
     uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
-    char words[200];
-    struct text text = TEXT(words);
+    char message[200];
+    struct text text = TEXT(message);
     text_add(&text, what);
     if (server != 0)
         text_printf(&text, ", upstream: \"%s\"", component_at(world, server)->name);
-    component_log_often(world, id, words);
+    component_log_often(world, id, message);
 }
 
-void next_nobody(struct world *world, uint32_t id, uint32_t front)
+void next_no_live_upstreams(struct world *world, uint32_t id, uint32_t front)
 {
     component_log_often(world, id, "no live upstreams while connecting to upstream");
     front_at(world, balancer_of(world, id), front)->server = 0;
     front_fail(world, id, front, 502);
 }
 
-static bool is_allowed(const struct balancer *b, const struct front *f, uint32_t why, bool sent)
+static bool upstream_retry_is_allowed(const struct balancer *b, const struct front *f, uint32_t why,
+                                      bool sent)
 {
     bool posts = f->request.type == HTTP_REQUEST &&
                  ((f->request.flags & HTTP_FLAG_POST) != 0 || f->request.payload != 0);
@@ -47,7 +49,7 @@ static bool is_allowed(const struct balancer *b, const struct front *f, uint32_t
 
 /* Marks the current server as tried. If a retry and an untried server remain, uses up the retry
  * and returns true. */
-static bool try_spend(const struct world *world, uint32_t id, struct front *f)
+static bool consume_upstream_try(const struct world *world, uint32_t id, struct front *f)
 {
     f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
     if (f->tries == 0 || !backends_untried(world, id, f))
@@ -56,14 +58,14 @@ static bool try_spend(const struct world *world, uint32_t id, struct front *f)
     return true;
 }
 
-static void go_on(struct world *world, uint32_t id, uint32_t front)
+static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     uint32_t server = backend_pick_untried(world, id, f);
     front_timer_stop(world, f);
     if (server == 0) {
-        next_nobody(world, id, front);
+        next_no_live_upstreams(world, id, front);
         return;
     }
     b->retries++;
@@ -89,23 +91,23 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
             "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    bool late = how == FAILURE_UNREACHED || how == FAILURE_SILENT;
+    bool timed_out = how == FAILURE_UNREACHED || how == FAILURE_SILENT;
     bool sent = how == FAILURE_SILENT || how == FAILURE_CLOSED;
-    bool allowed = is_allowed(b, f, late ? NEXT_TIMEOUT : NEXT_ERROR, sent);
+    bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
     /* A failure on a reused connection does not count against the server or use up a retry. */
     if (allowed && reused) {
-        go_on(world, id, front);
+        try_next_upstream(world, id, front);
         return;
     }
-    failure_log(world, id, f, lines[how]);
+    log_upstream_failure(world, id, f, lines[how]);
     backend_failed(world, id, f->server);
-    if (allowed && try_spend(world, id, f))
-        go_on(world, id, front);
+    if (allowed && consume_upstream_try(world, id, f))
+        try_next_upstream(world, id, front);
     else
-        front_fail(world, id, front, late ? 504 : 502);
+        front_fail(world, id, front, timed_out ? 504 : 502);
 }
 
-static uint32_t case_of(uint32_t status)
+static uint32_t next_case_for_status(uint32_t status)
 {
     static const uint16_t statuses[] = {500, 502, 503, 504, 403, 404, 429};
     for (unsigned i = 0; i < sizeof statuses / sizeof *statuses; i++)
@@ -118,13 +120,14 @@ bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_
 {
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    uint32_t why = case_of(status), back = f->back;
-    if (why == 0 || !is_allowed(b, f, why, true) || !try_spend(world, id, f))
+    uint32_t why = next_case_for_status(status), back = f->back;
+    if (why == 0 || !upstream_retry_is_allowed(b, f, why, true) ||
+        !consume_upstream_try(world, id, f))
         return false;
     if (status != 403 && status != 404)
         backend_failed(world, id, f->server);
     f->back = 0;
     back_drop(world, id, back, false);
-    go_on(world, id, front);
+    try_next_upstream(world, id, front);
     return true;
 }

@@ -19,7 +19,7 @@ struct limit_req {
 
 /* The arguments of proxy_next_upstream, as bit flags. */
 enum next_case {
-    NEXT_SAID = 1, /* The directive is set, even if only to `off`. */
+    NEXT_CONFIGURED = 1, /* The directive is set, even if only to `off`. */
     NEXT_ERROR = 2,
     NEXT_TIMEOUT = 4,
     NEXT_NON_IDEMPOTENT = 8,
@@ -61,7 +61,7 @@ struct nginx {
 bool limit_req_parse(const char *words, struct limit_req *limit);
 bool next_upstream_parse(const char *words, uint32_t *cases);
 bool nginx_check(const struct world *world, const uint64_t *values, struct error *error);
-void nginx_read(struct world *world, uint32_t id); /* Call at startup and after a `set`. */
+void nginx_load_settings(struct world *world, uint32_t id); /* Call at startup and after a `set`. */
 
 /* --- limits.c --------------------------------------------------------------------------------- */
 
@@ -72,7 +72,7 @@ void limits_arrive(struct world *world, uint32_t id, uint32_t front);
 bool limits_pass(struct world *world, uint32_t id, uint32_t front);
 /* Called when the request ends. */
 void limits_leave(struct world *world, uint32_t id, uint32_t front);
-void limits_forget(struct world *world, uint32_t id); /* Called when the process exits. */
+void limits_reset(struct world *world, uint32_t id); /* Called when the process exits. */
 
 /* --- workers.c -------------------------------------------------------------------------------- */
 
@@ -89,7 +89,8 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
                         bool reused);
 /* Returns true if the response is discarded and the request is retried on the next server. */
 bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_t status);
-void next_nobody(struct world *world, uint32_t id, uint32_t front); /* Responds with 502. */
+void next_no_live_upstreams(struct world *world, uint32_t id,
+                            uint32_t front); /* Responds with 502. */
 /* Returns the number of retries that a new request gets. */
 uint32_t next_retries(const struct world *world, uint32_t id);
 

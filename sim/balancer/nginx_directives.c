@@ -3,8 +3,8 @@
 
 #include "sim/balancer/balancer_state.h"
 
-#define COUNT_MOST 1000000u
-#define BETWEEN    " ,"
+#define LIMIT_REQ_COUNT_MAX  1000000u
+#define DIRECTIVE_SEPARATORS " ,"
 
 struct word {
     const char *at;
@@ -13,8 +13,8 @@ struct word {
 
 static bool word_next(const char **words, struct word *word)
 {
-    word->at = *words + strspn(*words, BETWEEN);
-    word->bytes = strcspn(word->at, BETWEEN);
+    word->at = *words + strspn(*words, DIRECTIVE_SEPARATORS);
+    word->bytes = strcspn(word->at, DIRECTIVE_SEPARATORS);
     *words = word->at + word->bytes;
     return word->bytes != 0;
 }
@@ -34,32 +34,34 @@ static bool word_skip(struct word *word, const char *head)
 }
 
 /* Consumes the leading digits as a number of requests. */
-static bool word_requests(struct word *word, uint64_t *thousandths)
+static bool parse_request_count(struct word *word, uint64_t *thousandths)
 {
     uint64_t count = 0;
     size_t i = 0;
-    for (; i < word->bytes && word->at[i] >= '0' && word->at[i] <= '9' && count <= COUNT_MOST; i++)
+    for (; i < word->bytes && word->at[i] >= '0' && word->at[i] <= '9' &&
+           count <= LIMIT_REQ_COUNT_MAX;
+         i++)
         count = count * 10 + (uint64_t)(word->at[i] - '0');
     *word = (struct word){word->at + i, word->bytes - i};
     *thousandths = count * ONE_REQUEST;
-    return i != 0 && count <= COUNT_MOST;
+    return i != 0 && count <= LIMIT_REQ_COUNT_MAX;
 }
 
-static bool limit_word(struct word word, struct limit_req *limit)
+static bool parse_limit_req_argument(struct word word, struct limit_req *limit)
 {
     if (word_is(word, "nodelay")) {
         limit->delay = UINT64_MAX;
         return true;
     }
     if (word_skip(&word, "burst="))
-        return word_requests(&word, &limit->burst) && word.bytes == 0;
+        return parse_request_count(&word, &limit->burst) && word.bytes == 0;
     if (word_skip(&word, "delay="))
-        return word_requests(&word, &limit->delay) && word.bytes == 0;
+        return parse_request_count(&word, &limit->delay) && word.bytes == 0;
     if (word_skip(&word, "zone=")) {
         text_add_bytes(&TEXT(limit->zone), word.at, word.bytes);
         return word.bytes != 0;
     }
-    if (!word_skip(&word, "rate=") || !word_requests(&word, &limit->rate))
+    if (!word_skip(&word, "rate=") || !parse_request_count(&word, &limit->rate))
         return false;
     if (word_is(word, "r/m"))
         limit->rate /= 60;
@@ -73,7 +75,7 @@ bool limit_req_parse(const char *words, struct limit_req *limit)
     if (words[0] == 0 || strcmp(words, "no") == 0 || strcmp(words, "off") == 0)
         return true;
     while (word_next(&words, &word))
-        if (!limit_word(word, limit))
+        if (!parse_limit_req_argument(word, limit))
             return false;
     return limit->rate != 0;
 }
@@ -106,7 +108,7 @@ bool next_upstream_parse(const char *words, uint32_t *cases)
         if (i == count)
             return false;
         off = off || word_is(word, "off");
-        *cases = NEXT_SAID | (off ? 0 : *cases | known[i].bit);
+        *cases = NEXT_CONFIGURED | (off ? 0 : *cases | known[i].bit);
     }
     return true;
 }
@@ -126,14 +128,16 @@ bool nginx_check(const struct world *world, const uint64_t *values, struct error
     return true;
 }
 
-void nginx_read(struct world *world, uint32_t id)
+void nginx_load_settings(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     struct nginx *n = &b->nginx;
-    uint64_t each = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), before = n->room;
+    uint64_t per_worker = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), before = n->room;
     limit_req_parse(parameter_text(world, id, BALANCER_LIMIT_REQ), &n->limit_req);
     next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
-    n->room = each == UINT64_MAX ? 0 : each * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    n->room = per_worker == UINT64_MAX
+                  ? 0
+                  : per_worker * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
     n->limits =
         n->limit_req.rate != 0 || n->room != 0 || parameter_get(world, id, BALANCER_LIMIT_CONN);
     for (uint32_t i = 1; before == 0 && n->room != 0 && i <= b->fronts.used; i++)

@@ -9,10 +9,11 @@
  */
 #include "sim/balancer/balancer_state.h"
 
-#define WORKERS_OWN  2u /* the listening socket and the channel to the master process */
-#define SCARCE_SHARE 16u
-#define CLOSED_SHARE 8u
-#define CLOSED_MOST  32u
+#define WORKER_RESERVED_CONNECTIONS                                                                \
+    2u /* the listening socket and the channel to the master process */
+#define SCARCE_DIVISOR  16u
+#define DRAIN_DIVISOR   8u
+#define DRAIN_COUNT_MAX 32u
 
 void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 {
@@ -35,27 +36,28 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint64_t own = WORKERS_OWN * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
+    uint64_t own =
+        WORKER_RESERVED_CONNECTIONS * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
     uint64_t used = own + b->connections + b->nginx.upstreams, room = b->nginx.room;
-    return (struct balancer_workers){used, room, used + room / SCARCE_SHARE >= room};
+    return (struct balancer_workers){used, room, used + room / SCARCE_DIVISOR >= room};
 }
 
-static void not_enough(struct world *world, uint32_t id, const char *more)
+static void report_connection_shortage(struct world *world, uint32_t id, const char *more)
 {
-    char words[96];
-    text_printf(&TEXT(words), "%" PRIu64 " worker_connections are not enough%s",
+    char message[96];
+    text_printf(&TEXT(message), "%" PRIu64 " worker_connections are not enough%s",
                 parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), more);
-    component_log_often(world, id, words);
+    component_log_often(world, id, message);
     balancer_of(world, id)->nginx.dropped++;
 }
 
-static void idle_close(struct world *world, uint32_t id)
+static void drain_idle_connections(struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint32_t count = b->nginx.idle_count / CLOSED_SHARE;
-    count = count == 0 ? 1 : count < CLOSED_MOST ? count : CLOSED_MOST;
+    uint32_t count = b->nginx.idle_count / DRAIN_DIVISOR;
+    count = count == 0 ? 1 : count < DRAIN_COUNT_MAX ? count : DRAIN_COUNT_MAX;
     for (; count > 0 && b->nginx.idle.first != 0; count--) {
-        not_enough(world, id, ", reusing connections");
+        report_connection_shortage(world, id, ", reusing connections");
         front_close(world, id, b->nginx.idle.first);
     }
 }
@@ -65,9 +67,9 @@ bool workers_make_room(struct world *world, uint32_t id)
     if (balancer_of(world, id)->nginx.room == 0)
         return true;
     if (balancer_workers_of(world, id).scarce)
-        idle_close(world, id);
+        drain_idle_connections(world, id);
     struct balancer_workers workers = balancer_workers_of(world, id);
     if (workers.used >= workers.limit)
-        not_enough(world, id, "");
+        report_connection_shortage(world, id, "");
     return workers.used < workers.limit;
 }

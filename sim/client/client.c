@@ -33,7 +33,7 @@ static bool client_wants_crowd(const struct world *world, uint32_t id)
 }
 
 /* Who speaks Redis's commands can ask where to; all others need `to`. */
-bool client_can_ask(uint64_t op)
+bool client_op_supports_via(uint64_t op)
 {
     return op != CLIENT_OP_HTTP && op != CLIENT_OP_PRODUCE && !is_crowd_op(op) && !publish_op(op) &&
            !query_op(op);
@@ -41,14 +41,14 @@ bool client_can_ask(uint64_t op)
 
 const char *client_via(const struct world *world, uint32_t id)
 {
-    return client_can_ask(parameter_get(world, id, CLIENT_OP))
+    return client_op_supports_via(parameter_get(world, id, CLIENT_OP))
                ? parameter_text(world, id, CLIENT_VIA)
                : "";
 }
 
 static bool client_wants_slots(const struct world *world, uint32_t id)
 {
-    return slots_are_asked(world, client_via(world, id));
+    return slots_via_is_cluster(world, client_via(world, id));
 }
 
 /* Number of connections when none was given: 50, in the closed loop and of who publishes 1, of a
@@ -88,7 +88,7 @@ static void client_begin(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     mitigations_start(world, id);
-    c->nowhere = client_has_nowhere(world, id);
+    c->nowhere = client_has_no_target(world, id);
     if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
         client_resolve_connections(world, id);
         c->asking.direct = 0;
@@ -104,8 +104,8 @@ static void client_begin(struct world *world, uint32_t id)
         produce_begin(world, id);
     c->queries = query_op(parameter_get(world, id, CLIENT_OP));
     client_resolve_connections(world, id);
-    query_aim(world, id);
-    asking_read(world, id);
+    query_configure(world, id);
+    client_cache_request_settings(world, id);
     c->state = CLIENT_RUNNING;
     if (c->is_crowd)
         crowd_begin(world, id);
@@ -124,13 +124,13 @@ static void client_gone(struct world *world, uint32_t id)
     request_end_all(world, id);
     mitigations_gone(world, id);
     pool_forget(world, id);
-    people_forget(world, id);
-    pools_gone(world, id);
+    people_reset(world, id);
+    pools_process_exited(world, id);
     client_of(world, id)->callers = 0;
     quic_process_ended(world, id);
     cpu_cancel_all(world, id);
     memory_give_all(world, id);
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
 }
 
 static void client_freeze(struct world *world, uint32_t id)
@@ -175,7 +175,7 @@ static void client_signal(struct world *world, uint32_t id, enum signal signal)
     if (signal == SIGNAL_CONT)
         client_of(world, id)->state = CLIENT_RUNNING;
     process_signal(world, id, signal, &process);
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
     client_settle(world, id);
 }
 
@@ -280,7 +280,7 @@ static void client_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct client *c = client_of(world, id);
     mitigations_changed(world, id, parameter);
-    asking_read(world, id);
+    client_cache_request_settings(world, id);
     if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
         ledger_left(world, id);
     if (c->state != CLIENT_DOWN && client_turns(world, id)) {
@@ -321,14 +321,14 @@ static void client_settled(struct world *world, uint32_t id)
 {
     if (!client_queries(world, id))
         return;
-    query_aim(world, id);
+    query_configure(world, id);
     pool_settle(world, id);
 }
 
 static uint32_t client_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {
     const char *via = client_via(world, id);
-    if (slots_are_asked(world, via))
+    if (slots_via_is_cluster(world, via))
         return slots_lead_to(world, &client_of(world, id)->slots, via, i);
     if (i != 0 && query_op(parameter_get(world, id, CLIENT_OP)))
         return pools_standby(world, id, i - 1);
@@ -343,12 +343,12 @@ static uint32_t client_leads_to(const struct world *world, uint32_t id, uint32_t
 static void client_depends(const struct world *world, uint32_t id, struct dependencies *on)
 {
     const char *to = parameter_text(world, id, CLIENT_TO), *via = client_via(world, id);
-    if (slots_are_asked(world, via)) {
+    if (slots_via_is_cluster(world, via)) {
         slots_depend(world, &client_of(world, id)->slots, via, false, on);
         return;
     }
     if (via[0] != 0) {
-        dependency_add_copies(world, on, (struct dependency){.part = sentinel_ask(world, via)});
+        dependency_add_replicas(world, on, (struct dependency){.part = sentinel_ask(world, via)});
         return;
     }
     if (parameter_get(world, id, CLIENT_OP) == CLIENT_OP_SELECT &&

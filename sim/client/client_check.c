@@ -29,7 +29,8 @@ static bool http_check(const uint64_t *values, struct error *error)
 
 /* Long-lived connections can be retried, but they are not individual calls, so the per-call
  * resilience policies are rejected. */
-static bool cure_check(const struct world *world, const uint64_t *values, struct error *error)
+static bool check_client_resilience(const struct world *world, const uint64_t *values,
+                                    struct error *error)
 {
     static const struct {
         enum mitigation_parameter parameter;
@@ -38,8 +39,8 @@ static bool cure_check(const struct world *world, const uint64_t *values, struct
                 {MITIGATION_RATE_LIMIT, 0},
                 {MITIGATION_BULKHEAD, 0},
                 {MITIGATION_BUDGET, UINT64_MAX}};
-    bool stays = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
-    for (unsigned i = 0; stays && i < sizeof rows / sizeof rows[0]; i++) {
+    bool long_lived = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
+    for (unsigned i = 0; long_lived && i < sizeof rows / sizeof rows[0]; i++) {
         unsigned row = CLIENT_CURE + (unsigned)rows[i].parameter;
         if (values[row] != rows[i].off)
             return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)row,
@@ -65,8 +66,8 @@ static bool mix_check(const struct world *world, const uint64_t *values, struct 
 static bool via_check(struct world *world, uint32_t id, const char *via, struct error *error)
 {
     return strcmp(via, parameter_text(world, id, CLIENT_VIA)) == 0 ||
-           (slots_are_asked(world, via) ? slots_check_names(world, via, CLIENT_VIA, error)
-                                        : sentinel_check_names(world, via, CLIENT_VIA, error));
+           (slots_via_is_cluster(world, via) ? slots_check_names(world, via, CLIENT_VIA, error)
+                                             : sentinel_check_names(world, via, CLIENT_VIA, error));
 }
 
 const struct operation *client_operation(uint64_t op)
@@ -84,7 +85,7 @@ const struct operation *client_operation(uint64_t op)
 }
 
 /* Returns whether this kind of component accepts the operation. */
-static bool takes(unsigned kind, const char *op)
+static bool kind_accepts_operation(unsigned kind, const char *op)
 {
     const char *list = kind_operations[sql_is_spoken(kind) ? KIND_POSTGRES : kind];
     size_t bytes = strlen(op);
@@ -94,22 +95,22 @@ static bool takes(unsigned kind, const char *op)
     return false;
 }
 
-static const char *taker_of(const char *op)
+static const char *kind_name_for_operation(const char *op)
 {
     unsigned kind = KIND_NONE + 1;
-    while (kind + 1 < KIND_COUNT && !takes(kind, op))
+    while (kind + 1 < KIND_COUNT && !kind_accepts_operation(kind, op))
         kind++;
     return catalog[kind]->name;
 }
 
-bool client_has_nowhere(const struct world *world, uint32_t id)
+bool client_has_no_target(const struct world *world, uint32_t id)
 {
     return parameter_text(world, id, CLIENT_TO)[0] == 0 && client_via(world, id)[0] == 0;
 }
 
 bool client_is_undecided(const struct world *world, uint32_t id)
 {
-    return component_at(world, id)->kind == KIND_CLIENT && client_has_nowhere(world, id) &&
+    return component_at(world, id)->kind == KIND_CLIENT && client_has_no_target(world, id) &&
            parameter_get(world, id, CLIENT_OP) == CLIENT_SET;
 }
 
@@ -119,16 +120,16 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
 {
     const char *name = string_at(world, (ref)values[CLIENT_TO]);
     const char *via = string_at(world, (ref)values[CLIENT_VIA]);
-    bool asks = via[0] != 0 && client_can_ask(values[CLIENT_OP]);
+    bool uses_via = via[0] != 0 && client_op_supports_via(values[CLIENT_OP]);
     if (values[CLIENT_KEYS] == CLIENT_KEYS_OLDEST && values[CLIENT_OP] != CLIENT_DEL)
         return error_set(error, ERROR_NOT_A_CHOICE, CLIENT_KEYS, "oldest", "N, unique");
-    if (!mix_check(world, values, error) || !cure_check(world, values, error) ||
+    if (!mix_check(world, values, error) || !check_client_resilience(world, values, error) ||
         !query_check(world, id, values, error) || !seat_check(world, id, values, error) ||
-        (asks && !via_check(world, id, via, error)))
+        (uses_via && !via_check(world, id, via, error)))
         return false;
-    if (name[0] == 0 && asks)
+    if (name[0] == 0 && uses_via)
         return true;
-    if (name[0] == 0 && client_has_nowhere(world, id) && via[0] == 0)
+    if (name[0] == 0 && client_has_no_target(world, id) && via[0] == 0)
         return true; /* The client waits until it has a target. */
     if (name[0] == 0)
         return error_set(error, ERROR_CLIENT_NOWHERE, CLIENT_TO, NULL);
@@ -147,8 +148,8 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     uint16_t kind = to != 0 ? component_at(world, to)->kind : KIND_NONE;
     /* Balancers do not forward SQL. */
     bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind);
-    if (to != 0 && !takes(kind, op.at) && (sql || !catalog[kind]->passes_on))
+    if (to != 0 && !kind_accepts_operation(kind, op.at) && (sql || !catalog[kind]->passes_on))
         return error_set(error, ERROR_CLIENT_NO_STORE, same ? CLIENT_OP : CLIENT_TO, name,
-                         catalog[kind]->name, op.at, taker_of(op.at));
+                         catalog[kind]->name, op.at, kind_name_for_operation(op.at));
     return http_check(values, error);
 }

@@ -142,7 +142,7 @@ void member_close(struct world *world, uint32_t id, uint32_t number)
         tcp_close(world, m->socket, id);
     m->socket = 0;
     member_cancel(world, id, number);
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
 }
 
 static void member_retry(struct world *world, uint32_t id, uint32_t number)
@@ -211,7 +211,7 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     if (c->connected > c->crowd.connected_max)
         c->crowd.connected_max = c->connected;
     rate_window_add(&c->crowd.opened, world->now_ns, 1);
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
     histogram_record(&world->region, &c->crowd.connect_times, world->now_ns - m->since_ns);
     trace(world, id, TRACE_WS_CONNECTED, m->to, number);
     if (c->crowd.is_location)
@@ -233,7 +233,7 @@ static void crowd_open_next(struct world *world, uint32_t id)
     if (!members_reach(world, id, crowd->begun + 1))
         return;
     crowd->begun++;
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
     if (member_at(world, client_of(world, id), crowd->begun)->state == MEMBER_NEW)
         member_connect(world, id, crowd->begun);
 }
@@ -347,7 +347,7 @@ static void crowd_count_changed(struct world *world, uint32_t id)
             m->tries = 0;
         }
     }
-    outage_seconds_follow(world, id);
+    outage_seconds_sync_client(world, id);
 }
 
 /* There may be retries for those that had none left. */

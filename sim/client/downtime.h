@@ -32,7 +32,7 @@ struct connection_gaps {
 
 /* The state of the component world->self. */
 struct world_outages {
-    struct outage_seconds dark; /* It comes first, for outage_seconds_of_all. */
+    struct outage_seconds dark; /* It comes first, for outage_seconds_total. */
     struct request_gaps requests;
     struct connection_gaps connections;
 };

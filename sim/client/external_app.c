@@ -19,8 +19,8 @@ static void output(struct world *world, const struct external_app_output *output
 }
 
 /* Records the writes that a reply acknowledges. From now on, losing them counts as data loss. */
-static void writes_acked(struct world *world, uint32_t id, uint32_t to,
-                         const struct message *answer)
+static void record_acknowledged_writes(struct world *world, uint32_t id, uint32_t to,
+                                       const struct message *answer)
 {
     for (uint64_t i = 0; i < answer->reply.position; i++) {
         uint64_t write = answer->reply.write + i;
@@ -30,19 +30,19 @@ static void writes_acked(struct world *world, uint32_t id, uint32_t to,
     }
 }
 
-static void answer_heard(struct world *world, uint32_t id, uint32_t number,
-                         const struct message *answer)
+static void handle_app_reply(struct world *world, uint32_t id, uint32_t number,
+                             const struct message *answer)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_line *line = external_app_line(world, id, number);
+    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
     const char *bytes = resp_answer_of(world, answer);
-    const struct string said = {bytes,
-                                answer->payload != 0 ? answer->payload_bytes : answer->bytes};
+    const struct string payload_text = {bytes, answer->payload != 0 ? answer->payload_bytes
+                                                                    : answer->bytes};
     bool asked = answer->flags == 0 && line->answered < line->asked;
-    bool usual = bytes != NULL && external_app_line_hears(guest, line, said);
-    writes_acked(world, id, line->to, answer);
+    bool expected_error = bytes != NULL && external_app_track_reply(guest, line, payload_text);
+    record_acknowledged_writes(world, id, line->to, answer);
     if (asked) { /* Otherwise it is a pub/sub message. */
-        external_app_note_answer(world, id, number, said);
+        external_app_log_reply(world, id, number, payload_text);
         line->answered++;
         guest->in_flight--;
         if (line->patient > line->asked - line->answered) {
@@ -50,21 +50,23 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
             guest->patient--;
         }
         guest->acked += bytes != NULL && bytes[0] != '-';
-        guest->refused += bytes == NULL || (bytes[0] == '-' && !usual);
+        guest->refused += bytes == NULL || (bytes[0] == '-' && !expected_error);
     }
     guest->waits_ns = guest->in_flight == guest->patient ? 0 : world->now_ns;
     if (bytes != NULL)
-        output(world, &(struct external_app_output){EXTERNAL_APP_HEARS, number, said.bytes, bytes});
+        output(world, &(struct external_app_output){EXTERNAL_APP_RECEIVES, number,
+                                                    payload_text.bytes, bytes});
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static void line_end(struct world *world, uint32_t id, uint32_t number, const char *words)
+static void release_app_connection(struct world *world, uint32_t id, uint32_t number,
+                                   const char *words)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_line *line = external_app_line(world, id, number);
+    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
     uint64_t open = line->asked - line->answered;
-    external_app_note_end(world, id, number, words);
+    external_app_log_connection_end(world, id, number, words);
     for (uint32_t i = 0; i < line->unsent.count; i++)
         payload_drop(world, vector_at(&world->region, &line->unsent, i));
     if (line->unsent.at != 0)
@@ -74,11 +76,12 @@ static void line_end(struct world *world, uint32_t id, uint32_t number, const ch
     guest->patient -= line->patient;
     guest->connections--;
     guest->waits_ns = guest->in_flight == guest->patient ? 0 : guest->waits_ns;
-    *line = (struct external_app_line){0};
+    *line = (struct external_app_connection_state){0};
 }
 
 /* Sends the buffered requests in one write(), like a pipelining client. */
-static void unsent_send(struct world *world, uint32_t id, struct external_app_line *line)
+static void flush_app_requests(struct world *world, uint32_t id,
+                               struct external_app_connection_state *line)
 {
     if (line->unsent.count == 0)
         return;
@@ -89,56 +92,57 @@ static void unsent_send(struct world *world, uint32_t id, struct external_app_li
     line->unsent.count -= sent;
 }
 
-static void line_close(struct world *world, uint32_t id, uint32_t number)
+static void close_app_connection(struct world *world, uint32_t id, uint32_t number)
 {
-    tcp_close(world, external_app_line(world, id, number)->connection, id);
-    line_end(world, id, number, "closed by the app");
+    tcp_close(world, external_app_connection_state(world, id, number)->connection, id);
+    release_app_connection(world, id, number, "closed by the app");
 }
 
-static void answers_read(struct world *world, uint32_t id, uint32_t number, uint32_t connection)
+static void read_app_replies(struct world *world, uint32_t id, uint32_t number, uint32_t connection)
 {
     struct message answer;
-    while (external_app_line(world, id, number)->connection == connection &&
+    while (external_app_connection_state(world, id, number)->connection == connection &&
            tcp_receive(world, connection, id, &answer))
-        answer_heard(world, id, number, &answer);
+        handle_app_reply(world, id, number, &answer);
 }
 
 /* Completes a close that the app requested, once all requests have been sent and answered. */
-static void line_settle(struct world *world, uint32_t id, uint32_t number)
+static void finish_deferred_close(struct world *world, uint32_t id, uint32_t number)
 {
-    const struct external_app_line *line = external_app_line(world, id, number);
+    const struct external_app_connection_state *line =
+        external_app_connection_state(world, id, number);
     if (line->closes && line->unsent.count == 0 && line->answered == line->asked)
-        line_close(world, id, number);
+        close_app_connection(world, id, number);
 }
 
 static void external_app_socket(struct world *world, uint32_t id, uint32_t connection,
                                 enum socket_event what)
 {
     uint32_t number = (uint32_t)tcp_cookie(world, connection, id);
-    struct external_app_line *line = external_app_line(world, id, number);
+    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
     if (line == NULL || line->connection != connection)
         return;
     switch (what) {
     case SOCKET_READABLE:
-        answers_read(world, id, number, connection);
-        line_settle(world, id, number);
+        read_app_replies(world, id, number, connection);
+        finish_deferred_close(world, id, number);
         break;
     case SOCKET_CONNECTED:
     case SOCKET_WRITABLE:
         if (!line->writes)
-            unsent_send(world, id, line);
-        line_settle(world, id, number);
+            flush_app_requests(world, id, line);
+        finish_deferred_close(world, id, number);
         break;
     case SOCKET_CLOSED:
         tcp_close(world, connection, id);
-        line_end(world, id, number, "connection closed");
+        release_app_connection(world, id, number, "connection closed");
         output(world, &(struct external_app_output){.kind = EXTERNAL_APP_CLOSED, .number = number});
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
         external_app_of(world, id)->broken++;
-        line_end(world, id, number,
-                 what == SOCKET_FAILED ? "connection refused" : "connection reset");
+        release_app_connection(world, id, number,
+                               what == SOCKET_FAILED ? "connection refused" : "connection reset");
         output(world, &(struct external_app_output){.kind = EXTERNAL_APP_BROKEN, .number = number});
         break;
     case SOCKET_ACCEPTABLE:
@@ -148,48 +152,52 @@ static void external_app_socket(struct world *world, uint32_t id, uint32_t conne
 
 /* --- Sending requests ------------------------------------------------------------------------- */
 
-static bool lines_reach(struct world *world, struct external_app *guest, uint32_t number)
+static bool grow_app_connections(struct world *world, struct external_app *guest, uint32_t number)
 {
     while (guest->lines.count < number)
-        if (vector_push(&world->region, &guest->lines, sizeof(struct external_app_line)) == NULL)
+        if (vector_push(&world->region, &guest->lines,
+                        sizeof(struct external_app_connection_state)) == NULL)
             return false;
     return true;
 }
 
 /* Moves a connection to a free number. The app has reused the old number, but the last reply is
  * still pending in this simulation. */
-static bool line_move(struct world *world, uint32_t id, uint32_t number)
+static bool renumber_app_connection(struct world *world, uint32_t id, uint32_t number)
 {
     uint32_t to = 1;
-    while (external_app_line(world, id, to) != NULL &&
-           external_app_line(world, id, to)->connection != 0)
+    while (external_app_connection_state(world, id, to) != NULL &&
+           external_app_connection_state(world, id, to)->connection != 0)
         to++;
-    if (!lines_reach(world, external_app_of(world, id), to))
+    if (!grow_app_connections(world, external_app_of(world, id), to))
         return false;
-    struct external_app_line *from = external_app_line(world, id, number);
-    *external_app_line(world, id, to) = *from;
+    struct external_app_connection_state *from = external_app_connection_state(world, id, number);
+    *external_app_connection_state(world, id, to) = *from;
     tcp_set_cookie(world, from->connection, id, to);
-    external_app_note_number(world, id, number, to);
-    *from = (struct external_app_line){0};
+    external_app_log_renumber(world, id, number, to);
+    *from = (struct external_app_connection_state){0};
     return true;
 }
 
-static bool line_open(struct world *world, uint32_t id, const struct external_app_input *input)
+static bool open_app_connection(struct world *world, uint32_t id,
+                                const struct external_app_input *input)
 {
     static const struct tcp_options options = {.nodelay = true};
     struct external_app *guest = external_app_of(world, id);
-    if (!component_is_process(world, input->to) || !lines_reach(world, guest, input->number))
+    if (!component_is_process(world, input->to) ||
+        !grow_app_connections(world, guest, input->number))
         return false;
-    struct external_app_line *line = external_app_line(world, id, input->number);
-    if (line->closes && !line_move(world, id, input->number))
+    struct external_app_connection_state *line =
+        external_app_connection_state(world, id, input->number);
+    if (line->closes && !renumber_app_connection(world, id, input->number))
         return false;
-    line = external_app_line(world, id, input->number);
+    line = external_app_connection_state(world, id, input->number);
     if (line->connection != 0) /* It broke in the original run, but not in this one. */
-        line_close(world, id, input->number);
+        close_app_connection(world, id, input->number);
     uint32_t connection = tcp_connect(world, id, input->to, &options);
     if (connection == 0)
         return false;
-    *line = (struct external_app_line){.connection = connection, .to = input->to};
+    *line = (struct external_app_connection_state){.connection = connection, .to = input->to};
     tcp_set_cookie(world, connection, id, input->number);
     guest->connections++;
     guest->last_to = input->to;
@@ -197,29 +205,31 @@ static bool line_open(struct world *world, uint32_t id, const struct external_ap
 }
 
 /* Returns whether this request will get a reply, and tracks CLIENT REPLY ON, OFF and SKIP. */
-static bool is_answered(struct external_app_line *line, const struct external_app_request *request)
+static bool request_expects_reply(struct external_app_connection_state *line,
+                                  const struct external_app_request *request)
 {
-    bool hears = line->mute == EXTERNAL_APP_HEARS_ALL;
-    line->mute = line->mute == EXTERNAL_APP_SKIPS_NEXT ? EXTERNAL_APP_HEARS_ALL : line->mute;
+    bool replies_enabled = line->mute == EXTERNAL_APP_REPLIES_ON;
+    line->mute = line->mute == EXTERNAL_APP_SKIPS_NEXT ? EXTERNAL_APP_REPLIES_ON : line->mute;
     if (request->verb != VERB_CLIENT || request->count < 3 ||
         !string_is(request->words[1], "REPLY"))
-        return hears;
+        return replies_enabled;
     const struct string how = request->words[2];
     if (string_is(how, "ON")) {
-        line->mute = EXTERNAL_APP_HEARS_ALL;
+        line->mute = EXTERNAL_APP_REPLIES_ON;
         return true;
     }
     if (string_is(how, "OFF"))
-        line->mute = EXTERNAL_APP_HEARS_NOTHING;
-    else if (string_is(how, "SKIP") && line->mute == EXTERNAL_APP_HEARS_ALL)
+        line->mute = EXTERNAL_APP_REPLIES_OFF;
+    else if (string_is(how, "SKIP") && line->mute == EXTERNAL_APP_REPLIES_ON)
         line->mute = EXTERNAL_APP_SKIPS_NEXT;
     else
-        return hears;
+        return replies_enabled;
     return false;
 }
 
-static bool line_say(struct world *world, uint32_t id, struct external_app_line *line,
-                     const struct external_app_input *input)
+static bool send_app_request(struct world *world, uint32_t id,
+                             struct external_app_connection_state *line,
+                             const struct external_app_input *input)
 {
     struct external_app *guest = external_app_of(world, id);
     struct message *message = vector_push(&world->region, &line->unsent, sizeof *message);
@@ -236,10 +246,10 @@ static bool line_say(struct world *world, uint32_t id, struct external_app_line 
     memcpy(to, input->words, input->bytes);
     struct external_app_request request;
     external_app_request_read(&request, input);
-    external_app_note_said(world, id, input->number, &request);
-    external_app_line_asks(line, &request);
+    external_app_log_request(world, id, input->number, &request);
+    external_app_track_request(line, &request);
     guest->commands++;
-    if (is_answered(line, &request)) {
+    if (request_expects_reply(line, &request)) {
         line->asked++;
         guest->in_flight++;
         if (line->patient > 0 || request.verb == VERB_BLOCKS) {
@@ -249,17 +259,18 @@ static bool line_say(struct world *world, uint32_t id, struct external_app_line 
             guest->waits_ns = world->now_ns;
         }
     } else {
-        external_app_note_silent(world, id);
+        external_app_log_no_reply(world, id);
     }
     if (line->unsent.count == 1 && !line->writes)
-        unsent_send(world, id, line);
+        flush_app_requests(world, id, line);
     return true;
 }
 
 bool external_app_input(struct world *world, const struct external_app_input *input)
 {
     uint32_t id = external_app_find(world);
-    struct external_app_line *line = id == 0 ? NULL : external_app_line(world, id, input->number);
+    struct external_app_connection_state *line =
+        id == 0 ? NULL : external_app_connection_state(world, id, input->number);
     if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE) {
         if (input->kind == EXTERNAL_APP_SERVES)
             external_ports_put(world, input->to, (uint16_t)input->port);
@@ -270,31 +281,31 @@ bool external_app_input(struct world *world, const struct external_app_input *in
     if (id == 0 || !component_at(world, id)->up)
         return false;
     if (input->kind == EXTERNAL_APP_OPENS)
-        return line_open(world, id, input);
+        return open_app_connection(world, id, input);
     if (line == NULL || line->connection == 0 || line->closes)
         return false;
     switch (input->kind) {
-    case EXTERNAL_APP_SAYS:
-        return line_say(world, id, line, input);
+    case EXTERNAL_APP_SENDS:
+        return send_app_request(world, id, line, input);
     case EXTERNAL_APP_WRITES:
     case EXTERNAL_APP_PIPES:
         line->writes = line->writes != 0 ? 0 : input->kind;
         if (!line->writes)
-            unsent_send(world, id, line);
+            flush_app_requests(world, id, line);
         return true;
     case EXTERNAL_APP_READS:
-    case EXTERNAL_APP_RESTS:
+    case EXTERNAL_APP_STOPS_READING:
         tcp_set_reading(world, line->connection, id, input->kind == EXTERNAL_APP_READS);
         return true;
     case EXTERNAL_APP_PROBES:
-        external_app_line_probe(world, id, line);
+        external_app_send_keepalive(world, id, line);
         return true;
     case EXTERNAL_APP_CLOSES:
         line->closes = 1;
-        line_settle(world, id, input->number);
+        finish_deferred_close(world, id, input->number);
         return true;
     default:
-        line_close(world, id, input->number);
+        close_app_connection(world, id, input->number);
         return true;
     }
 }
@@ -302,28 +313,30 @@ bool external_app_input(struct world *world, const struct external_app_input *in
 uint32_t external_app_connection(const struct world *world, uint32_t after)
 {
     uint32_t id = external_app_find(world);
-    for (uint32_t number = after + 1; id != 0 && external_app_line(world, id, number) != NULL;
-         number++)
-        if (external_app_line(world, id, number)->connection != 0)
+    for (uint32_t number = after + 1;
+         id != 0 && external_app_connection_state(world, id, number) != NULL; number++)
+        if (external_app_connection_state(world, id, number)->connection != 0)
             return number;
     return 0;
 }
 
 uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint32_t number)
 {
-    const struct external_app_line *line = external_app_line(world, guest, number);
+    const struct external_app_connection_state *line =
+        external_app_connection_state(world, guest, number);
     return line == NULL ? 0 : line->asked - line->answered;
 }
 
-enum external_app_door external_app_door(const struct world *world, uint32_t guest, uint32_t to)
+enum external_app_connect_result external_app_connect_result(const struct world *world,
+                                                             uint32_t guest, uint32_t to)
 {
     uint32_t from = component_at(world, guest)->machine, machine = component_at(world, to)->machine;
     uint32_t there = way_find(world, from, machine), back = way_find(world, machine, from);
     bool cut = (there != 0 && way_at(world, there)->cut != 0) ||
                (back != 0 && way_at(world, back)->cut != 0);
     if (cut || !component_at(world, machine)->up || !component_at(world, from)->up)
-        return DOOR_SILENT;
-    return component_at(world, to)->up ? DOOR_OPEN : DOOR_REFUSES;
+        return APP_CONNECT_NO_RESPONSE;
+    return component_at(world, to)->up ? APP_CONNECT_ACCEPTED : APP_CONNECT_REFUSED;
 }
 
 uint32_t external_app_find(const struct world *world)
@@ -333,12 +346,12 @@ uint32_t external_app_find(const struct world *world)
 
 /* --- The component kind ----------------------------------------------------------------------- */
 
-static void external_app_gone(struct world *world, uint32_t id)
+static void external_app_on_exit(struct world *world, uint32_t id)
 {
     for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++) {
-        if (external_app_line(world, id, number)->connection == 0)
+        if (external_app_connection_state(world, id, number)->connection == 0)
             continue;
-        line_end(world, id, number, "the app's machine is gone");
+        release_app_connection(world, id, number, "the app's machine is gone");
         output(world, &(struct external_app_output){.kind = EXTERNAL_APP_BROKEN, .number = number});
     }
 }
@@ -357,14 +370,15 @@ static void external_app_start(struct world *world, uint32_t id)
 
 static void external_app_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = external_app_start, .gone = external_app_gone};
+    static const struct process process = {.start = external_app_start,
+                                           .gone = external_app_on_exit};
     process_signal(world, id, signal, &process);
 }
 
 static void external_app_removed(struct world *world, uint32_t id)
 {
     struct external_app *guest = external_app_of(world, id);
-    external_app_gone(world, id);
+    external_app_on_exit(world, id);
     vector_clear(&world->region, &guest->lines);
     vector_clear(&world->region, &guest->writes);
     if (world->guest == id)
@@ -388,7 +402,7 @@ static uint64_t external_app_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
     for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++)
-        count += external_app_line(world, id, number)->unsent.count;
+        count += external_app_connection_state(world, id, number)->unsent.count;
     return count;
 }
 
@@ -402,7 +416,7 @@ static bool read_lost(struct world *world, uint32_t id, struct value *value)
     return metric_result(value, ledger_compute_client_loss(world, id).lost);
 }
 
-static bool read_waits(struct world *world, uint32_t id, struct value *value)
+static bool read_reply_wait_time(struct world *world, uint32_t id, struct value *value)
 {
     uint64_t since_ns = external_app_of(world, id)->waits_ns;
     value->number = since_ns == 0 ? 0 : (int64_t)(world->now_ns - since_ns);
@@ -443,7 +457,7 @@ static const struct metric external_app_metrics[] = {
     {"lost", UNIT_COUNT, METRIC_GAUGE, 0, read_lost,
      "Acknowledged writes that are lost as of now, even if the store is still down",
      "현재까지 성공 응답 후 유실된 쓰기 수(스토어가 다운된 동안에도 집계)", .sense = SENSE_HARM},
-    {"no_answer", UNIT_DURATION, METRIC_GAUGE, 0, read_waits,
+    {"no_answer", UNIT_DURATION, METRIC_GAUGE, 0, read_reply_wait_time,
      "How long the app has been waiting for a reply", "앱이 응답을 기다린 시간",
      .sense = SENSE_BACKLOG},
     {"program", UNIT_TEXT, METRIC_GAUGE, 0, read_program, "Name reported by the app",

@@ -18,9 +18,9 @@ enum external_app_input_kind {
     EXTERNAL_APP_DATE,   /* date_ms is the date at which the run began, in ms since 1970. */
     EXTERNAL_APP_OPENS,  /* Opens a connection to `to`. */
     /* Sends the command packed in `words` (sim/net/redis_string.h), of size wire_bytes. */
-    EXTERNAL_APP_SAYS,
-    EXTERNAL_APP_READS, /* The app resumes reading replies. */
-    EXTERNAL_APP_RESTS, /* The app stops reading because its buffers are full. */
+    EXTERNAL_APP_SENDS,
+    EXTERNAL_APP_READS,         /* The app resumes reading replies. */
+    EXTERNAL_APP_STOPS_READING, /* The app stops reading because its buffers are full. */
     /* The app closed after its last reply. In a replay with later replies, the close waits for
      * them. */
     EXTERNAL_APP_CLOSES,
@@ -50,9 +50,9 @@ struct external_app_input {
 bool external_app_input(struct world *world, const struct external_app_input *input);
 
 enum external_app_output_kind {
-    EXTERNAL_APP_HEARS,  /* RESP bytes for the app */
-    EXTERNAL_APP_CLOSED, /* The peer closed the connection cleanly. */
-    EXTERNAL_APP_BROKEN  /* The connection was reset, refused or abandoned. */
+    EXTERNAL_APP_RECEIVES, /* RESP bytes for the app */
+    EXTERNAL_APP_CLOSED,   /* The peer closed the connection cleanly. */
+    EXTERNAL_APP_BROKEN    /* The connection was reset, refused or abandoned. */
 };
 
 struct external_app_output {
@@ -70,37 +70,42 @@ uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint
 
 /* The state of a half-open connection, whose peer lost power. While the app sends nothing, it
  * cannot notice. Only a keepalive probe or the next request reveals the failure. */
-enum external_app_deaf {
-    DEAF_NOT,
-    DEAF_IDLE,    /* The next request will get a reset. */
-    DEAF_LISTENS, /* waiting for pub/sub messages */
-    DEAF_WAITS    /* waiting for the reply to a delivered request, such as BLPOP */
+enum external_app_half_open {
+    HALF_OPEN_NO,
+    HALF_OPEN_IDLE,       /* The next request will get a reset. */
+    HALF_OPEN_SUBSCRIBED, /* waiting for pub/sub messages */
+    HALF_OPEN_WAITING     /* waiting for the reply to a delivered request, such as BLPOP */
 };
 /* Sets *to to the component that a half-open connection was connected to. */
-enum external_app_deaf external_app_deaf(const struct world *world, uint32_t guest, uint32_t number,
-                                         uint32_t *to);
+enum external_app_half_open external_app_half_open(const struct world *world, uint32_t guest,
+                                                   uint32_t number, uint32_t *to);
 
 /* The result that a connection attempt from the app's machine would have now. */
-enum external_app_door { DOOR_OPEN, DOOR_REFUSES, DOOR_SILENT };
-enum external_app_door external_app_door(const struct world *world, uint32_t guest, uint32_t to);
+enum external_app_connect_result {
+    APP_CONNECT_ACCEPTED,
+    APP_CONNECT_REFUSED,
+    APP_CONNECT_NO_RESPONSE
+};
+enum external_app_connect_result external_app_connect_result(const struct world *world,
+                                                             uint32_t guest, uint32_t to);
 
 /* Returns the first guest component, or 0 if there is none. */
 uint32_t external_app_find(const struct world *world);
 
 /* --- Recent commands and replies, for display ------------------------------------------------- */
 
-#define EXTERNAL_APP_SAID_BYTES   48u
-#define EXTERNAL_APP_ANSWER_BYTES 24u
-struct external_app_said {
+#define EXTERNAL_APP_COMMAND_BYTES 48u
+#define EXTERNAL_APP_ANSWER_BYTES  24u
+struct external_app_logged_command {
     uint64_t asked_ns, answered_ns;         /* answered_ns is 0 until the reply arrives. */
     uint32_t blocks;                        /* 1 if the command may block, like BLPOP */
-    char words[EXTERNAL_APP_SAID_BYTES];    /* the command, truncated and without passwords */
+    char words[EXTERNAL_APP_COMMAND_BYTES]; /* the command, truncated and without passwords */
     char answer[EXTERNAL_APP_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */
 };
 /* Reads the i-th most recent command, counting from 0. Returns false if there is none or it has
  * been discarded. */
-bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
-                       struct external_app_said *said);
+bool external_app_logged_command(const struct world *world, uint32_t guest, uint32_t i,
+                                 struct external_app_logged_command *said);
 /* Returns the client library's self-reported name, such as "ioredis 5.6.1", or "" if it sent
  * none. */
 const char *external_app_program(const struct world *world, uint32_t guest);
@@ -111,12 +116,12 @@ bool external_app_sent_password(const struct world *world, uint32_t guest);
 
 /* The state of a key whose last write or deletion was acknowledged to the app. */
 enum external_app_key_state {
-    EXTERNAL_APP_KEY_SAFE,    /* It would survive a power cut. */
-    EXTERNAL_APP_KEY_AT_RISK, /* It is not on disk yet, so a power cut would lose it. */
-    EXTERNAL_APP_KEY_OLD,     /* A power cut would revert it to an older value. */
-    EXTERNAL_APP_KEY_GONE,    /* It was lost. */
-    EXTERNAL_APP_KEY_WAS,     /* The write was lost, and the key has an older value. */
-    EXTERNAL_APP_KEY_BACK,    /* It was deleted but has reappeared. */
+    EXTERNAL_APP_KEY_SAFE,        /* It would survive a power cut. */
+    EXTERNAL_APP_KEY_AT_RISK,     /* It is not on disk yet, so a power cut would lose it. */
+    EXTERNAL_APP_KEY_OLD,         /* A power cut would revert it to an older value. */
+    EXTERNAL_APP_KEY_LOST,        /* It was lost. */
+    EXTERNAL_APP_KEY_REVERTED,    /* The write was lost, and the key has an older value. */
+    EXTERNAL_APP_KEY_RESURRECTED, /* It was deleted but has reappeared. */
     EXTERNAL_APP_KEY_UNDELETE /* The deletion is not on disk yet, so a power cut would undo it. */
 };
 struct external_app_key {
@@ -136,17 +141,17 @@ struct external_app_key_counts {
 /* Counts the app's keys and returns up to max_keys of them, in this order: lost, resurrected, at
  * risk, safe, and deletions at risk. Within each group, the newest comes first. */
 struct external_app_key_counts external_app_keys(const struct world *world, uint32_t guest,
-                                                 struct external_app_key *keys, uint32_t most);
+                                                 struct external_app_key *keys, uint32_t max_keys);
 /* Like external_app_keys, but ignores losses from faults before since_ns. Both functions keep
  * reporting a loss after the app writes the key again, and the new write gets its own row. */
 struct external_app_key_counts external_app_keys_since(const struct world *world, uint32_t guest,
                                                        uint64_t since_ns,
                                                        struct external_app_key *keys,
-                                                       uint32_t most);
+                                                       uint32_t max_keys);
 
 /* Lists the writes that were acknowledged before before_ns, newest first, and returns their
  * number. Only store, key, write and acked_ns are filled in. */
 uint32_t external_app_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
-                             struct external_app_key *keys, uint32_t most);
+                             struct external_app_key *keys, uint32_t max_keys);
 
 #endif

@@ -60,7 +60,7 @@ void external_app_request_read(struct external_app_request *request,
         request->verb = VERB_BLOCKS;
 }
 
-static bool is_greeting(struct string command)
+static bool is_handshake_command(struct string command)
 {
     static const char *const greetings[] = {"HELLO", "AUTH", "CLIENT",  "SELECT",
                                             "INFO",  "PING", "COMMAND", "READONLY"};
@@ -70,10 +70,11 @@ static bool is_greeting(struct string command)
     return false;
 }
 
-void external_app_line_asks(struct external_app_line *line,
-                            const struct external_app_request *request)
+void external_app_track_request(struct external_app_connection_state *line,
+                                const struct external_app_request *request)
 {
-    if (line->greetings == line->asked && request->count > 0 && is_greeting(request->words[0]))
+    if (line->greetings == line->asked && request->count > 0 &&
+        is_handshake_command(request->words[0]))
         line->greetings++;
     else if (request->verb == VERB_SUBSCRIBES)
         line->subscribed = 1;
@@ -83,56 +84,56 @@ void external_app_line_asks(struct external_app_line *line,
         line->listens = line->subscribed = 0;
 }
 
-static bool begins(struct string answer, const char *words)
+static bool reply_starts_with(struct string reply, const char *words)
 {
-    return answer.bytes >= strlen(words) && memcmp(answer.at, words, strlen(words)) == 0;
+    return reply.bytes >= strlen(words) && memcmp(reply.at, words, strlen(words)) == 0;
 }
 
-static bool ends(struct string answer, const char *words)
+static bool reply_ends_with(struct string reply, const char *words)
 {
     size_t bytes = strlen(words);
-    return answer.bytes >= bytes && memcmp(answer.at + answer.bytes - bytes, words, bytes) == 0;
+    return reply.bytes >= bytes && memcmp(reply.at + reply.bytes - bytes, words, bytes) == 0;
 }
 
 /* Redis confirms each SUBSCRIBE and UNSUBSCRIBE with the number of remaining subscriptions. */
-static bool is_confirmation(struct string answer)
+static bool is_confirmation(struct string reply)
 {
     static const char *const kinds[] = {"$9\r\nsubscribe\r",     "$10\r\npsubscribe\r",
                                         "$10\r\nssubscribe\r",   "$11\r\nunsubscribe\r",
                                         "$12\r\npunsubscribe\r", "$12\r\nsunsubscribe\r"};
-    if (!begins(answer, "*3\r\n") && !begins(answer, ">3\r\n"))
+    if (!reply_starts_with(reply, "*3\r\n") && !reply_starts_with(reply, ">3\r\n"))
         return false;
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        if (begins((struct string){answer.at + 4, answer.bytes - 4}, kinds[i]))
+        if (reply_starts_with((struct string){reply.at + 4, reply.bytes - 4}, kinds[i]))
             return true;
     return false;
 }
 
 /* Detects the error for a CLIENT subcommand that only a newer Redis has, such as
  * MAINT_NOTIFICATIONS. */
-static bool is_too_new(struct string answer)
+static bool is_newer_subcommand_error(struct string reply)
 {
     static const char before[] = "-ERR unknown subcommand '", after[] = "'. Try CLIENT HELP.\r\n";
     const size_t around = sizeof before + sizeof after - 2;
     char name[48] = "";
     struct text text = TEXT(name);
-    if (answer.bytes < around || !begins(answer, before) || !ends(answer, after))
+    if (reply.bytes < around || !reply_starts_with(reply, before) || !reply_ends_with(reply, after))
         return false;
     text_add(&text, "client|");
-    text_add_bytes(&text, answer.at + sizeof before - 1, answer.bytes - around);
+    text_add_bytes(&text, reply.at + sizeof before - 1, reply.bytes - around);
     return !redis_has_command(name);
 }
 
-bool external_app_line_hears(struct external_app *guest, struct external_app_line *line,
-                             struct string answer)
+bool external_app_track_reply(struct external_app *guest,
+                              struct external_app_connection_state *line, struct string reply)
 {
-    if (line->subscribed && is_confirmation(answer))
-        line->listens = !ends(answer, "\n:0\r\n");
+    if (line->subscribed && is_confirmation(reply))
+        line->listens = !reply_ends_with(reply, "\n:0\r\n");
     if (line->answered >= line->greetings)
         return false;
-    bool password = begins(answer, "-ERR AUTH <password> called without");
+    bool password = reply_starts_with(reply, "-ERR AUTH <password> called without");
     guest->sent_password |= password;
-    return password || begins(answer, "-NOPROTO") || is_too_new(answer);
+    return password || reply_starts_with(reply, "-NOPROTO") || is_newer_subcommand_error(reply);
 }
 
 bool external_app_sent_password(const struct world *world, uint32_t guest)
@@ -140,19 +141,23 @@ bool external_app_sent_password(const struct world *world, uint32_t guest)
     return external_app_of(world, guest)->sent_password != 0;
 }
 
-enum external_app_deaf external_app_deaf(const struct world *world, uint32_t guest, uint32_t number,
-                                         uint32_t *to)
+enum external_app_half_open external_app_half_open(const struct world *world, uint32_t guest,
+                                                   uint32_t number, uint32_t *to)
 {
-    const struct external_app_line *line = external_app_line(world, guest, number);
+    const struct external_app_connection_state *line =
+        external_app_connection_state(world, guest, number);
     if (line == NULL || line->connection == 0 || !tcp_half_open(world, line->connection, guest))
-        return DEAF_NOT;
+        return HALF_OPEN_NO;
     *to = line->to;
-    return line->listens ? DEAF_LISTENS : line->asked > line->answered ? DEAF_WAITS : DEAF_IDLE;
+    return line->listens                  ? HALF_OPEN_SUBSCRIBED
+           : line->asked > line->answered ? HALF_OPEN_WAITING
+                                          : HALF_OPEN_IDLE;
 }
 
 /* Makes the simulated kernel send a keepalive probe once the connection has been idle for a
  * second. */
-void external_app_line_probe(struct world *world, uint32_t id, const struct external_app_line *line)
+void external_app_send_keepalive(struct world *world, uint32_t id,
+                                 const struct external_app_connection_state *line)
 {
     tcp_set_option(world, line->connection, id, TCP_OPTION_KEEPIDLE, SECOND_NS);
     tcp_set_option(world, line->connection, id, TCP_OPTION_KEEPINTVL, SECOND_NS);

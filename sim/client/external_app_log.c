@@ -5,9 +5,9 @@
 
 #include "sim/net/redis_string.h"
 
-static struct external_app_note *said_at(struct external_app *guest, uint64_t place)
+static struct external_app_note *command_log_entry_at(struct external_app *guest, uint64_t place)
 {
-    return &guest->said[place % EXTERNAL_APP_SAID];
+    return &guest->said[place % EXTERNAL_APP_LOG_ENTRIES];
 }
 
 const char *external_app_program(const struct world *world, uint32_t guest)
@@ -16,7 +16,7 @@ const char *external_app_program(const struct world *world, uint32_t guest)
 }
 
 /* Appends a string and replaces its control characters with dots. */
-static void word_add(struct text *text, struct string word)
+static void append_printable(struct text *text, struct string word)
 {
     char *to = text->at + text->used;
     size_t room = text->bytes - 1 - text->used, bytes = word.bytes;
@@ -35,14 +35,14 @@ static void word_add(struct text *text, struct string word)
     text->used += bytes;
 }
 
-bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
-                       struct external_app_said *said)
+bool external_app_logged_command(const struct world *world, uint32_t guest, uint32_t i,
+                                 struct external_app_logged_command *said)
 {
     struct external_app *state = external_app_of(world, guest);
-    if (i >= EXTERNAL_APP_SAID || i >= state->said_count)
+    if (i >= EXTERNAL_APP_LOG_ENTRIES || i >= state->said_count)
         return false;
-    const struct external_app_note *note = said_at(state, state->said_count - 1 - i);
-    *said = (struct external_app_said){
+    const struct external_app_note *note = command_log_entry_at(state, state->said_count - 1 - i);
+    *said = (struct external_app_logged_command){
         .asked_ns = note->asked_ns, .answered_ns = note->answered_ns, .blocks = note->blocks};
     memcpy(said->answer, note->answer, sizeof said->answer);
     struct text text = TEXT(said->words);
@@ -52,13 +52,14 @@ bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
          k < EXTERNAL_APP_REQUEST_WORDS && !text.cut && string_next(&at, end, &word); k++) {
         if (k > 0 && text.used + 1 < text.bytes)
             said->words[text.used++] = ' ';
-        word_add(&text, word);
+        append_printable(&text, word);
     }
     return true;
 }
 
 /* Records the program's name from CLIENT SETNAME, or from CLIENT SETINFO LIB-NAME and LIB-VER. */
-static void program_note(struct external_app *guest, const struct string words[4], uint32_t count)
+static void record_program_name(struct external_app *guest, const struct string words[4],
+                                uint32_t count)
 {
     struct text text = TEXT(guest->program);
     if (count < 3)
@@ -66,22 +67,22 @@ static void program_note(struct external_app *guest, const struct string words[4
     if (string_is(words[1], "SETNAME") ||
         (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-NAME"))) {
         text_clear(&text);
-        word_add(&text, words[count - 1]);
+        append_printable(&text, words[count - 1]);
     } else if (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-VER")) {
         text.used = strlen(guest->program);
         if (text.used == 0 || strchr(guest->program, ' ') != NULL)
             return;
         text_add_char(&text, ' ');
-        word_add(&text, words[3]);
+        append_printable(&text, words[3]);
     }
 }
 
-void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
-                            const struct external_app_request *request)
+void external_app_log_request(struct world *world, uint32_t id, uint32_t number,
+                              const struct external_app_request *request)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_line *line = external_app_line(world, id, number);
-    struct external_app_note *said = said_at(guest, guest->said_count++);
+    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
+    struct external_app_note *said = command_log_entry_at(guest, guest->said_count++);
     uint32_t bytes = request->verb == VERB_SECRET ? string_packed_bytes(request->words[0].bytes)
                                                   : request->packed.bytes;
     said->asked_ns = world->now_ns;
@@ -94,24 +95,25 @@ void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
     memcpy(said->words, request->packed.at, said->bytes);
     line->said_count = (uint32_t)guest->said_count;
     if (request->verb == VERB_CLIENT)
-        program_note(guest, request->words, request->count);
+        record_program_name(guest, request->words, request->count);
 }
 
-void external_app_note_silent(struct world *world, uint32_t id)
+void external_app_log_no_reply(struct world *world, uint32_t id)
 {
     struct external_app *guest = external_app_of(world, id);
-    said_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
+    command_log_entry_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
 }
 
 /* Finds the connection's oldest unanswered request. The search skips the entries logged after
  * the connection's last request, and one entry for each of its other unanswered requests. */
-static struct external_app_note *said_find(struct external_app *guest,
-                                           const struct external_app_line *line, uint32_t number)
+static struct external_app_note *
+find_oldest_unanswered_entry(struct external_app *guest,
+                             const struct external_app_connection_state *line, uint32_t number)
 {
     uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
                      (line->asked - line->answered - 1);
-    for (; newer < EXTERNAL_APP_SAID && newer < guest->said_count; newer++) {
-        struct external_app_note *said = said_at(guest, guest->said_count - 1 - newer);
+    for (; newer < EXTERNAL_APP_LOG_ENTRIES && newer < guest->said_count; newer++) {
+        struct external_app_note *said = command_log_entry_at(guest, guest->said_count - 1 - newer);
         if (said->line == number && said->place == line->answered)
             return said;
     }
@@ -120,51 +122,53 @@ static struct external_app_note *said_find(struct external_app *guest,
 
 /* Summarizes a RESP reply as (nil), the contents of a bulk string, [N] for an aggregate, or
  * otherwise its first line. */
-static void answer_words(struct text *text, const char *at, uint32_t bytes)
+static void append_reply_summary(struct text *text, const char *at, uint32_t bytes)
 {
     const char *end = at + bytes, *line = at + 1, *c = line;
     while (c < end && *c != '\r')
         c++;
     const struct string first = {line, (uint32_t)(c - line)};
     int64_t number = 0;
-    bool counts = string_number(first, &number);
-    if (*at == '_' || (counts && number < 0 && *at != ':')) {
+    bool is_number = string_number(first, &number);
+    if (*at == '_' || (is_number && number < 0 && *at != ':')) {
         text_add(text, "(nil)");
     } else if (*at == '$' && c + 2 + number <= end) {
-        word_add(text, (struct string){c + 2, (uint32_t)number});
-    } else if (counts && *at != ':') {
+        append_printable(text, (struct string){c + 2, (uint32_t)number});
+    } else if (is_number && *at != ':') {
         text_add_char(text, '[');
         text_add_i64(text, number);
         text_add_char(text, ']');
     } else {
-        word_add(text, first);
+        append_printable(text, first);
     }
 }
 
-void external_app_note_answer(struct world *world, uint32_t id, uint32_t number,
-                              struct string answer)
+void external_app_log_reply(struct world *world, uint32_t id, uint32_t number, struct string answer)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_note *said = said_find(guest, external_app_line(world, id, number), number);
+    struct external_app_note *said = find_oldest_unanswered_entry(
+        guest, external_app_connection_state(world, id, number), number);
     if (said == NULL || answer.at == NULL)
         return;
     said->answered_ns = world->now_ns;
-    answer_words(&TEXT(said->answer), answer.at, answer.bytes);
+    append_reply_summary(&TEXT(said->answer), answer.at, answer.bytes);
 }
 
-void external_app_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to)
+void external_app_log_renumber(struct world *world, uint32_t id, uint32_t from, uint32_t to)
 {
     struct external_app *guest = external_app_of(world, id);
-    for (uint32_t i = 0; i < EXTERNAL_APP_SAID; i++)
+    for (uint32_t i = 0; i < EXTERNAL_APP_LOG_ENTRIES; i++)
         if (guest->said[i].line == from)
             guest->said[i].line = to;
 }
 
-void external_app_note_end(struct world *world, uint32_t id, uint32_t number, const char *words)
+void external_app_log_connection_end(struct world *world, uint32_t id, uint32_t number,
+                                     const char *words)
 {
     struct external_app *guest = external_app_of(world, id);
-    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < EXTERNAL_APP_SAID; i--) {
-        struct external_app_note *said = said_at(guest, i - 1);
+    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < EXTERNAL_APP_LOG_ENTRIES;
+         i--) {
+        struct external_app_note *said = command_log_entry_at(guest, i - 1);
         if (said->line != number)
             continue;
         said->line = 0; /* Another connection may reuse the number. */

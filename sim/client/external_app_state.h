@@ -8,13 +8,13 @@
 
 /* The CLIENT REPLY mode: ON, OFF or SKIP. */
 enum external_app_mute {
-    EXTERNAL_APP_HEARS_ALL,
-    EXTERNAL_APP_HEARS_NOTHING,
+    EXTERNAL_APP_REPLIES_ON,
+    EXTERNAL_APP_REPLIES_OFF,
     EXTERNAL_APP_SKIPS_NEXT
 };
 
 /* One of the app's connections. */
-struct external_app_line {
+struct external_app_connection_state {
     uint32_t connection; /* 0 if closed */
     uint32_t to;
     uint64_t asked, answered; /* requests that expect a reply, and replies received */
@@ -47,7 +47,7 @@ struct external_app_run {
 /* A log entry keeps the request in packed form, truncated to what EXTERNAL_APP_COMMAND_BYTES of
  * text need. Nearly all entries are overwritten before a screen reads them, so the text is
  * formatted only in external_app_logged_command. */
-#define EXTERNAL_APP_NOTE_BYTES (EXTERNAL_APP_SAID_BYTES + 12u)
+#define EXTERNAL_APP_NOTE_BYTES (EXTERNAL_APP_COMMAND_BYTES + 12u)
 struct external_app_note {
     uint64_t asked_ns, answered_ns;
     uint64_t place;  /* index among its connection's requests */
@@ -58,7 +58,7 @@ struct external_app_note {
     char answer[EXTERNAL_APP_ANSWER_BYTES];
 };
 
-#define EXTERNAL_APP_SAID 64u
+#define EXTERNAL_APP_LOG_ENTRIES 64u
 
 struct external_app {
     struct vector lines;  /* struct external_app_connection_state, indexed by number - 1 */
@@ -74,15 +74,15 @@ struct external_app {
     uint32_t write_count; /* total over all runs in `writes` */
     uint32_t unused;
     char program[48];
-    struct external_app_note said[EXTERNAL_APP_SAID];
+    struct external_app_note said[EXTERNAL_APP_LOG_ENTRIES];
 };
 
 static inline struct external_app *external_app_of(const struct world *world, uint32_t id)
 {
     return component_state(world, id);
 }
-static inline struct external_app_line *external_app_line(const struct world *world, uint32_t id,
-                                                          uint32_t number)
+static inline struct external_app_connection_state *
+external_app_connection_state(const struct world *world, uint32_t id, uint32_t number)
 {
     const struct external_app *guest = external_app_of(world, id);
     return number == 0 || number > guest->lines.count
@@ -117,29 +117,30 @@ struct external_app_request {
 void external_app_write_add(struct world *world, struct external_app *guest, uint32_t write);
 
 /* --- external_app_log.c ----------------------------------------------------------------------- */
-void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
-                            const struct external_app_request *request);
+void external_app_log_request(struct world *world, uint32_t id, uint32_t number,
+                              const struct external_app_request *request);
 /* answer.at is NULL if the message carried no RESP bytes. */
-void external_app_note_answer(struct world *world, uint32_t id, uint32_t number,
-                              struct string answer);
+void external_app_log_reply(struct world *world, uint32_t id, uint32_t number,
+                            struct string answer);
 /* Marks the last request as one that gets no reply. */
-void external_app_note_silent(struct world *world, uint32_t id);
+void external_app_log_no_reply(struct world *world, uint32_t id);
 /* Updates the log after a connection has been renumbered. */
-void external_app_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to);
+void external_app_log_renumber(struct world *world, uint32_t id, uint32_t from, uint32_t to);
 /* Records the end of a connection. Its unanswered requests show `words` in place of a reply. */
-void external_app_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
+void external_app_log_connection_end(struct world *world, uint32_t id, uint32_t number,
+                                     const char *words);
 
 /* --- external_app_connections.c --------------------------------------------------------------- */
 void external_app_request_read(struct external_app_request *request,
                                const struct external_app_input *input);
 /* Call this before the request is counted in `asked`. */
-void external_app_line_asks(struct external_app_line *line,
-                            const struct external_app_request *request);
+void external_app_track_request(struct external_app_connection_state *line,
+                                const struct external_app_request *request);
 /* Call this before the reply is counted in `answered`. Returns true for an expected error, which
  * a real Redis of this version also returns while a client library probes the server's features. */
-bool external_app_line_hears(struct external_app *guest, struct external_app_line *line,
-                             struct string answer);
-void external_app_line_probe(struct world *world, uint32_t id,
-                             const struct external_app_line *line);
+bool external_app_track_reply(struct external_app *guest,
+                              struct external_app_connection_state *line, struct string answer);
+void external_app_send_keepalive(struct world *world, uint32_t id,
+                                 const struct external_app_connection_state *line);
 
 #endif

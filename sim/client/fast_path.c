@@ -18,7 +18,7 @@ static bool fast_path_is_possible(const struct world *world, uint32_t id)
            parameter_get(world, id, CLIENT_WAIT) == 0 && !pool_limits_idle_time(world, id);
 }
 
-void asking_read(struct world *world, uint32_t id)
+void client_cache_request_settings(struct world *world, uint32_t id)
 {
     static const uint16_t types[] = {[CLIENT_SET] = RESP_SET,
                                      [CLIENT_GET] = RESP_GET,
@@ -27,12 +27,12 @@ void asking_read(struct world *world, uint32_t id)
                                      [CLIENT_OP_HTTP] = HTTP_REQUEST};
     uint64_t op = parameter_get(world, id, CLIENT_OP);
     uint32_t bytes = (uint32_t)parameter_get(world, id, CLIENT_VALUE);
-    const struct operation *brought = client_operation(op);
+    const struct operation *kind_operation = client_operation(op);
     struct asking asking = {.direct = fast_path_is_possible(world, id)};
-    if (brought) {
-        asking.type = brought->message;
-        asking.value_bytes = brought->bytes != 0 ? brought->bytes : bytes;
-        asking.writes = brought->writes;
+    if (kind_operation) {
+        asking.type = kind_operation->message;
+        asking.value_bytes = kind_operation->bytes != 0 ? kind_operation->bytes : bytes;
+        asking.writes = kind_operation->writes;
     } else if (op <= CLIENT_OP_HTTP) {
         asking.type = types[op];
         asking.value_bytes = op == CLIENT_SET ? bytes : 0;
@@ -45,7 +45,7 @@ void asking_read(struct world *world, uint32_t id)
     workload_configure(world, id);
 }
 
-static inline bool place_carries(const struct place *p, uint32_t requests)
+static inline bool connection_has_outstanding(const struct place *p, uint32_t requests)
 {
     return p->state == PLACE_OPEN && p->outstanding == requests &&
            !http_has_streams((enum http_version)p->http);
@@ -55,14 +55,16 @@ static inline bool place_carries(const struct place *p, uint32_t requests)
 
 /* The response to the last request has acknowledged all sent data, except that TLS sends
  * messages of its own. */
-static inline bool place_is_drained(const struct world *world, uint32_t id, const struct place *p)
+static inline bool connection_is_drained(const struct world *world, uint32_t id,
+                                         const struct place *p)
 {
     return ((p->flags & PLACE_SPOKEN) != 0 && p->tls == TLS_NO) ||
            tcp_unacked(world, p->on.socket, id) == 0;
 }
 
 /* Sends the oldest waiting request on the first available connection. */
-static void ask(struct world *world, uint32_t id, struct client *c, struct place *p)
+static void fast_path_send_request(struct world *world, uint32_t id, struct client *c,
+                                   struct place *p)
 {
     uint32_t place = c->first.roomy.first, request = c->first.waiting.first;
     struct request *r = request_at(world, request);
@@ -81,17 +83,17 @@ static void ask(struct world *world, uint32_t id, struct client *c, struct place
 
 /* Assigns waiting requests to connections. Returns true if none is left waiting and the next
  * available connection, if any, is ready for a request. */
-static inline bool hand_out(struct world *world, uint32_t id, struct client *c)
+static inline bool fast_path_dispatch(struct world *world, uint32_t id, struct client *c)
 {
     while (c->first.roomy.first != 0) {
         struct place *p = place_at(world, c, c->first.roomy.first);
-        if (!place_carries(p, 0))
+        if (!connection_has_outstanding(p, 0))
             return false;
         if (c->first.waiting.first == 0)
             return true;
-        if (quic_is(p->on.socket) || !place_is_drained(world, id, p))
+        if (quic_is(p->on.socket) || !connection_is_drained(world, id, p))
             return false;
-        ask(world, id, c, p);
+        fast_path_send_request(world, id, c, p);
     }
     return c->first.waiting.first == 0;
 }
@@ -111,7 +113,7 @@ void fast_path_settle(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     if (c->state != CLIENT_RUNNING)
         return;
-    if (!hand_out(world, id, c))
+    if (!fast_path_dispatch(world, id, c))
         pool_settle(world, id);
     else if (!timer_is_early_enough(world, id, c))
         request_arm(world, id);
@@ -130,10 +132,11 @@ static inline bool is_plain_ok(const struct place *p, const struct message *answ
            (http_cookie(answer) == 0 || http_cookie(answer) == p->browser.cookie);
 }
 
-static inline bool place_stays(const struct world *world, uint32_t id, const struct client *c,
-                               const struct place *p)
+static inline bool connection_stays_in_pool(const struct world *world, uint32_t id,
+                                            const struct client *c, const struct place *p)
 {
-    return place_carries(p, 1) && !p->roomy && request_at(world, p->asked.first)->wait == 0 &&
+    return connection_has_outstanding(p, 1) && !p->roomy &&
+           request_at(world, p->asked.first)->wait == 0 &&
            c->first.place_count <= (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
 }
 
@@ -150,8 +153,9 @@ static inline void answered(struct world *world, uint32_t id, struct client *c, 
         row_list_put_last(place_links(world, c), &c->first.roomy, place);
     else
         row_list_put_first(place_links(world, c), &c->first.roomy, place);
-    uint64_t told = answer->type == HTTP_RESPONSE ? answer->http.wrote : answer->reply.position;
-    users += request_ack(world, id, request, p->on.to, told);
+    uint64_t write_position =
+        answer->type == HTTP_RESPONSE ? answer->http.wrote : answer->reply.position;
+    users += request_ack(world, id, request, p->on.to, write_position);
     if (users != 0)
         arrival_users_done(world, id, users);
 }
@@ -169,11 +173,11 @@ bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket)
     while (place_at(world, c, place)->on.socket == socket &&
            tcp_receive(world, socket, id, &message)) {
         const struct place *p = place_at(world, c, place);
-        plain = plain && is_plain_ok(p, &message) && place_stays(world, id, c, p);
+        plain = plain && is_plain_ok(p, &message) && connection_stays_in_pool(world, id, c, p);
         if (plain)
             answered(world, id, c, place, &message);
         else
-            pool_heard(world, id, place, &message);
+            pool_handle_message(world, id, place, &message);
     }
     /* A response never makes a deadline earlier. */
     return plain && c->first.waiting.first == 0 && c->first.roomy.first == place;

@@ -20,13 +20,14 @@ struct asking {
     uint32_t is_disposable; /* Its writes bypass the ledger, so `writes` is 0. */
 };
 
-void asking_read(struct world *world, uint32_t id);
+void client_cache_request_settings(struct world *world, uint32_t id);
 void fast_path_settle(struct world *world, uint32_t id); /* equivalent to pool_settle */
 /* Equivalent to pool_socket for SOCKET_READABLE. Returns true if no pending work remains. */
 bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket);
 
 /* Defined in pool.c: handles a message that arrived on the connection with index `place`. */
 struct message;
-void pool_heard(struct world *world, uint32_t id, uint32_t place, const struct message *message);
+void pool_handle_message(struct world *world, uint32_t id, uint32_t place,
+                         const struct message *message);
 
 #endif

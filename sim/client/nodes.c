@@ -10,12 +10,12 @@
 
 #define COOKIE_SLOTS UINT32_MAX /* No pooled connection has this index. */
 
-static struct slot_asker asker_of(const struct world *world, uint32_t id)
+static struct slot_map_owner slot_requester_of(const struct world *world, uint32_t id)
 {
-    return (struct slot_asker){.component = id,
-                               .via = parameter_text(world, id, CLIENT_VIA),
-                               .open = speak_connect,
-                               .cookie = COOKIE_SLOTS};
+    return (struct slot_map_owner){.component = id,
+                                   .via = parameter_text(world, id, CLIENT_VIA),
+                                   .open = speak_connect,
+                                   .cookie = COOKIE_SLOTS};
 }
 
 uint32_t nodes_target_of(struct world *world, uint32_t id, uint32_t node)
@@ -39,16 +39,16 @@ uint32_t nodes_target(struct world *world, uint32_t id, uint64_t key)
 
 /* Routes the requests that were waiting for the slot map to their nodes, or fails them if it
  * could not be fetched. */
-static void nodes_news(struct world *world, uint32_t id, enum slot_news news)
+static void handle_slot_map_result(struct world *world, uint32_t id, enum slot_refresh_result news)
 {
     struct client *c = client_of(world, id);
     struct row_list waiting = c->first.waiting;
-    if (news == SLOTS_AWAITED)
+    if (news == SLOTS_PENDING)
         return;
     c->first.waiting = (struct row_list){0, 0};
     c->first.waiting_count = 0;
     for (uint32_t i = request_pop(world, &waiting); i != 0; i = request_pop(world, &waiting))
-        if (news == SLOTS_HERE)
+        if (news == SLOTS_UPDATED)
             request_wait(world, id, i, nodes_target(world, id, request_at(world, i)->key));
         else
             arrival_users_done(world, id, request_fail(world, id, i, REQUEST_NOT_CONNECTED));
@@ -59,8 +59,8 @@ void nodes_ask(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     if (!c->by_slots)
         return;
-    const struct slot_asker by = asker_of(world, id);
-    nodes_news(world, id, slots_ask(world, &c->slots, &by));
+    const struct slot_map_owner requester = slot_requester_of(world, id);
+    handle_slot_map_result(world, id, slots_refresh(world, &c->slots, &requester));
 }
 
 bool nodes_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
@@ -68,24 +68,24 @@ bool nodes_socket(struct world *world, uint32_t id, uint32_t connection, enum so
     struct client *c = client_of(world, id);
     if (c->slots.socket == 0 || c->slots.socket != connection)
         return false;
-    const struct slot_asker by = asker_of(world, id);
-    nodes_news(world, id, slots_socket(world, &c->slots, &by, what));
+    const struct slot_map_owner requester = slot_requester_of(world, id);
+    handle_slot_map_result(world, id, slots_socket(world, &c->slots, &requester, what));
     return true;
 }
 
-uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t patience_ns)
+uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t timeout_ns)
 {
     const struct slot_map *slots = &client_of(world, id)->slots;
-    return slots->socket != 0 ? slots->asked_ns + patience_ns : TIME_NEVER;
+    return slots->socket != 0 ? slots->asked_ns + timeout_ns : TIME_NEVER;
 }
 
-void nodes_time_out(struct world *world, uint32_t id, uint64_t patience_ns)
+void nodes_time_out(struct world *world, uint32_t id, uint64_t timeout_ns)
 {
     struct client *c = client_of(world, id);
-    if (nodes_deadline(world, id, patience_ns) > world->now_ns)
+    if (nodes_deadline(world, id, timeout_ns) > world->now_ns)
         return;
-    const struct slot_asker by = asker_of(world, id);
-    nodes_news(world, id, slots_silent(world, &c->slots, &by));
+    const struct slot_map_owner requester = slot_requester_of(world, id);
+    handle_slot_map_result(world, id, slots_try_next_node(world, &c->slots, &requester));
 }
 
 void nodes_forget(struct world *world, uint32_t id)

@@ -34,14 +34,14 @@ struct outage_seconds {
 };
 
 /* Returns the totals of all clients, which are in the state of the component world->self. */
-struct outage_seconds *outage_seconds_of_all(const struct world *world);
+struct outage_seconds *outage_seconds_total(const struct world *world);
 
 void outage_seconds_due(struct world *world, uint32_t client);
 /* Records the end of a request that was scheduled at due_ns. */
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
 /* Updates the client's counts of waiting users, and of wanted and open connections. */
-void outage_seconds_follow(struct world *world, uint32_t client);
-uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
+void outage_seconds_sync_client(struct world *world, uint32_t client);
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *outage);
 /* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
  * that has not been judged yet. */
 uint64_t outage_seconds_live_ns(const struct world *world);

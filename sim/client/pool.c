@@ -73,7 +73,7 @@ static void place_make_roomy(struct world *world, uint32_t id, uint32_t place)
     else if (!p->roomy)
         place_put_first(world, c, roomy, place);
     p->roomy = 1;
-    people_stir(world, c, p->target);
+    people_mark_changed(world, c, p->target);
 }
 
 static void place_make_full(struct world *world, struct client *c, uint32_t place)
@@ -122,7 +122,7 @@ static void pool_drop(struct world *world, uint32_t id, uint32_t place, enum req
     struct client *c = client_of(world, id);
     struct row_list asked = place_at(world, c, place)->asked;
     uint32_t users = place_at(world, c, place)->answered;
-    people_stir(world, c, place_at(world, c, place)->target);
+    people_mark_changed(world, c, place_at(world, c, place)->target);
     place_clear(world, id, place);
     for (uint32_t i = request_pop(world, &asked); i != 0; i = request_pop(world, &asked))
         users += request_fail(world, id, i, how);
@@ -233,7 +233,7 @@ static void pool_hand_out(struct world *world, uint32_t id)
     for (uint32_t i = c->by_slots; c->people.count == 0 && i <= c->nodes.count; i++)
         target_settle(world, id, i);
     while (c->people.stirred.first != 0)
-        target_settle(world, id, people_next_stirred(world, c));
+        target_settle(world, id, people_next_changed(world, c));
 }
 
 COLD void pool_settle(struct world *world, uint32_t id)
@@ -253,7 +253,7 @@ void pool_trim(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     for (uint32_t person = 1; person <= c->people.persons.count; person++)
-        people_stir(world, c, person); /* each may have more now */
+        people_mark_changed(world, c, person); /* each may have more now */
     for (uint32_t i = 1; i <= c->place_limit; i++) {
         struct place *p = place_at(world, c, i);
         if (!client_closed_loop(world, id))
@@ -352,7 +352,7 @@ static bool pool_redirected(struct world *world, uint32_t id, uint32_t request,
     if (!c->by_slots || how < REQUEST_MOVED)
         return false;
     nodes_ask(world, id);
-    if (how != REQUEST_MOVED || r->moved == REDIRECTS_MOST || r->wait != 0)
+    if (how != REQUEST_MOVED || r->moved == REDIRECTS_MAX || r->wait != 0)
         return false;
     r->moved++;
     c->moved++;
@@ -395,8 +395,8 @@ static void pool_answered(struct world *world, uint32_t id, uint32_t place,
     arrival_users_done(world, id, users);
 }
 
-COLD void pool_heard(struct world *world, uint32_t id, uint32_t place,
-                     const struct message *message)
+COLD void pool_handle_message(struct world *world, uint32_t id, uint32_t place,
+                              const struct message *message)
 {
     switch (speak_hear(world, id, place_at(world, client_of(world, id), place), message)) {
     case HEARD_NOTHING:
@@ -420,7 +420,7 @@ static void pool_readable(struct world *world, uint32_t id, uint32_t place, uint
     struct message message;
     while (place_at(world, c, place)->on.socket == socket &&
            socket_receive(world, socket, id, &message))
-        pool_heard(world, id, place, &message);
+        pool_handle_message(world, id, place, &message);
 }
 
 /* The other side ended it: in good order, or not. */
@@ -467,7 +467,7 @@ COLD void pool_socket(struct world *world, uint32_t id, uint32_t connection, enu
     struct connector *on = &place_at(world, c, place)->on;
     if (on->asks != 0) {
         const struct connecting by = connecting_of(world, id, place);
-        if (!connector_asking(world, &by, on, what))
+        if (!connector_handle_discovery(world, &by, on, what))
             pool_failed(world, id, place, REQUEST_NOT_CONNECTED);
         return;
     }

@@ -20,8 +20,8 @@ bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
     /* One multiplexed connection serves many requests, unless it closes after the first. */
     bool streams = http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) &&
                    parameter_get(world, id, CLIENT_KEEPALIVE) != 0;
-    uint64_t each = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;
-    return target->connecting_count * each < target->waiting_count &&
+    uint64_t per_connection = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;
+    return target->connecting_count * per_connection < target->waiting_count &&
            target->place_count < target_limit(world, id) && !world->region.full;
 }
 

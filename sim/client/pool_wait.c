@@ -3,7 +3,7 @@
 #include "sim/client/places.h"
 
 /* Returns the shorter of connect_timeout and `timeout`. */
-static uint64_t pool_patience(const struct world *world, uint32_t id)
+static uint64_t pool_connect_timeout(const struct world *world, uint32_t id)
 {
     uint64_t timeout_ns = parameter_get(world, id, CLIENT_TIMEOUT);
     uint64_t connect_ns = parameter_get(world, id, CLIENT_CONNECT_TIMEOUT);
@@ -15,11 +15,11 @@ uint64_t pool_deadline(const struct world *world, uint32_t id)
     const struct client *c = client_of(world, id);
     if (client_produces(world, id))
         return produce_deadline(world, id);
-    uint64_t patience_ns = pool_patience(world, id);
-    uint64_t slots_ns = nodes_deadline(world, id, patience_ns);
+    uint64_t limit_ns = pool_connect_timeout(world, id);
+    uint64_t slots_ns = nodes_deadline(world, id, limit_ns);
     if (c->connecting.first == 0)
         return slots_ns;
-    uint64_t first_ns = place_at(world, c, c->connecting.first)->since_ns + patience_ns;
+    uint64_t first_ns = place_at(world, c, c->connecting.first)->since_ns + limit_ns;
     return first_ns < slots_ns ? first_ns : slots_ns;
 }
 
@@ -29,12 +29,13 @@ void pool_turn(struct world *world, uint32_t id)
         client_of(world, id)->route.turn++;
 }
 
-static void not_made(struct world *world, uint32_t id, uint32_t place, enum request_outcome how)
+static void abandon_connection_attempt(struct world *world, uint32_t id, uint32_t place,
+                                       enum request_outcome how)
 {
     struct client *c = client_of(world, id);
-    bool securing = how == REQUEST_BROKEN || how == REQUEST_STATUS;
+    bool in_handshake = how == REQUEST_BROKEN || how == REQUEST_STATUS;
     failure_log(world, id, &place_at(world, c, place)->on,
-                securing ? REFUSED_BROKEN : REFUSED_CONNECT, NULL);
+                in_handshake ? REFUSED_BROKEN : REFUSED_CONNECT, NULL);
     c->connect_failures++;
     pool_turn(world, id);
     trace(world, id, TRACE_CONNECT_FAILED, place_at(world, c, place)->on.to, 0);
@@ -46,7 +47,7 @@ void pool_failed(struct world *world, uint32_t id, uint32_t place, enum request_
 {
     struct client *c = client_of(world, id);
     uint32_t i = place_at(world, c, place)->target;
-    not_made(world, id, place, how);
+    abandon_connection_attempt(world, id, place, how);
     struct target *target = target_at(world, c, i);
     uint32_t request = request_pop(world, &target->waiting);
     if (request == 0)
@@ -64,17 +65,17 @@ void pool_time_out(struct world *world, uint32_t id)
         produce_time_out(world, id);
         return;
     }
-    uint64_t patience_ns = pool_patience(world, id);
-    bool told = patience_ns < parameter_get(world, id, CLIENT_TIMEOUT);
+    uint64_t limit_ns = pool_connect_timeout(world, id);
+    bool fails_request = limit_ns < parameter_get(world, id, CLIENT_TIMEOUT);
     for (uint32_t i = c->connecting.first; i != 0; i = c->connecting.first) {
         const struct place *p = place_at(world, c, i);
-        if (p->since_ns + patience_ns > world->now_ns)
+        if (p->since_ns + limit_ns > world->now_ns)
             break;
-        connector_silent(&p->on, &c->route);
-        if (told)
+        connector_skip_discovery_node(&p->on, &c->route);
+        if (fails_request)
             pool_failed(world, id, i, REQUEST_TIMED_OUT);
         else
-            not_made(world, id, i, REQUEST_TIMED_OUT);
+            abandon_connection_attempt(world, id, i, REQUEST_TIMED_OUT);
     }
-    nodes_time_out(world, id, patience_ns);
+    nodes_time_out(world, id, limit_ns);
 }

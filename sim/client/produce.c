@@ -51,16 +51,16 @@ static struct sender sender_of(struct world *world, uint32_t id)
                            .retries = &c->retries};
 }
 
-static bool settings_fit(const struct world *world, uint32_t id)
+static bool producer_timeouts_are_valid(const struct world *world, uint32_t id)
 {
-    return producing_fits(parameter_get(world, id, CLIENT_TIMEOUT),
-                          parameter_get(world, id, CLIENT_LINGER));
+    return producing_config_is_valid(parameter_get(world, id, CLIENT_TIMEOUT),
+                                     parameter_get(world, id, CLIENT_LINGER));
 }
 
 void produce_begin(struct world *world, uint32_t id)
 {
     struct producer *p = &client_of(world, id)->producer;
-    if (p->begun != 0 || !settings_fit(world, id))
+    if (p->begun != 0 || !producer_timeouts_are_valid(world, id))
         return;
     p->begun = 1;
     view_begin(world, id, &p->view);
@@ -68,8 +68,8 @@ void produce_begin(struct world *world, uint32_t id)
 
 void produce_take(struct world *world, uint32_t id, uint32_t request)
 {
-    if (!settings_fit(world, id)) {
-        producing_unfit(world, id);
+    if (!producer_timeouts_are_valid(world, id)) {
+        producing_log_invalid_config(world, id);
         count_error(world, id, PRODUCER_BAD_CONFIG);
         request_throw_for_good(world, id, request);
         return;
@@ -92,7 +92,7 @@ void produce_take(struct world *world, uint32_t id, uint32_t request)
 void produce_settle(struct world *world, uint32_t id)
 {
     const struct sender sender = sender_of(world, id);
-    view_look(world, id, &sender.producer->view, parameter_text(world, id, CLIENT_TO));
+    view_refresh_metadata(world, id, &sender.producer->view, parameter_text(world, id, CLIENT_TO));
     producer_flush(&sender);
 }
 

@@ -12,8 +12,8 @@
 
 bool publish_op(uint64_t op)
 {
-    const struct operation *brought = client_operation(op);
-    return brought != NULL && brought->message == AMQP_PUBLISH;
+    const struct operation *kind_operation = client_operation(op);
+    return kind_operation != NULL && kind_operation->message == AMQP_PUBLISH;
 }
 
 bool publish_is_wanted(const struct world *world, uint32_t id)
@@ -33,7 +33,8 @@ void publish_connected(struct world *world, uint32_t id, const struct place *pla
     tcp_send(world, place->on.socket, id, &header);
 }
 
-static struct message message_of(const struct world *world, uint32_t id, uint32_t request)
+static struct message build_publish_message(const struct world *world, uint32_t id,
+                                            uint32_t request)
 {
     const struct request *r = request_at(world, request);
     bool keyed = parameter_get(world, id, CLIENT_KEYS) != CLIENT_KEYS_UNIQUE;
@@ -48,20 +49,20 @@ static struct message message_of(const struct world *world, uint32_t id, uint32_
 
 bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t request)
 {
-    const struct message message = message_of(world, id, request);
+    const struct message message = build_publish_message(world, id, request);
     const struct message select = amqp_message(AMQP_SELECT);
-    bool blind = publish_is_blind(world, id);
-    if (!blind && (place->flags & PLACE_SELECTED) == 0) {
+    bool unconfirmed = publish_is_blind(world, id);
+    if (!unconfirmed && (place->flags & PLACE_SELECTED) == 0) {
         place->flags |= PLACE_SELECTED;
         if (!tcp_send_more(world, place->on.socket, id, &select))
             return false;
     }
     if (!tcp_send(world, place->on.socket, id, &message))
         return false;
-    if (blind && component_at(world, place->on.to)->kind == KIND_RABBITMQ) {
+    if (unconfirmed && component_at(world, place->on.to)->kind == KIND_RABBITMQ) {
         message_tracking_publish(world, raft_root(world, place->on.to), message.amqp.write);
-        message_tracking_put(world, place->on.socket, MESSAGE_TRACKING_TO_BROKER,
-                             message.amqp.write);
+        message_tracking_sent(world, place->on.socket, MESSAGE_TRACKING_TO_BROKER,
+                              message.amqp.write);
     }
     return true;
 }
@@ -78,7 +79,7 @@ enum heard publish_hear(struct world *world, uint32_t id, const struct place *pl
     if (place->state == PLACE_OPEN)
         return message->type == AMQP_CONFIRM || message->type == AMQP_NACK ? HEARD_ANSWER
                                                                            : HEARD_NOTHING;
-    if (amqp_next((enum amqp_type)message->type, &answer)) {
+    if (amqp_handshake_reply((enum amqp_type)message->type, &answer)) {
         tcp_send(world, place->on.socket, id, &answer);
         return HEARD_NOTHING;
     }

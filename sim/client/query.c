@@ -27,7 +27,8 @@ static bool has_pool(const struct world *world, uint32_t id)
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-static bool is_set_now(const struct world *world, uint32_t id, const uint64_t *values, unsigned row)
+static bool parameter_is_changing(const struct world *world, uint32_t id, const uint64_t *values,
+                                  unsigned row)
 {
     if (client_parameters[row].unit == UNIT_TEXT)
         return strcmp(string_at(world, (ref)values[row]), parameter_text(world, id, row)) != 0;
@@ -35,7 +36,8 @@ static bool is_set_now(const struct world *world, uint32_t id, const uint64_t *v
     return values[row] != file[row];
 }
 
-static bool refuse(struct error *error, const struct error_code *what, unsigned row)
+static bool reject_client_parameter(struct error *error, const struct error_code *what,
+                                    unsigned row)
 {
     return error_set(error, what, (uint16_t)row, client_parameters[row].name);
 }
@@ -44,22 +46,22 @@ bool query_check(struct world *world, uint32_t id, const uint64_t *values, struc
 {
     if (!query_op(values[CLIENT_OP])) {
         for (unsigned row = CLIENT_POOL; row < CLIENT_POOL + POOL_PARAMETERS; row++)
-            if (is_set_now(world, id, values, row))
-                return refuse(error, ERROR_CLIENT_NO_SQL, row);
+            if (parameter_is_changing(world, id, values, row))
+                return reject_client_parameter(error, ERROR_CLIENT_NO_SQL, row);
         return true;
     }
     if (values[CLIENT_PIPELINE] != 1)
-        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_PIPELINE);
+        return reject_client_parameter(error, ERROR_CLIENT_ONLY_STORE, CLIENT_PIPELINE);
     if (values[CLIENT_WAIT] != 0)
-        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_WAIT);
+        return reject_client_parameter(error, ERROR_CLIENT_ONLY_STORE, CLIENT_WAIT);
     if (string_at(world, (ref)values[CLIENT_VIA])[0] != 0)
-        return refuse(error, ERROR_CLIENT_ONLY_STORE, CLIENT_VIA);
+        return reject_client_parameter(error, ERROR_CLIENT_ONLY_STORE, CLIENT_VIA);
     uint32_t to = component_find(world, string_at(world, (ref)values[CLIENT_TO]));
     return pools_check_level(world, to, values, CLIENT_POOL, error) &&
            pools_check(world, id, values, CLIENT_POOL, error);
 }
 
-void query_aim(struct world *world, uint32_t id)
+void query_configure(struct world *world, uint32_t id)
 {
     struct pools *all = pools_of(world, id);
     struct pool_target target = {.size = 0};
@@ -97,7 +99,7 @@ static enum pool_op op_of(const struct request *r)
                                    : POOL_TRANSFER;
 }
 
-static void ask_all(struct world *world, uint32_t id)
+static void submit_waiting_queries(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     bool limited = c->pools.own == 0 && pool_limit(world, id) != CLIENT_CONNECTIONS_AUTO;
@@ -114,14 +116,15 @@ static void ask_all(struct world *world, uint32_t id)
         c->first.waiting_count--;
         c->callers++;
         r->state = REQUEST_ASKED;
-        r->place = pools_ask(world, id, &ask);
+        r->place = pools_submit(world, id, &ask);
     }
 }
 
 void query_settle(struct world *world, uint32_t id)
 {
     struct pool_end end;
-    for (ask_all(world, id); pools_next(world, id, &end); ask_all(world, id)) {
+    for (submit_waiting_queries(world, id); pools_next(world, id, &end);
+         submit_waiting_queries(world, id)) {
         client_of(world, id)->callers--;
         arrival_users_done(
             world, id,
@@ -133,9 +136,9 @@ void query_settle(struct world *world, uint32_t id)
 void query_give_up(struct world *world, uint32_t id, uint32_t request)
 {
     struct client *c = client_of(world, id);
-    bool goes_on = c->pools.own == 0;
+    bool keeps_running = c->pools.own == 0;
     if (request_at(world, request)->place != 0)
-        pools_give_up(world, id, request_at(world, request)->place, goes_on);
+        pools_abandon(world, id, request_at(world, request)->place, keeps_running);
     c->callers--;
     component_log_often(world, id, "java.util.concurrent.TimeoutException");
     arrival_users_done(world, id, request_fail(world, id, request, REQUEST_TIMED_OUT));

@@ -12,20 +12,20 @@ struct rate_window {
     uint64_t counts[RATE_WINDOW_KEPT];
 };
 
-static inline void rate_window_add(struct rate_window *tenths, uint64_t now_ns, uint64_t count)
+static inline void rate_window_add(struct rate_window *window, uint64_t now_ns, uint64_t count)
 {
     uint64_t now = now_ns / TENTH_NS;
-    for (uint64_t i = 0; i < now - tenths->newest && i < RATE_WINDOW_KEPT; i++)
-        tenths->counts[(now - i) % RATE_WINDOW_KEPT] = 0;
-    tenths->newest = now;
-    tenths->counts[now % RATE_WINDOW_KEPT] += count;
+    for (uint64_t i = 0; i < now - window->newest && i < RATE_WINDOW_KEPT; i++)
+        window->counts[(now - i) % RATE_WINDOW_KEPT] = 0;
+    window->newest = now;
+    window->counts[now % RATE_WINDOW_KEPT] += count;
 }
 
-static inline uint64_t rate_window_sum(const struct rate_window *tenths, uint64_t now_ns)
+static inline uint64_t rate_window_sum(const struct rate_window *window, uint64_t now_ns)
 {
     uint64_t now = now_ns / TENTH_NS, sum = 0;
     for (uint64_t i = 1; i < RATE_WINDOW_KEPT && i <= now; i++)
-        sum += now - i <= tenths->newest ? tenths->counts[(now - i) % RATE_WINDOW_KEPT] : 0;
+        sum += now - i <= window->newest ? window->counts[(now - i) % RATE_WINDOW_KEPT] : 0;
     return sum;
 }
 

@@ -57,7 +57,7 @@ void request_wait(struct world *world, uint32_t id, uint32_t request, uint32_t t
     request_at(world, request)->place = target;
     request_push(world, &to->waiting, request);
     to->waiting_count++;
-    people_stir(world, client_of(world, id), target);
+    people_mark_changed(world, client_of(world, id), target);
 }
 
 static inline void request_send(struct world *world, uint32_t id, uint32_t request)
@@ -225,11 +225,11 @@ COLD static void request_end(struct world *world, uint32_t id, uint32_t request,
     uint64_t write = r->write;
     c->in_flight--;
     if (r->call != 0 && how == REQUEST_ACKED)
-        mitigation_answered(world, id, r->call, 0);
+        mitigation_attempt_ended(world, id, r->call, 0);
     else if (r->call != 0)
         mitigation_drop(world, id, r->call);
     if (c->people.count != 0 && r->person != 0)
-        people_rest(world, id, r->person);
+        people_release(world, id, r->person);
     outage_seconds_ended(world, id, r->due_ns, how == REQUEST_ACKED);
     if (request_is_refused(how) || how == REQUEST_TIMED_OUT)
         speak_count_failure(world, id, r, how);
@@ -288,7 +288,7 @@ static uint32_t cured_fails(struct world *world, uint32_t id, uint32_t request,
 {
     struct request *r = request_at(world, request);
     uint32_t user = r->user;
-    enum mitigation_end end = mitigation_answered(world, id, r->call, how);
+    enum mitigation_end end = mitigation_attempt_ended(world, id, r->call, how);
     if (end == MITIGATION_RETRIED) {
         request_hold(world, id, request);
         if (r->write != 0)
@@ -303,7 +303,7 @@ static uint32_t cured_fails(struct world *world, uint32_t id, uint32_t request,
     return user;
 }
 
-static void take_turn(struct world *world, uint32_t id, const struct cure_turn *turn)
+static void take_turn(struct world *world, uint32_t id, const struct mitigation_action *turn)
 {
     struct client *c = client_of(world, id);
     uint32_t request = (uint32_t)turn->caller;
@@ -335,7 +335,7 @@ static void take_turn(struct world *world, uint32_t id, const struct cure_turn *
 
 void request_take_turns(struct world *world, uint32_t id)
 {
-    for (struct cure_turn turn; mitigation_next(world, id, &turn);)
+    for (struct mitigation_action turn; mitigation_next(world, id, &turn);)
         take_turn(world, id, &turn);
 }
 

@@ -6,27 +6,27 @@
 #include "sim/server/server.h"
 #include "sim/client/crowd.h"
 
-uint32_t heard_host(const struct world *world, uint32_t client)
+uint32_t room_view_host(const struct world *world, uint32_t client)
 {
     return seat_host(world, client);
 }
 
-uint32_t heard_seat(const struct world *world, uint32_t client)
+uint32_t room_view_first_seat(const struct world *world, uint32_t client)
 {
     return seat_number(world, client, 1);
 }
 
-uint32_t heard_seats(const struct world *world, uint32_t client)
+uint32_t room_view_seat_count(const struct world *world, uint32_t client)
 {
     return seats_all(world, client);
 }
 
-struct ws_room heard_room(const struct world *world, uint32_t client, uint32_t seat)
+struct ws_room room_view_room_of_seat(const struct world *world, uint32_t client, uint32_t seat)
 {
     return seat_room(world, client, seat);
 }
 
-uint32_t heard_server(const struct world *world, uint32_t client, uint32_t seat)
+uint32_t room_view_server(const struct world *world, uint32_t client, uint32_t seat)
 {
     uint32_t id = 0;
     while ((id = component_next(world, id, KIND_SERVER)) != 0 &&
@@ -35,13 +35,13 @@ uint32_t heard_server(const struct world *world, uint32_t client, uint32_t seat)
     return id;
 }
 
-bool heard_again(const struct world *world, uint32_t client, uint32_t seat)
+bool room_view_was_retransmitted(const struct world *world, uint32_t client, uint32_t seat)
 {
     uint32_t owner, socket = seat_socket(world, client, seat, &owner);
     return socket != 0 && tcp_came_again(world, socket, owner);
 }
 
-bool heard_unread(const struct world *world, uint32_t client, uint32_t seat)
+bool room_view_has_unread(const struct world *world, uint32_t client, uint32_t seat)
 {
     uint32_t owner, socket = seat_socket(world, client, seat, &owner);
     return socket != 0 && tcp_waiting(world, socket, owner) != 0;
@@ -54,7 +54,8 @@ struct search {
     bool *waits;
 };
 
-static void in_kernel(void *user, const struct world *world, const struct message *message)
+static void mark_message_in_kernel(void *user, const struct world *world,
+                                   const struct message *message)
 {
     const struct search *search = user;
     uint32_t sender = ws_client_of(world, message->ws.who.client);
@@ -67,11 +68,11 @@ static void in_kernel(void *user, const struct world *world, const struct messag
             search->waits[i] = true;
 }
 
-void heard_waits(const struct world *world, uint32_t client, uint64_t number, struct ws_room room,
-                 bool *waits)
+void room_view_mark_pending(const struct world *world, uint32_t client, uint64_t number,
+                            struct ws_room room, bool *waits)
 {
     struct search search = {client, number, room, waits};
-    deliveries_find(world, in_kernel, &search);
+    deliveries_find(world, mark_message_in_kernel, &search);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         server_holds(world, id, client, number, room, waits);
 }

@@ -12,22 +12,22 @@
 #include "sim/net/ws.h"
 
 /* Returns the client whose seats it uses. */
-uint32_t heard_host(const struct world *world, uint32_t client);
+uint32_t room_view_host(const struct world *world, uint32_t client);
 /* Returns its first connection's seat. */
-uint32_t heard_seat(const struct world *world, uint32_t client);
-uint32_t heard_seats(const struct world *world, uint32_t client);
-struct ws_room heard_room(const struct world *world, uint32_t client, uint32_t seat);
+uint32_t room_view_first_seat(const struct world *world, uint32_t client);
+uint32_t room_view_seat_count(const struct world *world, uint32_t client);
+struct ws_room room_view_room_of_seat(const struct world *world, uint32_t client, uint32_t seat);
 /* Returns the server that holds the seat's open WebSocket, or 0 if none does. */
-uint32_t heard_server(const struct world *world, uint32_t client, uint32_t seat);
+uint32_t room_view_server(const struct world *world, uint32_t client, uint32_t seat);
 /* Returns whether a packet to this seat had to be retransmitted. Call it at the moment that data
  * arrives. */
-bool heard_again(const struct world *world, uint32_t client, uint32_t seat);
+bool room_view_was_retransmitted(const struct world *world, uint32_t client, uint32_t seat);
 /* Returns whether the seat has received data that its client has not read. */
-bool heard_unread(const struct world *world, uint32_t client, uint32_t seat);
+bool room_view_has_unread(const struct world *world, uint32_t client, uint32_t seat);
 /* Marks the room members for whom the message is still in a kernel, or in a server that delivers
  * to the room itself. A message on a bus is in transit until MESSAGE_ENDED. `waits` has one
  * element per room member. */
-void heard_waits(const struct world *world, uint32_t client, uint64_t number, struct ws_room room,
-                 bool *waits);
+void room_view_mark_pending(const struct world *world, uint32_t client, uint64_t number,
+                            struct ws_room room, bool *waits);
 
 #endif

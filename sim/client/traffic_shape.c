@@ -8,10 +8,10 @@
 
 __extension__ typedef unsigned __int128 u128;
 
-#define RISE_STEPS 100
-#define DAY_STEPS  1440                   /* one step per minute of the day */
-#define FALL_NS    (7 * 3600 * SECOND_NS) /* from the evening peak to the nightly low */
-#define WHOLE      (1ull << 20)
+#define RISE_STEPS   100
+#define DAY_STEPS    1440                   /* one step per minute of the day */
+#define FALL_NS      (7 * 3600 * SECOND_NS) /* from the evening peak to the nightly low */
+#define EASING_SCALE (1ull << 20)
 
 struct traffic_shape {
     uint32_t client; /* 0 marks a free slot. */
@@ -36,34 +36,38 @@ static struct traffic_shape *traffic_shape_of(const struct world *world, uint32_
     return NULL;
 }
 
-static uint64_t *file_of(const struct world *world, uint32_t id)
+static uint64_t *configured_values_of(const struct world *world, uint32_t id)
 {
     return arena_at(&world->region, component_at(world, id)->file);
 }
 
-static uint64_t between(uint64_t from, uint64_t to, uint64_t part, uint64_t all)
+static uint64_t interpolate_u64(uint64_t from, uint64_t to, uint64_t part, uint64_t all)
 {
     return (uint64_t)(((u128)from * (all - part) + (u128)to * part) / all);
 }
 
 /* Smoothstep (3x^2 - 2x^3): rises from 0 to EASING_SCALE and is flat at both ends. */
-static uint64_t eased(uint64_t part, uint64_t all)
+static uint64_t smoothstep_scaled(uint64_t part, uint64_t all)
 {
-    uint64_t x = between(0, WHOLE, part, all);
-    return x * x * (3 * WHOLE - 2 * x) / (WHOLE * WHOLE);
+    uint64_t x = interpolate_u64(0, EASING_SCALE, part, all);
+    return x * x * (3 * EASING_SCALE - 2 * x) / (EASING_SCALE * EASING_SCALE);
 }
 
 static uint64_t day_rate(const struct day *day, uint64_t passed_ns)
 {
-    uint64_t clock_ns = between(0, TRAFFIC_SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
-    uint64_t late_ns = (clock_ns + TRAFFIC_SHAPE_DAY_NS - day->peak_ns) % TRAFFIC_SHAPE_DAY_NS;
-    if (late_ns < FALL_NS)
-        return between(day->high, day->low, eased(late_ns, FALL_NS), WHOLE);
-    return between(day->low, day->high, eased(late_ns - FALL_NS, TRAFFIC_SHAPE_DAY_NS - FALL_NS),
-                   WHOLE);
+    uint64_t clock_ns =
+        interpolate_u64(0, TRAFFIC_SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
+    uint64_t since_peak_ns =
+        (clock_ns + TRAFFIC_SHAPE_DAY_NS - day->peak_ns) % TRAFFIC_SHAPE_DAY_NS;
+    if (since_peak_ns < FALL_NS)
+        return interpolate_u64(day->high, day->low, smoothstep_scaled(since_peak_ns, FALL_NS),
+                               EASING_SCALE);
+    return interpolate_u64(
+        day->low, day->high,
+        smoothstep_scaled(since_peak_ns - FALL_NS, TRAFFIC_SHAPE_DAY_NS - FALL_NS), EASING_SCALE);
 }
 
-static uint64_t step_of(uint64_t all_ns, uint64_t steps)
+static uint64_t shape_step_ns(uint64_t all_ns, uint64_t steps)
 {
     return all_ns / steps > MS_NS ? all_ns / steps : MS_NS;
 }
@@ -91,14 +95,14 @@ static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t passed_
         if (passed_ns >= spike->rise_ns)
             return to;
     }
-    *holds_ns = min_u64(step_of(spike->rise_ns, RISE_STEPS), spike->rise_ns - passed_ns);
-    return between(from, to, passed_ns + *holds_ns / 2, spike->rise_ns);
+    *holds_ns = min_u64(shape_step_ns(spike->rise_ns, RISE_STEPS), spike->rise_ns - passed_ns);
+    return interpolate_u64(from, to, passed_ns + *holds_ns / 2, spike->rise_ns);
 }
 
-static void put(struct world *world, uint32_t id, unsigned parameter, uint64_t value,
-                uint64_t written)
+static void set_shaped_parameter(struct world *world, uint32_t id, unsigned parameter,
+                                 uint64_t value, uint64_t written)
 {
-    file_of(world, id)[parameter] = written;
+    configured_values_of(world, id)[parameter] = written;
     if (!component_at(world, id)->up || parameter_get(world, id, parameter) == value)
         return;
     parameter_put(world, id, parameter, value);
@@ -107,7 +111,7 @@ static void put(struct world *world, uint32_t id, unsigned parameter, uint64_t v
 }
 
 /* Applies the current value to the client and schedules the next step. */
-static void follow(struct world *world, struct traffic_shape *shape)
+static void apply_traffic_shape(struct world *world, struct traffic_shape *shape)
 {
     const struct parameter *row = &client_parameters[shape->parameter];
     struct payload payload = {.u32 = {shape->client}};
@@ -115,42 +119,42 @@ static void follow(struct world *world, struct traffic_shape *shape)
     uint64_t factor = spike_factor(shape, world->now_ns - shape->spike_ns, &holds_ns);
     world_cancel_timer(world, &shape->step);
     if (shape->from == 0 && shape->day.over_ns == 0) {
-        put(world, shape->client, shape->parameter, shape->usual, shape->written);
+        set_shaped_parameter(world, shape->client, shape->parameter, shape->usual, shape->written);
         shape->client = 0;
         return;
     }
     if (shape->day.over_ns != 0) {
         value = day_rate(&shape->day, world->now_ns - shape->day_ns);
-        holds_ns = min_u64(holds_ns, step_of(shape->day.over_ns, DAY_STEPS));
+        holds_ns = min_u64(holds_ns, shape_step_ns(shape->day.over_ns, DAY_STEPS));
     }
     if (value != CLIENT_RATE_MAX) {
         u128 times = ((u128)value * factor + FACTOR_ONE / 2) / FACTOR_ONE;
         value = times > row->maximum ? row->maximum : (uint64_t)times;
         value = value == 0 && shape->parameter == CLIENT_CONNECTIONS ? 1 : value;
     }
-    put(world, shape->client, shape->parameter, value, value);
+    set_shaped_parameter(world, shape->client, shape->parameter, value, value);
     if (holds_ns != TIME_NEVER)
         shape->step = world_after(world, holds_ns, world->self, TRAFFIC_SHAPE_EVENT_STEP, &payload);
 }
 
 static uint64_t value_now(const struct world *world, uint32_t id, unsigned parameter)
 {
-    uint64_t written = file_of(world, id)[parameter];
+    uint64_t written = configured_values_of(world, id)[parameter];
     bool is_auto = parameter == CLIENT_CONNECTIONS && written == CLIENT_CONNECTIONS_AUTO;
     return is_auto ? parameter_get(world, id, parameter) : written;
 }
 
 /* Finds or creates the client's entry. If the entry was shaping a different parameter, that
  * parameter is restored first. */
-static struct traffic_shape *traffic_shape_need(struct world *world, uint32_t id,
-                                                unsigned parameter)
+static struct traffic_shape *traffic_shape_find_or_create(struct world *world, uint32_t id,
+                                                          unsigned parameter)
 {
     struct traffic_shape *shape = traffic_shape_of(world, id);
     if (shape != NULL && shape->parameter == parameter)
         return shape;
     if (shape != NULL) {
         shape->from = shape->day.over_ns = 0;
-        follow(world, shape);
+        apply_traffic_shape(world, shape);
     }
     shape = traffic_shape_of(world, 0);
     if (shape == NULL)
@@ -159,14 +163,14 @@ static struct traffic_shape *traffic_shape_need(struct world *world, uint32_t id
         *shape = (struct traffic_shape){.client = id,
                                         .parameter = parameter,
                                         .usual = value_now(world, id, parameter),
-                                        .written = file_of(world, id)[parameter]};
+                                        .written = configured_values_of(world, id)[parameter]};
     return shape;
 }
 
 unsigned traffic_shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
 {
     const struct traffic_shape *shape = traffic_shape_of(world, id);
-    const uint64_t *file = file_of(world, id);
+    const uint64_t *file = configured_values_of(world, id);
     unsigned parameter = file[CLIENT_RATE] == CLIENT_RATE_MAX ? CLIENT_CONNECTIONS : CLIENT_RATE;
     bool sends = file[CLIENT_SEND] != 0 || (shape != NULL && shape->parameter == CLIENT_SEND);
     if (file[CLIENT_OP] == CLIENT_OP_WS || file[CLIENT_OP] == CLIENT_OP_LOCATION)
@@ -181,7 +185,7 @@ bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *s
 {
     uint64_t ignored;
     struct traffic_shape *shape =
-        traffic_shape_need(world, id, traffic_shape_spiked(world, id, &ignored));
+        traffic_shape_find_or_create(world, id, traffic_shape_spiked(world, id, &ignored));
     if (shape == NULL)
         return false;
     uint64_t now = spike_factor(shape, world->now_ns - shape->spike_ns, &ignored);
@@ -190,7 +194,7 @@ bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *s
     shape->spike_ns = world->now_ns;
     if (spike->factor != FACTOR_ONE)
         trace(world, id, TRACE_SPIKE, spike->factor, spike->for_ns);
-    follow(world, shape);
+    apply_traffic_shape(world, shape);
     return true;
 }
 
@@ -201,17 +205,17 @@ void traffic_shape_spike_end(struct world *world, uint32_t id)
         return;
     shape->from = 0;
     trace(world, id, TRACE_SPIKE_OVER, 0, 0);
-    follow(world, shape);
+    apply_traffic_shape(world, shape);
 }
 
 bool traffic_shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day)
 {
-    struct traffic_shape *shape = traffic_shape_need(world, id, parameter);
+    struct traffic_shape *shape = traffic_shape_find_or_create(world, id, parameter);
     if (shape == NULL)
         return false;
     shape->day = *day;
     shape->day_ns = world->now_ns;
-    follow(world, shape);
+    apply_traffic_shape(world, shape);
     return true;
 }
 
@@ -221,9 +225,9 @@ void traffic_shape_was_set(struct world *world, uint32_t id, const bool *given)
     if (shape == NULL || !given[shape->parameter])
         return;
     shape->usual = value_now(world, id, shape->parameter);
-    shape->written = file_of(world, id)[shape->parameter];
+    shape->written = configured_values_of(world, id)[shape->parameter];
     shape->day.over_ns = 0;
-    follow(world, shape);
+    apply_traffic_shape(world, shape);
 }
 
 void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
@@ -234,9 +238,9 @@ void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
     users = min_u64(users + count, client_parameters[CLIENT_CONNECTIONS].maximum);
     if (is_spiked) {
         shape->usual = shape->written = users;
-        follow(world, shape);
+        apply_traffic_shape(world, shape);
     } else {
-        put(world, id, CLIENT_CONNECTIONS, users, users);
+        set_shaped_parameter(world, id, CLIENT_CONNECTIONS, users, users);
     }
 }
 
@@ -248,12 +252,13 @@ struct rush {
 };
 _Static_assert(sizeof(struct rush) == sizeof(struct payload), "a rush is what its event carries");
 
-static void rush_on(struct world *world, const struct rush *rush)
+static void schedule_next_rush_request(struct world *world, const struct rush *rush)
 {
     struct payload payload;
     memcpy(&payload, rush, sizeof payload);
     if (rush->done < rush->count)
-        world_at(world, rush->start_ns + between(0, rush->within_ns, rush->done, rush->count),
+        world_at(world,
+                 rush->start_ns + interpolate_u64(0, rush->within_ns, rush->done, rush->count),
                  world->self, TRAFFIC_SHAPE_EVENT_RUSH, &payload);
 }
 
@@ -262,7 +267,7 @@ void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64
     const struct rush rush = {id,       component_at(world, id)->life, 0, count, world->now_ns,
                               within_ns};
     trace(world, id, TRACE_RUSH, count, within_ns);
-    rush_on(world, &rush);
+    schedule_next_rush_request(world, &rush);
 }
 
 /* Sends the next request of a rush. Requests are skipped while the process is paused. */
@@ -278,7 +283,7 @@ static void rush_due(struct world *world, const struct event *event)
         pool_settle(world, rush.client);
     }
     rush.done++;
-    rush_on(world, &rush);
+    schedule_next_rush_request(world, &rush);
 }
 
 void traffic_shape_event(struct world *world, const struct event *event)
@@ -290,7 +295,7 @@ void traffic_shape_event(struct world *world, const struct event *event)
     struct traffic_shape *shape = traffic_shape_of(world, event->payload.u32[0]);
     shape->step = 0;
     if (component_at(world, shape->client)->kind == KIND_CLIENT)
-        follow(world, shape);
+        apply_traffic_shape(world, shape);
     else
         shape->client = 0; /* The client was removed. */
 }

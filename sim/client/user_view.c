@@ -14,7 +14,8 @@ static uint64_t move_number(const struct view *view, uint64_t move_ns, uint64_t 
     return position_moves(move_ns, view->at_ns - 1, every_ns);
 }
 
-static void phone_take(const struct world *world, const struct client *c, struct phone_sight *phone)
+static void snapshot_first_phone(const struct world *world, const struct client *c,
+                                 struct phone_snapshot *phone)
 {
     phone->polls = c->crowd.mode == CLIENT_POLLS;
     phone->told = c->crowd.mode == CLIENT_IS_TOLD;
@@ -45,69 +46,71 @@ static void phone_take(const struct world *world, const struct client *c, struct
 
 /* Marks the members for whom the tracked message is still in transit. Kernels and servers are
  * searched for it. It is assumed to be on the bus as long as the bus holds any message. */
-static void room_waits(const struct world *world, uint32_t id, struct room_sight *room)
+static void mark_waiting_members(const struct world *world, uint32_t id,
+                                 struct chat_room_snapshot *room)
 {
-    const struct followed *said = &client_of(world, id)->crowd.followed;
-    bool waits[USER_VIEW_SEATS] = {false}, lacks = false;
+    const struct followed *tracked = &client_of(world, id)->crowd.followed;
+    bool waits[USER_VIEW_SEATS] = {false}, any_missing = false;
     for (uint32_t i = 0; i < room->seats; i++)
-        lacks = lacks || room->has[i] != SEAT_GOT;
-    if (!lacks)
+        any_missing = any_missing || room->has[i] != SEAT_GOT;
+    if (!any_missing)
         return;
     if (seat_room(world, id, 1).count <= USER_VIEW_SEATS)
-        heard_waits(world, id, said->number, seat_room(world, id, 1), waits);
-    bool posted = said->to_bus && deliveries_of(world, id).posted != 0;
+        room_view_mark_pending(world, id, tracked->number, seat_room(world, id, 1), waits);
+    bool posted = tracked->to_bus && deliveries_of(world, id).posted != 0;
     for (uint32_t i = 0; i < room->seats; i++) {
         uint32_t server = room->servers[i];
-        bool hears = posted && server != 0 && server_bus_now(world, server) == BUS_HEARS;
-        if (room->has[i] != SEAT_GOT && (waits[i] || hears))
+        bool may_be_on_bus = posted && server != 0 && server_bus_now(world, server) == BUS_HEARS;
+        if (room->has[i] != SEAT_GOT && (waits[i] || may_be_on_bus))
             room->has[i] = SEAT_WAITS;
     }
 }
 
-static void room_take(const struct world *world, uint32_t id, struct room_sight *room)
+static void snapshot_first_room(const struct world *world, uint32_t id,
+                                struct chat_room_snapshot *room)
 {
-    const struct followed *said = &client_of(world, id)->crowd.followed;
+    const struct followed *tracked = &client_of(world, id)->crowd.followed;
     uint32_t size = seat_room(world, id, 1).count;
     room->seats = size < USER_VIEW_SEATS ? size : USER_VIEW_SEATS;
     room->rooms = (seats_all(world, id) + size - 1) / size;
-    room->said_ns = said->said_ns;
-    room->sender = said->sender;
+    room->said_ns = tracked->said_ns;
+    room->sender = tracked->sender;
     for (uint32_t i = 0; i < room->seats; i++) {
-        room->servers[i] = seat_is_open(world, id, i + 1) ? heard_server(world, id, i + 1) : 0;
+        room->servers[i] = seat_is_open(world, id, i + 1) ? room_view_server(world, id, i + 1) : 0;
         seat_socket(world, id, i + 1, &room->clients[i]);
-        room->has[i] = (said->got >> i & 1) != 0 ? SEAT_GOT : SEAT_NOTHING;
+        room->has[i] = (tracked->got >> i & 1) != 0 ? SEAT_GOT : SEAT_NOTHING;
     }
-    if (said->said_ns != 0)
-        room_waits(world, id, room);
+    if (tracked->said_ns != 0)
+        mark_waiting_members(world, id, room);
 }
 
 void sight_said(struct world *world, uint32_t host, uint32_t seat, uint64_t number)
 {
-    struct followed *said = &client_of(world, host)->crowd.followed;
-    if (said->said_ns != 0 && world->now_ns - said->said_ns < FOLLOWED_NS)
+    struct followed *tracked = &client_of(world, host)->crowd.followed;
+    if (tracked->said_ns != 0 && world->now_ns - tracked->said_ns < FOLLOWED_NS)
         return;
-    uint32_t server = heard_server(world, host, seat);
-    said->number = number;
-    said->said_ns = world->now_ns;
-    said->got = 0;
-    said->sender = seat - 1;
-    said->to_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
+    uint32_t server = room_view_server(world, host, seat);
+    tracked->number = number;
+    tracked->said_ns = world->now_ns;
+    tracked->got = 0;
+    tracked->sender = seat - 1;
+    tracked->to_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
 }
 
-void user_view_take(const struct world *world, struct crowd_sight *sight)
+void user_view_snapshot(const struct world *world, struct user_snapshot *snapshot)
 {
-    memset(sight, 0, sizeof *sight);
+    memset(snapshot, 0, sizeof *snapshot);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         const struct client *c = client_of(world, id);
         if (!c->is_crowd || seat_host(world, id) != id)
             continue;
-        sight->client = id;
-        sight->came = c->crowd.begun;
-        sight->location = c->crowd.is_location;
-        if (sight->location)
-            phone_take(world, c, &sight->phone);
+        snapshot->client = id;
+        snapshot->came = c->crowd.begun;
+        snapshot->location = c->crowd.is_location;
+        if (snapshot->location)
+            snapshot_first_phone(world, c, &snapshot->phone);
         else
-            room_take(world, id, &sight->room);
+            snapshot_first_room(world, id, &snapshot->room);
         return;
     }
 }

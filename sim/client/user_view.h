@@ -12,7 +12,7 @@
 #define USER_VIEW_SEATS 64u
 
 /* The first connection of an op=location client. The taxi's moves are numbered from 1. */
-struct phone_sight {
+struct phone_snapshot {
     uint64_t moves;        /* moves that the taxi has made so far */
     uint64_t first;        /* the move in the first response; earlier moves do not count */
     uint64_t shows;        /* the move that the phone shows now */
@@ -28,7 +28,7 @@ struct phone_sight {
 enum seat_has { SEAT_NOTHING, SEAT_WAITS, SEAT_GOT };
 
 /* The first room of an op=ws client, limited to USER_VIEW_SEATS members. */
-struct room_sight {
+struct chat_room_snapshot {
     uint32_t seats, rooms;
     uint32_t servers[USER_VIEW_SEATS]; /* each member's current server, or 0 */
     uint32_t clients[USER_VIEW_SEATS]; /* The client component that each belongs to. */
@@ -37,14 +37,14 @@ struct room_sight {
     uint8_t has[USER_VIEW_SEATS]; /* enum seat_has */
 };
 
-struct crowd_sight {
+struct user_snapshot {
     uint32_t client; /* the first client with long-lived connections, or 0 */
     uint32_t came;   /* connections that have started to connect */
     bool location;   /* With op=location, `phone` is filled in instead of `room`. */
-    struct phone_sight phone;
-    struct room_sight room;
+    struct phone_snapshot phone;
+    struct chat_room_snapshot room;
 };
 
-void user_view_take(const struct world *world, struct crowd_sight *sight);
+void user_view_snapshot(const struct world *world, struct user_snapshot *sight);
 
 #endif

@@ -9,11 +9,11 @@
 uint32_t people_count(const struct world *world, uint32_t id)
 {
     uint64_t op = parameter_get(world, id, CLIENT_OP);
-    bool knows = op == CLIENT_OP_HTTP || op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
-    return knows ? (uint32_t)parameter_get(world, id, CLIENT_PEOPLE) : 0;
+    bool has_users = op == CLIENT_OP_HTTP || op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
+    return has_users ? (uint32_t)parameter_get(world, id, CLIENT_PEOPLE) : 0;
 }
 
-static uint32_t block_free(const struct world *world)
+static uint32_t next_free_address_block(const struct world *world)
 {
     uint32_t last = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
@@ -29,19 +29,19 @@ uint32_t people_address(struct world *world, uint32_t id, uint32_t number)
     if (count == 0)
         return 0;
     if (people->block == 0)
-        people->block = block_free(world);
-    return ADDRESS_OF_PERSONS + ((people->block - 1) % BLOCKS << BLOCK_BITS) +
-           (number - 1) % count + 1;
+        people->block = next_free_address_block(world);
+    return USER_ADDRESS_BASE + ((people->block - 1) % BLOCKS << BLOCK_BITS) + (number - 1) % count +
+           1;
 }
 
 /* --- Assigning requests to users -------------------------------------------------------------- */
 
-static struct row_links resting_links(const struct world *world, const struct client *c)
+static struct row_links idle_user_links(const struct world *world, const struct client *c)
 {
     return ROW_LINKS(struct person, next_resting, person_at(world, c, 1));
 }
 
-static struct row_links stirred_links(const struct world *world, const struct client *c)
+static struct row_links changed_user_links(const struct world *world, const struct client *c)
 {
     return ROW_LINKS(struct person, next_stirred, person_at(world, c, 1));
 }
@@ -60,7 +60,7 @@ static uint32_t person_next(struct world *world, struct client *c, uint32_t coun
 {
     if (c->people.persons.count < count)
         return person_new(world, c);
-    uint32_t person = row_queue_pop(resting_links(world, c), &c->people.resting);
+    uint32_t person = row_queue_pop(idle_user_links(world, c), &c->people.resting);
     if (person != 0)
         return person;
     c->people.turn = c->people.turn % count + 1;
@@ -76,47 +76,48 @@ uint32_t people_take(struct world *world, uint32_t id)
     return person;
 }
 
-void people_rest(struct world *world, uint32_t id, uint32_t person)
+void people_release(struct world *world, uint32_t id, uint32_t person)
 {
     struct client *c = client_of(world, id);
     if (--person_at(world, c, person)->requests == 0 && person <= c->people.count)
-        row_queue_push(resting_links(world, c), &c->people.resting, person);
+        row_queue_push(idle_user_links(world, c), &c->people.resting, person);
 }
 
 void people_changed(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     struct row_list before = c->people.resting;
-    const uint32_t were = c->people.count, count = people_count(world, id);
-    if (were == 0)
+    const uint32_t old_count = c->people.count, count = people_count(world, id);
+    if (old_count == 0)
         return;
     c->people.count = count;
     c->people.resting = (struct row_list){0, 0};
-    for (uint32_t back = were + 1; back <= count && back <= c->people.persons.count; back++)
-        if (person_at(world, c, back)->requests == 0)
-            row_queue_push(resting_links(world, c), &c->people.resting, back);
+    for (uint32_t restored = old_count + 1;
+         restored <= count && restored <= c->people.persons.count; restored++)
+        if (person_at(world, c, restored)->requests == 0)
+            row_queue_push(idle_user_links(world, c), &c->people.resting, restored);
     while (before.first != 0) {
-        uint32_t person = row_queue_pop(resting_links(world, c), &before);
+        uint32_t person = row_queue_pop(idle_user_links(world, c), &before);
         if (person <= count)
-            row_queue_push(resting_links(world, c), &c->people.resting, person);
+            row_queue_push(idle_user_links(world, c), &c->people.resting, person);
     }
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-void people_stir(struct world *world, struct client *c, uint32_t person)
+void people_mark_changed(struct world *world, struct client *c, uint32_t person)
 {
     if (c->people.count == 0 || person == 0 || person_at(world, c, person)->stirred != 0)
         return;
     person_at(world, c, person)->stirred = 1;
-    row_queue_push(stirred_links(world, c), &c->people.stirred, person);
+    row_queue_push(changed_user_links(world, c), &c->people.stirred, person);
 }
 
-uint32_t people_next_stirred(struct world *world, struct client *c)
+uint32_t people_next_changed(struct world *world, struct client *c)
 {
     if (c->people.stirred.first == 0)
         return 0;
-    uint32_t person = row_queue_pop(stirred_links(world, c), &c->people.stirred);
+    uint32_t person = row_queue_pop(changed_user_links(world, c), &c->people.stirred);
     person_at(world, c, person)->stirred = 0;
     return person;
 }
@@ -129,7 +130,7 @@ bool people_have_too_many(const struct world *world, uint32_t id, uint32_t perso
             (c->connected > pool_limit(world, id) && pool_limit(world, id) < c->people.count));
 }
 
-void people_forget(struct world *world, uint32_t id)
+void people_reset(struct world *world, uint32_t id)
 {
     struct people *people = &client_of(world, id)->people;
     vector_clear(&world->region, &people->persons);

@@ -32,16 +32,16 @@ uint32_t people_address(struct world *world, uint32_t id, uint32_t number);
 /* people_take returns the user for the next request, or 0 if the region is full. Call
  * people_release when that request ends. */
 uint32_t people_take(struct world *world, uint32_t id);
-void people_rest(struct world *world, uint32_t id, uint32_t person);
+void people_release(struct world *world, uint32_t id, uint32_t person);
 /* Marks a user whose requests or connections have changed. pool_settle examines only marked
  * users. */
-void people_stir(struct world *world, struct client *c, uint32_t person);
+void people_mark_changed(struct world *world, struct client *c, uint32_t person);
 /* Returns 0 if none is left. */
-uint32_t people_next_stirred(struct world *world, struct client *c);
+uint32_t people_next_changed(struct world *world, struct client *c);
 /* Returns whether this user's connection should be closed because the client exceeds its number
  * of users or connections. */
 bool people_have_too_many(const struct world *world, uint32_t id, uint32_t person);
 void people_changed(struct world *world, uint32_t id);
-void people_forget(struct world *world, uint32_t id); /* Called when the process exits. */
+void people_reset(struct world *world, uint32_t id); /* Called when the process exits. */
 
 #endif

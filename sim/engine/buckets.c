@@ -4,7 +4,7 @@
 #include "sim/engine/histogram.h"
 
 static const struct {
-    const char *words;
+    const char *label;
     uint64_t ns;
 } bounds[BUCKETS] = {{"0.005", 5 * MS_NS}, {"0.01", 10 * MS_NS},   {"0.025", 25 * MS_NS},
                      {"0.05", 50 * MS_NS}, {"0.1", 100 * MS_NS},   {"0.25", 250 * MS_NS},
@@ -13,7 +13,7 @@ static const struct {
 
 const char *bucket_bound(unsigned bucket)
 {
-    return bounds[bucket - 1].words;
+    return bounds[bucket - 1].label;
 }
 
 uint64_t bucket_bound_ns(unsigned bucket)

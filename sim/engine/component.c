@@ -143,7 +143,7 @@ void component_remove(struct world *world, uint32_t id)
     container_notify(world, id, CONTAINER_REMOVED);
     if (kind->removed)
         kind->removed(world, id);
-    counted_forget(world, id);
+    process_counters_free(world, id);
     uint32_t place = name_place(world, component->name, &found);
     for (uint32_t i = place; i + 1 < world->by_name.count; i++)
         memcpy(vector_at(&world->region, &world->by_name, i),
@@ -422,7 +422,7 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
         break;
     case SIGNAL_TERM:
         trace(world, id, TRACE_TERMINATED, 0, 0);
-        restart_by_hand(world, id);
+        restart_note_manual_stop(world, id);
         if (component->paused) {
             component->paused = 2; /* a stopped process gets it when it goes on */
             return;
@@ -438,7 +438,7 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
         return;
     case SIGNAL_POWER:
         container_notify(world, id, CONTAINER_EXITED);
-        restart_by_hand(world, id);
+        restart_note_manual_stop(world, id);
         stops(world, component);
         component->up = component->paused = 0;
         break;
@@ -447,7 +447,7 @@ void component_signal(struct world *world, uint32_t id, enum signal signal)
     if (signal == SIGNAL_KILL)
         restart_ended(world, id, true);
     if (signal == SIGNAL_START && component->life > 1)
-        counted_begin(world, id);
+        process_counters_save(world, id);
 }
 
 bool list_has(const char *list, const char *name)

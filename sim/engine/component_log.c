@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#define LOG_BYTES  224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
-#define JOINED_NS  (10 * SECOND_NS)
-#define LOOKED_FOR 8u /* how many recent lines are searched for a repeat */
+#define LOG_BYTES               224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
+#define LOG_REPEAT_WINDOW_NS    (10 * SECOND_NS)
+#define LOG_REPEAT_SEARCH_LINES 8u /* how many recent lines are searched for a repeat */
 
 struct log_entry {
     uint64_t time_ns, last_ns, again;
@@ -39,9 +39,9 @@ void component_log_often(struct world *world, uint32_t id, const char *line)
 {
     struct log_ring *ring = ring_of(world, id);
     uint64_t count = ring == NULL ? 0 : ring->count;
-    for (uint64_t i = 1; i <= LOOKED_FOR && i <= count; i++) {
+    for (uint64_t i = 1; i <= LOG_REPEAT_SEARCH_LINES && i <= count; i++) {
         struct log_entry *entry = &ring->lines[(count - i) % COMPONENT_LOG_LINES];
-        if (entry->last_ns + JOINED_NS < world->now_ns ||
+        if (entry->last_ns + LOG_REPEAT_WINDOW_NS < world->now_ns ||
             strncmp(entry->words, line, LOG_BYTES - 1) != 0)
             continue;
         entry->again++;

@@ -30,7 +30,7 @@ void dependencies_of(const struct world *world, uint32_t id, struct dependencies
 void dependency_add(const struct world *world, struct dependencies *on, struct dependency part);
 /* Adds a component together with its replicas and its primary, because any of them may be
  * promoted. */
-void dependency_add_copies(const struct world *world, struct dependencies *on,
-                           struct dependency part);
+void dependency_add_replicas(const struct world *world, struct dependencies *on,
+                             struct dependency part);
 
 #endif

@@ -9,8 +9,8 @@
 
 /* No scalar value has these top two bits, because a scalar is either at most INT64_MAX or all
  * ones. */
-#define LIST_MARK (2ull << 62)
-#define NO_WHOLE  LIST_MARK
+#define LIST_MARK    (2ull << 62)
+#define NOT_A_SCALAR LIST_MARK
 
 struct list {
     uint64_t count;
@@ -28,7 +28,7 @@ static const struct list *list_of(const struct world *world, uint64_t value)
     return vector_at(&world->region, &world->lists, (uint32_t)value);
 }
 
-static bool list_keep(struct world *world, const struct list *list, uint64_t *number)
+static bool intern_parameter_list(struct world *world, const struct list *list, uint64_t *number)
 {
     uint32_t at = 0;
     while (at < world->lists.count && memcmp(list_of(world, at), list, sizeof *list) != 0)
@@ -44,7 +44,7 @@ static bool list_keep(struct world *world, const struct list *list, uint64_t *nu
 
 /* Detects a thousands separator, as in 1,000. No list item starts with 0 followed by another
  * digit. */
-static bool is_grouped(const char *words)
+static bool has_thousands_separator(const char *words)
 {
     for (; (words = strstr(words, ",0")) != NULL; words++)
         if (words[2] >= '0' && words[2] <= '9')
@@ -57,10 +57,10 @@ bool parameter_parse_list(struct world *world, const struct parameter *row, cons
 {
     struct list list = {0};
     struct error ignored;
-    if (row->unit == UNIT_TEXT || !strchr(words, ',') || is_grouped(words))
+    if (row->unit == UNIT_TEXT || !strchr(words, ',') || has_thousands_separator(words))
         return parameter_parse(world, row, words, number, error);
-    bool is_one = parameter_parse(world, row, words, &list.whole, &ignored);
-    list.whole = is_one ? list.whole : NO_WHOLE;
+    bool is_scalar = parameter_parse(world, row, words, &list.whole, &ignored);
+    list.whole = is_scalar ? list.whole : NOT_A_SCALAR;
     for (const char *at = words; at != NULL; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
         char item[64];
         text_add_bytes(&TEXT(item), at, strcspn(at, ","));
@@ -68,10 +68,10 @@ bool parameter_parse_list(struct world *world, const struct parameter *row, cons
             return parameter_parse(world, row, words, number, error);
         if (!parameter_parse(world, row, item, &list.items[list.count++], error)) {
             *number = list.whole;
-            return is_one;
+            return is_scalar;
         }
     }
-    return list_keep(world, &list, number) || need_room(world, error);
+    return intern_parameter_list(world, &list, number) || need_room(world, error);
 }
 
 bool parameter_item(const struct world *world, uint64_t value, unsigned i, unsigned count,
@@ -81,9 +81,9 @@ bool parameter_item(const struct world *world, uint64_t value, unsigned i, unsig
     if (!parameter_is_list(value))
         return true;
     const struct list *list = list_of(world, value);
-    bool is_one = list->count != count && list->whole != NO_WHOLE;
-    *item = is_one ? list->whole : list->items[i < list->count ? i : 0];
-    return is_one || list->count == count;
+    bool is_scalar = list->count != count && list->whole != NOT_A_SCALAR;
+    *item = is_scalar ? list->whole : list->items[i < list->count ? i : 0];
+    return is_scalar || list->count == count;
 }
 
 void parameter_add_list(struct text *text, const struct world *world, const struct parameter *row,

@@ -21,8 +21,8 @@ enum probe_setting {
 
 /* clang-format off */
 #define PROBE_DAY_NS (86400 * SECOND_NS)
-#define PROBE_OWN_ROW(type, name, unit, least, most)                                               \
-    {type "_" name, unit, least, most, "same", "same=max", true,                                   \
+#define PROBE_OWN_ROW(type, name, unit, minimum, maximum)                                               \
+    {type "_" name, unit, minimum, maximum, "same", "same=max", true,                                   \
         "Overrides " name " for the " type "Probe", type "Probe에만 적용할 " name}
 #define PROBE_OWN_ROWS(type, successes)                                                            \
     PROBE_OWN_ROW(type, "periodSeconds", UNIT_SECONDS, 100 * MS_NS, PROBE_DAY_NS),                 \

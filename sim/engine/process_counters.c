@@ -9,17 +9,17 @@ struct counted {
     uint32_t count; /* one per metric, followed by BUCKETS for each histogram */
 };
 
-static struct counted *counted_of(const struct world *world, uint32_t id)
+static struct counted *saved_counters_of(const struct world *world, uint32_t id)
 {
     return id < world->counted.count ? vector_at(&world->region, &world->counted, id) : NULL;
 }
 
-static struct counted *counted_need(struct world *world, uint32_t id)
+static struct counted *saved_counters_find_or_create(struct world *world, uint32_t id)
 {
     while (world->counted.count <= id)
         if (vector_push(&world->region, &world->counted, sizeof(struct counted)) == NULL)
             return NULL;
-    return counted_of(world, id);
+    return saved_counters_of(world, id);
 }
 
 /* The index of this metric's first bucket; with `metric_count` it is the length of the array. */
@@ -31,7 +31,8 @@ static uint32_t buckets_at(const struct kind *kind, unsigned metric)
     return at;
 }
 
-static void buckets_keep(struct world *world, uint32_t id, unsigned metric, int64_t *before)
+static void save_histogram_buckets(struct world *world, uint32_t id, unsigned metric,
+                                   int64_t *before)
 {
     uint64_t counts[BUCKETS];
     buckets_read(world, id, metric, counts);
@@ -39,11 +40,12 @@ static void buckets_keep(struct world *world, uint32_t id, unsigned metric, int6
         before[i] = (int64_t)counts[i];
 }
 
-void counted_begin(struct world *world, uint32_t id)
+void process_counters_save(struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    struct counted *counted =
-        component_next(world, 0, KIND_MONITOR) == 0 ? NULL : counted_need(world, id);
+    struct counted *counted = component_next(world, 0, KIND_MONITOR) == 0
+                                  ? NULL
+                                  : saved_counters_find_or_create(world, id);
     if (counted == NULL || kind_metric_count(kind) == 0)
         return;
     counted->count = buckets_at(kind, kind_metric_count(kind));
@@ -57,22 +59,23 @@ void counted_begin(struct world *world, uint32_t id)
         int64_t *before = arena_at(&world->region, counted->before);
         before[i] = known ? value.number : 0;
         if (metric_is_histogram(&kind->metrics[i]))
-            buckets_keep(world, id, i, before + buckets_at(kind, i));
+            save_histogram_buckets(world, id, i, before + buckets_at(kind, i));
     }
 }
 
-int64_t counted_before(const struct world *world, uint32_t id, unsigned metric, unsigned bucket)
+int64_t process_counter_at_restart(const struct world *world, uint32_t id, unsigned metric,
+                                   unsigned bucket)
 {
-    const struct counted *counted = counted_of(world, id);
+    const struct counted *counted = saved_counters_of(world, id);
     if (counted == NULL || counted->before == 0)
         return 0;
     uint32_t at = bucket == 0 ? metric : buckets_at(component_kind(world, id), metric) + bucket - 1;
     return ((const int64_t *)arena_at(&world->region, counted->before))[at];
 }
 
-void counted_forget(struct world *world, uint32_t id)
+void process_counters_free(struct world *world, uint32_t id)
 {
-    struct counted *counted = counted_of(world, id);
+    struct counted *counted = saved_counters_of(world, id);
     if (counted == NULL || counted->before == 0)
         return;
     arena_give(&world->region, counted->before, counted->count * sizeof(int64_t));

@@ -11,11 +11,12 @@
 #include "sim/engine/world.h"
 
 /* Saves the counters of a process that has just restarted. */
-void counted_begin(struct world *world, uint32_t id);
+void process_counters_save(struct world *world, uint32_t id);
 /* Returns the value that a counter, or a histogram bucket (numbered from 1), had at the last
  * restart. Returns 0 if the process has never restarted. */
-int64_t counted_before(const struct world *world, uint32_t id, unsigned metric, unsigned bucket);
+int64_t process_counter_at_restart(const struct world *world, uint32_t id, unsigned metric,
+                                   unsigned bucket);
 /* Frees the saved counters of a removed component. */
-void counted_forget(struct world *world, uint32_t id);
+void process_counters_free(struct world *world, uint32_t id);
 
 #endif

@@ -5,20 +5,20 @@
 #include "sim/engine/restart_job.h"
 
 enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
-enum { HAND_STOPS = 1, HAND_RESTARTS };                /* values of restart.by_hand */
+enum { MANUAL_STOP = 1, MANUAL_RESTART };              /* values of restart.by_hand */
 enum { DUE_RESTART, DUE_STOP_TIMEOUT, DUE_NODE_LOST }; /* u32[2] of RESTART_EVENT */
 enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 
 /* From moby's restartmanager.go. */
-#define DOCKER_FIRST_NS (100 * MS_NS)
-#define DOCKER_MOST_NS  (60 * SECOND_NS)
-#define DOCKER_CALM_NS  (10 * SECOND_NS)
-#define DOCKER_STOP_NS  (10 * SECOND_NS) /* the default of `docker stop --timeout` */
+#define DOCKER_FIRST_NS         (100 * MS_NS)
+#define DOCKER_BACKOFF_MAX_NS   (60 * SECOND_NS)
+#define DOCKER_BACKOFF_RESET_NS (10 * SECOND_NS)
+#define DOCKER_STOP_NS          (10 * SECOND_NS) /* the default of `docker stop --timeout` */
 /* From Kubernetes's kubelet.go and flowcontrol/backoff.go. */
-#define KUBELET_FIRST_NS (10 * SECOND_NS)
-#define KUBELET_MOST_NS  (300 * SECOND_NS)
-#define KUBELET_CALM_NS  (600 * SECOND_NS)
-#define STOP_MOST_NS     (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
+#define KUBELET_FIRST_NS         (10 * SECOND_NS)
+#define KUBELET_BACKOFF_MAX_NS   (300 * SECOND_NS)
+#define KUBELET_BACKOFF_RESET_NS (600 * SECOND_NS)
+#define SYSTEMD_STOP_TIMEOUT_NS  (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
 /* A paused process cannot crash, so the crash is retried after this delay. */
 #define PAUSED_NS (100 * MS_NS)
 #define START_NS  MS_NS /* the minimum time for fork and exec */
@@ -103,8 +103,8 @@ uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned 
 
 const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type)
 {
-    const char *page = string_at(world, (ref)restart_probe_setting(world, id, type));
-    return page[0] == 0 || strcmp(page, "no") == 0 ? NULL : page;
+    const char *target = string_at(world, (ref)restart_probe_setting(world, id, type));
+    return target[0] == 0 || strcmp(target, "no") == 0 ? NULL : target;
 }
 
 bool restart_is_probed(const struct world *world, uint32_t id)
@@ -121,13 +121,13 @@ bool restart_read_probe_failures(struct world *world, uint32_t id, struct value 
 
 bool restart_read_readiness(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = part_is_ready(world, id);
+    value->number = component_is_ready(world, id);
     return true;
 }
 
 /* A container that has just started or exited has passed no probe, except that a newly added
  * component is ready at once.  Load balancers learn of a deleted pod only after endpoint_delay. */
-static void probes_tell(struct world *world, uint32_t id)
+static void notify_probes_of_state(struct world *world, uint32_t id)
 {
     const struct component *process = component_at(world, id);
     struct payload payload = {.u32 = {id}};
@@ -181,7 +181,7 @@ void restart_crash_due(struct world *world, const struct event *event)
         component_crash(world, id, 1);
 }
 
-static void wait_end(struct world *world, uint32_t id)
+static void cancel_pending_restart(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
     if (restart->timer != 0)
@@ -189,16 +189,16 @@ static void wait_end(struct world *world, uint32_t id)
     restart->timer = 0;
 }
 
-void restart_by_hand(struct world *world, uint32_t id)
+void restart_note_manual_stop(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
     if (restart->keeps_policy) {
         restart->keeps_policy = 0;
         return;
     }
-    wait_end(world, id);
+    cancel_pending_restart(world, id);
     restart->unhealthy = 0;
-    restart->by_hand = HAND_STOPS;
+    restart->by_hand = MANUAL_STOP;
 }
 
 uint64_t restart_stop_timeout(const struct world *world, uint32_t id)
@@ -213,8 +213,8 @@ uint64_t restart_stop_timeout(const struct world *world, uint32_t id)
 }
 
 /* The event is ignored if the process has started again by then. */
-static void schedule_for_this_life(struct world *world, uint32_t id, uint64_t delay_ns,
-                                   uint32_t due)
+static void schedule_for_this_generation(struct world *world, uint32_t id, uint64_t delay_ns,
+                                         uint32_t due)
 {
     struct payload payload = {.u32 = {id, component_at(world, id)->life, due}};
     world_after(world, delay_ns, world->self, RESTART_EVENT, &payload);
@@ -225,17 +225,17 @@ void restart_stop(struct world *world, uint32_t id)
     uint64_t timeout_ns = restart_stop_timeout(world, id);
     component_signal(world, id, SIGNAL_TERM);
     if (component_at(world, id)->up && timeout_ns != TIME_NEVER)
-        schedule_for_this_life(world, id, timeout_ns, DUE_STOP_TIMEOUT);
+        schedule_for_this_generation(world, id, timeout_ns, DUE_STOP_TIMEOUT);
 }
 
-static void job_wait(struct world *world, uint32_t id)
+static void schedule_manual_restart(struct world *world, uint32_t id)
 {
     struct payload payload = {.u32 = {id}};
     struct restart *restart = restart_of(world, id);
     uint64_t timeout_ns = restart_stop_timeout(world, id);
-    timeout_ns = timeout_ns != TIME_NEVER ? timeout_ns : STOP_MOST_NS;
-    wait_end(world, id);
-    restart->by_hand = HAND_RESTARTS;
+    timeout_ns = timeout_ns != TIME_NEVER ? timeout_ns : SYSTEMD_STOP_TIMEOUT_NS;
+    cancel_pending_restart(world, id);
+    restart->by_hand = MANUAL_RESTART;
     restart->wait_ns = 0;
     restart->timer = world_after(world, component_at(world, id)->up ? timeout_ns : START_NS,
                                  world->self, RESTART_EVENT, &payload);
@@ -248,7 +248,7 @@ void restart_cleanly(struct world *world, uint32_t id)
     if (component_at(world, id)->paused)
         component_signal(world, id, SIGNAL_CONT);
     if (component_at(world, id)->up)
-        job_wait(world, id);
+        schedule_manual_restart(world, id);
     else
         component_signal(world, id, SIGNAL_START);
 }
@@ -271,30 +271,30 @@ static void go_duration_append(struct text *text, uint64_t ns)
 
 /* Writes a supervisor's log line. In the template, @ is the component's name, # is the restart
  * count and ~ is the delay. */
-static void say(struct world *world, uint32_t id, const char *words)
+static void log_supervisor_message(struct world *world, uint32_t id, const char *template)
 {
     const struct restart *restart = restart_of(world, id);
     char line[240];
     struct text text = TEXT(line);
     text_clear(&text);
-    for (; *words; words++)
-        if (*words == '@')
+    for (; *template; template ++)
+        if (*template == '@')
             text_add(&text, component_at(world, id)->name);
-        else if (*words == '#')
+        else if (*template == '#')
             text_add_u64(&text, restart->in_a_row);
-        else if (*words == '~')
+        else if (*template == '~')
             go_duration_append(&text, restart->wait_ns);
         else
-            text_add_char(&text, *words);
+            text_add_char(&text, *template);
     component_log(world, id, line);
 }
 
 void restart_power_off(struct world *world, uint32_t id)
 {
-    restart_of(world, id)->was_stopped = restart_of(world, id)->by_hand == HAND_STOPS;
+    restart_of(world, id)->was_stopped = restart_of(world, id)->by_hand == MANUAL_STOP;
     component_signal(world, id, SIGNAL_POWER);
     if (restart_is_pod(world, id) || restart_is_probed(world, id))
-        schedule_for_this_life(world, id, NODE_GRACE_NS, DUE_NODE_LOST);
+        schedule_for_this_generation(world, id, NODE_GRACE_NS, DUE_NODE_LOST);
 }
 
 void restart_power_on(struct world *world, uint32_t id)
@@ -307,7 +307,8 @@ void restart_power_on(struct world *world, uint32_t id)
         (when == WHEN_UNLESS_STOPPED && !restart->was_stopped))
         component_signal(world, id, SIGNAL_START);
     else
-        say(world, id, "dockerd: container @ is not started at boot because of its restart policy");
+        log_supervisor_message(
+            world, id, "dockerd: container @ is not started at boot because of its restart policy");
 }
 
 static bool window_is_over(const struct world *world, uint32_t id)
@@ -318,7 +319,7 @@ static bool window_is_over(const struct world *world, uint32_t id)
 void restart_started(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
-    wait_end(world, id);
+    cancel_pending_restart(world, id);
     if (!restart->is_own)
         restart->wait_ns = restart->in_a_row = 0;
     if (restart->starts == 0 || window_is_over(world, id)) {
@@ -330,12 +331,12 @@ void restart_started(struct world *world, uint32_t id)
     restart->by_hand = restart->is_own = 0;
     restart->exited = restart->unhealthy = 0;
     restart_crash_after(world, id, restart->crash_ns);
-    probes_tell(world, id);
+    notify_probes_of_state(world, id);
 }
 
-static uint64_t doubled(uint64_t last_ns, uint64_t first_ns, uint64_t most_ns)
+static uint64_t next_exponential_backoff(uint64_t last_ns, uint64_t first_ns, uint64_t max_ns)
 {
-    return last_ns < first_ns ? first_ns : 2 * last_ns < most_ns ? 2 * last_ns : most_ns;
+    return last_ns < first_ns ? first_ns : 2 * last_ns < max_ns ? 2 * last_ns : max_ns;
 }
 
 static uint64_t next_wait_ns(struct world *world, uint32_t id)
@@ -344,13 +345,13 @@ static uint64_t next_wait_ns(struct world *world, uint32_t id)
     uint64_t ran_ns = world->now_ns - restart->started_ns;
     switch (setting(world, id, RESTART_BY)) {
     case BY_DOCKER:
-        return doubled(ran_ns >= DOCKER_CALM_NS ? 0 : restart->wait_ns, DOCKER_FIRST_NS,
-                       DOCKER_MOST_NS);
+        return next_exponential_backoff(ran_ns >= DOCKER_BACKOFF_RESET_NS ? 0 : restart->wait_ns,
+                                        DOCKER_FIRST_NS, DOCKER_BACKOFF_MAX_NS);
     case BY_KUBERNETES:
-        restart->in_a_row = ran_ns > KUBELET_CALM_NS ? 0 : restart->in_a_row;
-        return restart->in_a_row == 0
-                   ? 0
-                   : doubled(restart->wait_ns, KUBELET_FIRST_NS, KUBELET_MOST_NS);
+        restart->in_a_row = ran_ns > KUBELET_BACKOFF_RESET_NS ? 0 : restart->in_a_row;
+        return restart->in_a_row == 0 ? 0
+                                      : next_exponential_backoff(restart->wait_ns, KUBELET_FIRST_NS,
+                                                                 KUBELET_BACKOFF_MAX_NS);
     default:
         return setting(world, id, RESTART_SEC);
     }
@@ -360,27 +361,29 @@ void restart_ended(struct world *world, uint32_t id, bool failed)
 {
     struct restart *restart = restart_of(world, id);
     uint64_t when = setting(world, id, RESTART_WHEN), by = setting(world, id, RESTART_BY);
-    uint64_t most = setting(world, id, RESTART_MOST);
+    uint64_t max_retries = setting(world, id, RESTART_MAX_RETRIES);
     failed = failed || restart->unhealthy;
-    probes_tell(world, id);
-    if (restart->by_hand == HAND_RESTARTS)
-        job_wait(world, id);
+    notify_probes_of_state(world, id);
+    if (restart->by_hand == MANUAL_RESTART)
+        schedule_manual_restart(world, id);
     if (when == WHEN_NO || restart->by_hand || restart->timer != 0 ||
         (when == WHEN_ON_FAILURE && !failed))
         return;
-    if (when == WHEN_ON_FAILURE && most != 0 && restart->in_a_row >= most) {
-        say(world, id, "dockerd: container @ is not restarted: restartCount=# is its maximum");
+    if (when == WHEN_ON_FAILURE && max_retries != 0 && restart->in_a_row >= max_retries) {
+        log_supervisor_message(
+            world, id, "dockerd: container @ is not restarted: restartCount=# is its maximum");
         return;
     }
     restart->wait_ns = next_wait_ns(world, id);
     if (by == BY_KUBERNETES && restart->wait_ns != 0)
-        say(world, id, "kubelet: CrashLoopBackOff: back-off ~ restarting failed container=@");
+        log_supervisor_message(
+            world, id, "kubelet: CrashLoopBackOff: back-off ~ restarting failed container=@");
     struct payload payload = {.u32 = {id}};
     restart->timer = world_after(world, restart->wait_ns > START_NS ? restart->wait_ns : START_NS,
                                  world->self, RESTART_EVENT, &payload);
 }
 
-static bool is_too_quick(const struct world *world, uint32_t id)
+static bool start_limit_is_hit(const struct world *world, uint32_t id)
 {
     uint64_t burst = setting(world, id, RESTART_BURST);
     return setting(world, id, RESTART_BY) == BY_SYSTEMD && burst != 0 &&
@@ -397,7 +400,7 @@ static void deadline_due(struct world *world, const struct payload *payload)
         component_signal(world, id, SIGNAL_KILL);
     } else if (!process->restart.unready) {
         process->restart.unready = 1;
-        say(world, id, "node-controller: NodeNotReady: Node is not ready");
+        log_supervisor_message(world, id, "node-controller: NodeNotReady: Node is not ready");
         trace(world, id, TRACE_PROBE_UNREADY, 0, 0);
     }
 }
@@ -415,20 +418,21 @@ void restart_due(struct world *world, const struct event *event)
         return;
     }
     restart->timer = 0;
-    if (restart->by_hand == HAND_RESTARTS) {
+    if (restart->by_hand == MANUAL_RESTART) {
         component_signal(world, id, component_at(world, id)->up ? SIGNAL_KILL : SIGNAL_START);
         return;
     }
     if (!restart_is_set(world, id) || component_at(world, id)->up ||
         !component_at(world, component_at(world, id)->machine)->up)
         return;
-    if (is_too_quick(world, id)) {
-        say(world, id, "systemd[1]: @.service: Start request repeated too quickly.");
+    if (start_limit_is_hit(world, id)) {
+        log_supervisor_message(world, id,
+                               "systemd[1]: @.service: Start request repeated too quickly.");
         return;
     }
     restart->count++;
     restart->in_a_row++;
     restart->is_own = 1;
-    say(world, id, lines[setting(world, id, RESTART_BY)]);
+    log_supervisor_message(world, id, lines[setting(world, id, RESTART_BY)]);
     component_signal(world, id, SIGNAL_START);
 }

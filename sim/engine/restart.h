@@ -23,7 +23,7 @@ enum restart_parameter {
     RESTART_SEC,
     RESTART_BURST,
     RESTART_INTERVAL,
-    RESTART_MOST,
+    RESTART_MAX_RETRIES,
     RESTART_STOP_TIMEOUT,
     RESTART_PROBES, /* the first row of probe_parameters.h */
     RESTART_CONTAINER = RESTART_PROBES + PROBE_ROWS,
@@ -129,7 +129,7 @@ bool restart_is_pod(const struct world *world, uint32_t id);
 
 /* Records a manual stop, which cancels any pending restart and prevents one after the coming
  * exit. */
-void restart_by_hand(struct world *world, uint32_t id);
+void restart_note_manual_stop(struct world *world, uint32_t id);
 
 /* Returns the value of a row of probe_parameters.h. */
 uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned row);

@@ -6,10 +6,10 @@
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"
 
-static uint32_t database_of(struct world *world, const struct command *command, unsigned most,
-                            struct error *error)
+static uint32_t parse_database_argument(struct world *world, const struct command *command,
+                                        unsigned max_words, struct error *error)
 {
-    if (!need_count(command, 2, most, fault_usage(command), error))
+    if (!need_count(command, 2, max_words, fault_usage(command), error))
         return 0;
     uint32_t id = need_component(world, command, 1, error);
     if (id == 0 || sql_is_database(component_at(world, id)->kind))
@@ -19,7 +19,8 @@ static uint32_t database_of(struct world *world, const struct command *command, 
     return 0;
 }
 
-static bool refuse(const struct command *command, const struct error_code *why, struct error *error)
+static bool reject_backup_command(const struct command *command, const struct error_code *why,
+                                  struct error *error)
 {
     return error_set(error, why, 1, command_word(command, 1));
 }
@@ -43,31 +44,33 @@ static bool has_key(const struct command *command, unsigned word, const char *ke
 }
 
 /* An admin tool needs a database that is running and accepts queries. */
-static bool answers(const struct world *world, const struct command *command, uint32_t id,
-                    struct error *error)
+static bool need_serving_database(const struct world *world, const struct command *command,
+                                  uint32_t id, struct error *error)
 {
     if (!component_at(world, id)->up)
-        return refuse(command, ERROR_NOT_UP, error);
+        return reject_backup_command(command, ERROR_NOT_UP, error);
     if (component_at(world, id)->paused)
-        return refuse(command, ERROR_IS_PAUSED, error);
-    return sql_serves(sql_of(world, id)) || refuse(command, ERROR_COPY_NOT_READY, error);
+        return reject_backup_command(command, ERROR_IS_PAUSED, error);
+    return sql_serves(sql_of(world, id)) ||
+           reject_backup_command(command, ERROR_COPY_NOT_READY, error);
 }
 
 bool fault_promote(struct world *world, const struct command *command, struct text *answer,
                    struct error *error)
 {
     (void)answer;
-    uint32_t id = database_of(world, command, 2, error);
-    if (id == 0 || !answers(world, command, id, error))
+    uint32_t id = parse_database_argument(world, command, 2, error);
+    if (id == 0 || !need_serving_database(world, command, id, error))
         return false;
-    return replication_promote(world, id) || refuse(command, ERROR_COPY_NO_STANDBY, error);
+    return replication_promote(world, id) ||
+           reject_backup_command(command, ERROR_COPY_NO_STANDBY, error);
 }
 
-static bool back_up(struct world *world, const struct command *command, enum backup_kind kind,
-                    struct error *error)
+static bool start_backup_command(struct world *world, const struct command *command,
+                                 enum backup_kind kind, struct error *error)
 {
     struct command value;
-    uint32_t id = database_of(world, command, kind == BACKUP_DUMP ? 4 : 3, error);
+    uint32_t id = parse_database_argument(world, command, kind == BACKUP_DUMP ? 4 : 3, error);
     if (id == 0)
         return false;
     if (kind == BACKUP_BASE && sql_dialect_of(world, id) != SQL_POSTGRES)
@@ -100,20 +103,21 @@ bool fault_dump(struct world *world, const struct command *command, struct text 
                 struct error *error)
 {
     (void)answer;
-    return back_up(world, command, BACKUP_DUMP, error);
+    return start_backup_command(world, command, BACKUP_DUMP, error);
 }
 
 bool fault_base_backup(struct world *world, const struct command *command, struct text *answer,
                        struct error *error)
 {
     (void)answer;
-    return back_up(world, command, BACKUP_BASE, error);
+    return start_backup_command(world, command, BACKUP_BASE, error);
 }
 
 enum { FROM_DUMP, FROM_ARCHIVE, FROM_PRIMARY, FROM_NOWHERE };
 
-static bool wish_read(struct world *world, const struct command *command, uint64_t *from,
-                      struct restore_wish *wish, struct error *error)
+static bool parse_restore_options(struct world *world, const struct command *command,
+                                  uint64_t *from, struct restore_options *options,
+                                  struct error *error)
 {
     struct command value;
     for (unsigned i = 2; i < command->count; i++) {
@@ -121,54 +125,54 @@ static bool wish_read(struct world *world, const struct command *command, uint64
         if (has_key(command, i, "from=", &value))
             read = need_value(&value, i, UNIT_CHOICE, "dump|archive|primary", from, error);
         else if (has_key(command, i, "until=", &value))
-            read = need_value(&value, i, UNIT_DURATION, NULL, &wish->until_ns, error);
+            read = need_value(&value, i, UNIT_DURATION, NULL, &options->until_ns, error);
         else if (has_key(command, i, "on=", &value))
-            read = (wish->machine = need_machine(world, &value, i, error)) != 0;
+            read = (options->machine = need_machine(world, &value, i, error)) != 0;
         else
             read = unexpected(command, i, error);
         if (!read)
             return false;
     }
-    wish->with_log = *from == FROM_ARCHIVE;
+    options->with_log = *from == FROM_ARCHIVE;
     return *from != FROM_NOWHERE ||
            error_set(error, ERROR_MISSING_WORD, 1, command_word(command, 1), fault_usage(command));
 }
 
-static bool copy_anew(struct world *world, const struct command *command, uint32_t id,
-                      struct error *error)
+static bool rebuild_standby_from_primary(struct world *world, const struct command *command,
+                                         uint32_t id, struct error *error)
 {
     if (!need_count(command, 3, 3, fault_usage(command), error) ||
-        !answers(world, command, id, error))
+        !need_serving_database(world, command, id, error))
         return false;
     if (*sql_text(world, id, SQL_REPLICAOF) == 0)
-        return refuse(command, ERROR_COPY_NO_STANDBY, error);
-    backup_copy_anew(world, id);
+        return reject_backup_command(command, ERROR_COPY_NO_STANDBY, error);
+    backup_reinitialize_standby(world, id);
     return true;
 }
 
 bool fault_restore(struct world *world, const struct command *command, struct text *answer,
                    struct error *error)
 {
-    struct restore_wish wish = {.until_ns = TIME_NEVER};
+    struct restore_options options = {.until_ns = TIME_NEVER};
     uint64_t from = FROM_NOWHERE;
-    uint32_t id = database_of(world, command, 5, error);
-    if (id == 0 || !wish_read(world, command, &from, &wish, error))
+    uint32_t id = parse_database_argument(world, command, 5, error);
+    if (id == 0 || !parse_restore_options(world, command, &from, &options, error))
         return false;
     if (from == FROM_PRIMARY)
-        return copy_anew(world, command, id, error);
+        return rebuild_standby_from_primary(world, command, id, error);
     const struct component *machine = component_at(world, component_at(world, id)->machine);
     if (!machine->up)
         return error_set(error, ERROR_MACHINE_OFF, 1, machine->name);
     if (component_at(world, id)->paused)
-        return refuse(command, ERROR_IS_PAUSED, error);
+        return reject_backup_command(command, ERROR_IS_PAUSED, error);
     if (*sql_text(world, id, SQL_REPLICAOF) != 0)
-        return refuse(command, ERROR_COPY_IS_STANDBY, error);
-    if (backup_restores(world, id))
-        return refuse(command, ERROR_COPY_RESTORES, error);
+        return reject_backup_command(command, ERROR_COPY_IS_STANDBY, error);
+    if (backup_is_restoring(world, id))
+        return reject_backup_command(command, ERROR_COPY_RESTORES, error);
     if (sql_of(world, id)->replication.standby && sql_serves(sql_of(world, id)))
-        return refuse(command, ERROR_COPY_NOT_READY, error);
-    bool base = wish.with_log && sql_dialect_of(world, id) == SQL_POSTGRES;
-    return backup_restore(world, id, &wish, answer) ||
+        return reject_backup_command(command, ERROR_COPY_NOT_READY, error);
+    bool base = options.with_log && sql_dialect_of(world, id) == SQL_POSTGRES;
+    return backup_restore(world, id, &options, answer) ||
            error_set(error, ERROR_COPY_NONE, 1, base ? "base-backup" : "dump",
                      command_word(command, 1));
 }

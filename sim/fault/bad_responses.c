@@ -12,36 +12,38 @@
 struct option {
     const char *key; /* including the = */
     enum unit unit;
-    uint64_t least, most;
-    const char *least_words, *most_words;
+    uint64_t minimum, maximum;
+    const char *minimum_text, *maximum_text;
     uint64_t initial; /* the default, or 0 if the option is required */
 };
 
-struct spoil {
+struct response_fault {
     uint32_t server; /* 0 if the server was removed before the fault ended */
     uint64_t share, value;
 };
 
-static bool option_read(const struct command *command, unsigned word, const struct option *option,
-                        uint64_t *value, struct error *error)
+static bool parse_response_fault_option(const struct command *command, unsigned word,
+                                        const struct option *option, uint64_t *value,
+                                        struct error *error)
 {
     const char *words = command_word(command, word) + strlen(option->key);
     if (!value_parse(words, option->unit, NULL, value, error)) {
         error->word = (uint16_t)word;
         return false;
     }
-    return (*value >= option->least && *value <= option->most) ||
-           error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word, words, option->least_words,
-                     option->most_words);
+    return (*value >= option->minimum && *value <= option->maximum) ||
+           error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word, words, option->minimum_text,
+                     option->maximum_text);
 }
 
 /* Parses NAME SHARE [KEY=VALUE] [for D] and schedules the end of the fault. */
-static bool spoil_read(struct world *world, const struct command *command,
-                       const struct option *option, struct spoil *spoil, struct error *error)
+static bool parse_response_fault(struct world *world, const struct command *command,
+                                 const struct option *option, struct response_fault *response_fault,
+                                 struct error *error)
 {
     const char *name = command_word(command, 1);
     uint32_t id = component_find(world, name);
-    *spoil = (struct spoil){.value = option->initial};
+    *response_fault = (struct response_fault){.value = option->initial};
     if (fault_if_needed(command) && (id == 0 || component_at(world, id)->kind != KIND_SERVER))
         return true;
     if (!need_count(command, 3, 6, fault_usage(command), error) ||
@@ -49,15 +51,15 @@ static bool spoil_read(struct world *world, const struct command *command,
         return false;
     if (component_at(world, id)->kind != KIND_SERVER)
         return error_set(error, ERROR_ANSWERS_NO_SERVER, 1, name, component_kind(world, id)->name);
-    if (!need_value(command, 2, UNIT_PERCENT, NULL, &spoil->share, error))
+    if (!need_value(command, 2, UNIT_PERCENT, NULL, &response_fault->share, error))
         return false;
-    if (spoil->share > 100 * PERCENT_ONE)
+    if (response_fault->share > 100 * PERCENT_ONE)
         return error_set(error, ERROR_OUT_OF_RANGE, 2, command_word(command, 2), "0%", "100%");
-    spoil->server = id;
+    response_fault->server = id;
     bool given = strncmp(command_word(command, 3), option->key, strlen(option->key)) == 0;
-    if (given && !option_read(command, 3, option, &spoil->value, error))
+    if (given && !parse_response_fault_option(command, 3, option, &response_fault->value, error))
         return false;
-    if (spoil->value == 0 && spoil->share != 0)
+    if (response_fault->value == 0 && response_fault->share != 0)
         return error_set(error, ERROR_MISSING_WORD, 2, command_word(command, 2),
                          fault_usage(command));
     if (fault_if_needed(command))
@@ -73,15 +75,16 @@ bool fault_fail_answers(struct world *world, const struct command *command, stru
                         struct error *error)
 {
     static const struct option status = {"status=", UNIT_COUNT, 400, 599, "400", "599", 500};
-    struct spoil spoil;
+    struct response_fault response_fault;
     (void)answer;
-    if (!spoil_read(world, command, &status, &spoil, error))
+    if (!parse_response_fault(world, command, &status, &response_fault, error))
         return false;
-    if (spoil.server == 0)
+    if (response_fault.server == 0)
         return true;
-    server_fail_answers(world, spoil.server, spoil.share, spoil.value);
-    trace(world, spoil.server, spoil.share != 0 ? TRACE_ANSWERS_FAIL : TRACE_ANSWERS_WELL,
-          spoil.share, spoil.value);
+    server_fail_answers(world, response_fault.server, response_fault.share, response_fault.value);
+    trace(world, response_fault.server,
+          response_fault.share != 0 ? TRACE_ANSWERS_FAIL : TRACE_ANSWERS_WELL, response_fault.share,
+          response_fault.value);
     return true;
 }
 
@@ -89,14 +92,15 @@ bool fault_slow_answers(struct world *world, const struct command *command, stru
                         struct error *error)
 {
     static const struct option by = {"by=", UNIT_DURATION, 1, 86400 * SECOND_NS, "1ns", "1d", 0};
-    struct spoil spoil;
+    struct response_fault response_fault;
     (void)answer;
-    if (!spoil_read(world, command, &by, &spoil, error))
+    if (!parse_response_fault(world, command, &by, &response_fault, error))
         return false;
-    if (spoil.server == 0)
+    if (response_fault.server == 0)
         return true;
-    server_slow_answers(world, spoil.server, spoil.share, spoil.value);
-    trace(world, spoil.server, spoil.share != 0 ? TRACE_ANSWERS_SLOW : TRACE_ANSWERS_PROMPT,
-          spoil.share, spoil.value);
+    server_slow_answers(world, response_fault.server, response_fault.share, response_fault.value);
+    trace(world, response_fault.server,
+          response_fault.share != 0 ? TRACE_ANSWERS_SLOW : TRACE_ANSWERS_PROMPT,
+          response_fault.share, response_fault.value);
     return true;
 }

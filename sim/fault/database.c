@@ -45,30 +45,30 @@ static bool duration_read(const char *words, enum unit unit, uint64_t *ns, struc
     return true;
 }
 
-static bool option_read(const struct command *command, unsigned word, bool postgres,
-                        struct admin_session_wish *wish, struct error *error)
+static bool parse_admin_session_option(const struct command *command, unsigned word, bool postgres,
+                                       struct admin_session_request *options, struct error *error)
 {
     const char *words = command_word(command, word), *value;
-    bool reads = wish->type == SQL_SELECT || wish->type == SQL_UPDATE, read;
+    bool reads = options->type == SQL_SELECT || options->type == SQL_UPDATE, read;
     uint64_t op = 0;
     if (reads && (value = value_of(words, "op")) != NULL) {
         read = value_parse(value, UNIT_CHOICE, "select|update", &op, error);
-        wish->type = op == 0 ? SQL_SELECT : SQL_UPDATE;
+        options->type = op == 0 ? SQL_SELECT : SQL_UPDATE;
     } else if (reads && (value = value_of(words, "key")) != NULL) {
-        read = value_parse(value, UNIT_COUNT, NULL, &wish->key, error) &&
-               (wish->key <= INT64_MAX ||
+        read = value_parse(value, UNIT_COUNT, NULL, &options->key, error) &&
+               (options->key <= INT64_MAX ||
                 error_set(error, ERROR_OUT_OF_RANGE, 0, value, "0", "9223372036854775807"));
-    } else if (wish->type == SQL_ALTER && (value = value_of(words, "takes")) != NULL) {
-        read = duration_read(value, UNIT_DURATION, &wish->takes_ns, error);
-    } else if (wish->type == SQL_ALTER && (value = value_of(words, "lock")) != NULL) {
+    } else if (options->type == SQL_ALTER && (value = value_of(words, "takes")) != NULL) {
+        read = duration_read(value, UNIT_DURATION, &options->takes_ns, error);
+    } else if (options->type == SQL_ALTER && (value = value_of(words, "lock")) != NULL) {
         static const uint16_t modes[] = {LOCK_EXCLUSIVE, LOCK_NO_WRITE, LOCK_UPGRADABLE};
         read = value_parse(value, UNIT_CHOICE, postgres ? "exclusive" : "exclusive|shared|none",
                            &op, error);
-        wish->lock = modes[op];
+        options->lock = modes[op];
     } else if ((value = value_of(words, "lock_timeout")) != NULL) {
-        read = duration_read(value, UNIT_MS, &wish->lock_timeout_ns, error);
+        read = duration_read(value, UNIT_MS, &options->lock_timeout_ns, error);
     } else if ((value = value_of(words, "lock_wait_timeout")) != NULL) {
-        read = duration_read(value, UNIT_SECONDS, &wish->lock_timeout_ns, error);
+        read = duration_read(value, UNIT_SECONDS, &options->lock_timeout_ns, error);
     } else {
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, words, fault_usage(command));
     }
@@ -77,8 +77,8 @@ static bool option_read(const struct command *command, unsigned word, bool postg
     return read;
 }
 
-static bool end_after(struct world *world, const struct command *command, uint32_t pid,
-                      uint64_t for_ns, struct error *error)
+static bool schedule_session_commit(struct world *world, const struct command *command,
+                                    uint32_t pid, uint64_t for_ns, struct error *error)
 {
     char session[32];
     struct command end;
@@ -88,25 +88,27 @@ static bool end_after(struct world *world, const struct command *command, uint32
     return fault_end_after(world, for_ns, &end, error);
 }
 
-static bool end_now(struct world *world, const struct command *command, struct error *error)
+static bool commit_admin_session(struct world *world, const struct command *command,
+                                 struct error *error)
 {
     uint32_t id = component_find(world, command_word(command, 1));
     const char *session = value_of(command_word(command, 2), "commit");
     uint64_t pid;
     if (id != 0 && sql_is_database(component_at(world, id)->kind) && session != NULL &&
         value_parse(session, UNIT_COUNT, NULL, &pid, error) && pid != 0)
-        admin_session_leave(world, id, (uint32_t)pid);
+        admin_session_end(world, id, (uint32_t)pid);
     return true;
 }
 
-static bool somebody_comes(struct world *world, const struct command *command, enum sql_type type,
-                           struct text *answer, struct error *error)
+static bool start_admin_session_command(struct world *world, const struct command *command,
+                                        enum sql_type type, struct text *answer,
+                                        struct error *error)
 {
-    struct admin_session_wish wish = {.type = (uint16_t)type,
-                                      .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0};
-    bool stays = type == SQL_SELECT || type == SQL_LOCK;
-    if (stays && fault_if_needed(command))
-        return end_now(world, command, error);
+    struct admin_session_request options = {
+        .type = (uint16_t)type, .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0};
+    bool stays_open = type == SQL_SELECT || type == SQL_LOCK;
+    if (stays_open && fault_if_needed(command))
+        return commit_admin_session(world, command, error);
     uint32_t id = need_database(world, command, error);
     const char *table = command_word(command, 2);
     bool named = table[0] != 0 && strchr(table, '=') == NULL && strcmp(table, "for") != 0;
@@ -114,41 +116,43 @@ static bool somebody_comes(struct world *world, const struct command *command, e
     uint64_t for_ns;
     if (id == 0)
         return false;
-    for (; word < command->count && !(stays && strcmp(command_word(command, word), "for") == 0);
+    for (;
+         word < command->count && !(stays_open && strcmp(command_word(command, word), "for") == 0);
          word++)
-        if (!option_read(command, word, sql_dialect_of(world, id) == SQL_POSTGRES, &wish, error))
+        if (!parse_admin_session_option(command, word, sql_dialect_of(world, id) == SQL_POSTGRES,
+                                        &options, error))
             return false;
     if (!fault_duration(command, word, "for", &for_ns, error))
         return false;
-    wish.table = sql_table(world, named ? table : "");
-    if (wish.table == SQL_NO_NUMBER)
+    options.table = sql_table(world, named ? table : "");
+    if (options.table == SQL_NO_NUMBER)
         return error_set(error, ERROR_SQL_TOO_MANY_TABLES, 2, table, "1000");
-    uint32_t pid = admin_session_begin(world, id, &wish, answer);
-    return pid == 0 || for_ns == 0 || end_after(world, command, pid, for_ns, error);
+    uint32_t pid = admin_session_begin(world, id, &options, answer);
+    return pid == 0 || for_ns == 0 || schedule_session_commit(world, command, pid, for_ns, error);
 }
 
 bool fault_long_transaction(struct world *world, const struct command *command, struct text *answer,
                             struct error *error)
 {
-    return somebody_comes(world, command, SQL_SELECT, answer, error);
+    return start_admin_session_command(world, command, SQL_SELECT, answer, error);
 }
 
 bool fault_alter_table(struct world *world, const struct command *command, struct text *answer,
                        struct error *error)
 {
-    return somebody_comes(world, command, SQL_ALTER, answer, error);
+    return start_admin_session_command(world, command, SQL_ALTER, answer, error);
 }
 
 bool fault_lock_table(struct world *world, const struct command *command, struct text *answer,
                       struct error *error)
 {
-    return somebody_comes(world, command, SQL_LOCK, answer, error);
+    return start_admin_session_command(world, command, SQL_LOCK, answer, error);
 }
 
 bool fault_drop_table(struct world *world, const struct command *command, struct text *answer,
                       struct error *error)
 {
-    return somebody_comes(world, command, SQL_DROP, answer, error);
+    return start_admin_session_command(world, command, SQL_DROP, answer, error);
 }
 
 bool fault_kill_backend(struct world *world, const struct command *command, struct text *answer,

@@ -44,7 +44,7 @@ bool fault_kill(struct world *world, const struct command *command, struct text 
     if (!cancels_restart && (id = need_up(world, command, error)) == 0)
         return false;
     if (manual)
-        restart_by_hand(world, id);
+        restart_note_manual_stop(world, id);
     component_signal(world, id, SIGNAL_KILL);
     return true;
 }
@@ -66,7 +66,7 @@ bool fault_stop(struct world *world, const struct command *command, struct text 
         return false;
     }
     if (manual && id != 0 && restart_is_waiting(world, id)) {
-        restart_by_hand(world, id);
+        restart_note_manual_stop(world, id);
         return true;
     }
     id = need_up(world, command, error);
@@ -133,7 +133,7 @@ bool fault_restart(struct world *world, const struct command *command, struct te
     end_of(&start, "start", world, id);
     if (!fault_end_after(world, after_ns, &start, error))
         return false;
-    restart_by_hand(world, id);
+    restart_note_manual_stop(world, id);
     component_signal(world, id, SIGNAL_KILL);
     if (after_ns == 0)
         component_signal(world, id, SIGNAL_START);

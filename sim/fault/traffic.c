@@ -6,31 +6,31 @@
 #include "sim/client/client.h"
 #include "sim/client/traffic_shape.h"
 
-#define FACTOR_MOST (1000 * FACTOR_ONE)
-#define RUSH_MOST   1000000
+#define SPIKE_FACTOR_MAX (1000 * FACTOR_ONE)
+#define RUSH_COUNT_MAX   1000000
 
 /* A duration option after the positional arguments: `key D` or `key=D`. */
 struct option {
     const char *key;
     uint64_t *value_ns;
-    uint64_t least_ns, most_ns;
+    uint64_t min_ns, max_ns;
 };
 
-static bool in_range(uint64_t value, uint64_t least, uint64_t most, enum unit unit,
+static bool in_range(uint64_t value, uint64_t min_value, uint64_t max_value, enum unit unit,
                      const struct command *command, unsigned word, struct error *error)
 {
     char from[40], to[40];
-    if (value >= least && value <= most)
+    if (value >= min_value && value <= max_value)
         return true;
-    value_add_exact(&TEXT(from), least, unit, NULL);
-    value_add_exact(&TEXT(to), most, unit, NULL);
+    value_add_exact(&TEXT(from), min_value, unit, NULL);
+    value_add_exact(&TEXT(to), max_value, unit, NULL);
     return error_set(error, ERROR_OUT_OF_RANGE, (uint16_t)word, command_word(command, word), from,
                      to);
 }
 
 /* The options end with a NULL key. */
-static bool options_read(const struct command *command, unsigned word, const struct option *options,
-                         struct error *error)
+static bool parse_duration_options(const struct command *command, unsigned word,
+                                   const struct option *options, struct error *error)
 {
     for (; word < command->count; word++) {
         const char *words = command_word(command, word);
@@ -50,17 +50,17 @@ static bool options_read(const struct command *command, unsigned word, const str
             error->word = (uint16_t)word;
             return false;
         }
-        if (!in_range(*option->value_ns, option->least_ns, option->most_ns, UNIT_DURATION, command,
+        if (!in_range(*option->value_ns, option->min_ns, option->max_ns, UNIT_DURATION, command,
                       word, error))
             return false;
     }
     return true;
 }
 
-static uint32_t need_client(struct world *world, const struct command *command, unsigned least,
+static uint32_t need_client(struct world *world, const struct command *command, unsigned min_value,
                             struct error *error)
 {
-    if (!need_count(command, least, least + 4, fault_usage(command), error))
+    if (!need_count(command, min_value, min_value + 4, fault_usage(command), error))
         return 0;
     uint32_t id = need_component(world, command, 1, error);
     if (id == 0 || component_at(world, id)->kind == KIND_CLIENT)
@@ -74,16 +74,16 @@ static bool need_factor(const struct world *world, uint32_t id, const struct com
                         uint64_t *factor, struct error *error)
 {
     const char *words = command_word(command, 2);
-    char most[40] = "";
+    char max_value[40] = "";
     uint64_t usual;
     const struct parameter *row = &client_parameters[traffic_shape_spiked(world, id, &usual)];
     if (words[0] != 'x' || !value_parse(words + 1, UNIT_FACTOR, NULL, factor, error) ||
-        *factor > FACTOR_MOST)
+        *factor > SPIKE_FACTOR_MAX)
         return error_set(error, ERROR_SHAPE_NO_FACTOR, 2, words);
     if (*factor <= FACTOR_ONE || usual <= row->maximum * FACTOR_ONE / *factor)
         return true;
-    value_add_exact(&TEXT(most), row->maximum, row->unit, NULL);
-    return error_set(error, ERROR_SHAPE_TOO_MUCH, 2, words, row->name, most);
+    value_add_exact(&TEXT(max_value), row->maximum, row->unit, NULL);
+    return error_set(error, ERROR_SHAPE_TOO_MUCH, 2, words, row->name, max_value);
 }
 
 bool fault_spike(struct world *world, const struct command *command, struct text *answer,
@@ -103,7 +103,7 @@ bool fault_spike(struct world *world, const struct command *command, struct text
     }
     uint32_t id = need_client(world, command, 3, error);
     if (id == 0 || !need_factor(world, id, command, &spike.factor, error) ||
-        !options_read(command, 3, options, error))
+        !parse_duration_options(command, 3, options, error))
         return false;
     uint64_t end_ns = spike.for_ns == 0 ? 0 : spike.for_ns + 2 * spike.rise_ns;
     command_of(&end, "spike", component_at(world, id)->name, "x1", "if-needed", (const char *)NULL);
@@ -130,12 +130,12 @@ bool fault_day(struct world *world, const struct command *command, struct text *
     if (op == CLIENT_OP_LOCATION)
         return error_set(error, ERROR_SHAPE_CROWD, 1, command_word(command, 1));
     unsigned parameter = op == CLIENT_OP_WS ? CLIENT_SEND : CLIENT_RATE;
-    uint64_t most = client_parameters[parameter].maximum;
+    uint64_t max_value = client_parameters[parameter].maximum;
     return need_value(command, 2, UNIT_RATE, NULL, &day.low, error) &&
            need_value(command, 3, UNIT_RATE, NULL, &day.high, error) &&
-           in_range(day.low, 0, most, UNIT_RATE, command, 2, error) &&
-           in_range(day.high, day.low, most, UNIT_RATE, command, 3, error) &&
-           options_read(command, 4, options, error) &&
+           in_range(day.low, 0, max_value, UNIT_RATE, command, 2, error) &&
+           in_range(day.high, day.low, max_value, UNIT_RATE, command, 3, error) &&
+           parse_duration_options(command, 4, options, error) &&
            (traffic_shape_day(world, id, parameter, &day) || need_room(world, error));
 }
 
@@ -148,8 +148,8 @@ bool fault_rush(struct world *world, const struct command *command, struct text 
     (void)answer;
     uint32_t id = need_client(world, command, 3, error);
     if (id == 0 || !need_value(command, 2, UNIT_COUNT, NULL, &count, error) ||
-        !in_range(count, 1, RUSH_MOST, UNIT_COUNT, command, 2, error) ||
-        !options_read(command, 3, options, error))
+        !in_range(count, 1, RUSH_COUNT_MAX, UNIT_COUNT, command, 2, error) ||
+        !parse_duration_options(command, 3, options, error))
         return false;
     const struct client *client = client_of(world, id);
     /* Users arrive at connect_rate, so `within` remains an error for them. */

@@ -50,14 +50,14 @@ static inline struct batch *batch_at(const struct world *world, const struct pro
 void sequences_identify(struct world *world, struct producer *p, bool idempotent);
 /* Returns whether a new batch may get sequence numbers. It may not while the outcome of earlier
  * batches is unknown. */
-bool sequences_are_free(const struct world *world, struct producer *p, struct lane *lane);
+bool sequences_can_assign(const struct world *world, struct producer *p, struct lane *lane);
 /* Stamps the records of a batch that is about to be sent. Returns false if the region is full. */
-bool sequences_put(struct world *world, const struct producer *p, const struct lane *lane,
-                   struct batch *batch);
+bool sequences_assign(struct world *world, const struct producer *p, const struct lane *lane,
+                      struct batch *batch);
 void sequences_sent(struct lane *lane, struct batch *batch);
 /* These record a batch's outcome: acknowledged, expired or permanently rejected. */
 void sequences_acked(struct lane *lane, const struct batch *batch);
-void sequences_given_up(struct lane *lane, const struct batch *batch);
+void sequences_expired(struct lane *lane, const struct batch *batch);
 void sequences_refused(const struct world *world, struct producer *p, struct lane *lane);
 /* Handles OUT_OF_ORDER_SEQUENCE_NUMBER, which means that the broker is missing an earlier batch. */
 void sequences_gap(const struct world *world, struct producer *p, struct lane *lane,

@@ -7,27 +7,28 @@
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
 
-#define BACKLOG    50
-#define HEAP_BYTES (512ull << 20)    /* half of the -Xmx1G in Kafka's start script */
-#define BEAT_NS    (2 * SECOND_NS)   /* broker.heartbeat.interval.ms */
-#define CLEAN_NS   (300 * SECOND_NS) /* log.retention.check.interval.ms */
-#define LEAVE_NS   (5 * SECOND_NS)   /* how long a stopping broker waits for the controller */
+#define BACKLOG             50
+#define HEAP_BYTES          (512ull << 20)    /* half of the -Xmx1G in Kafka's start script */
+#define BROKER_HEARTBEAT_NS (2 * SECOND_NS)   /* broker.heartbeat.interval.ms */
+#define CLEAN_NS            (300 * SECOND_NS) /* log.retention.check.interval.ms */
+#define CONTROLLED_SHUTDOWN_WAIT_NS                                                                \
+    (5 * SECOND_NS) /* how long a stopping broker waits for the controller */
 
-void kafka_broker_news(struct world *world, struct kafka_broker *b, uint32_t place,
-                       enum kafka_broker_audience whom)
+void kafka_broker_notify_fetchers(struct world *world, struct kafka_broker *b, uint32_t place,
+                                  enum kafka_broker_audience whom)
 {
     b->news = b->news == 0 || b->news == place + 1 ? place + 1 : KAFKA_BROKER_NEWS_MANY;
     leader_changed(world, b, place, whom);
 }
 
-void kafka_broker_upset(struct world *world, struct kafka_broker *b, uint32_t place)
+void kafka_broker_invalidate_fetches(struct world *world, struct kafka_broker *b, uint32_t place)
 {
     leader_changed(world, b, place, KAFKA_BROKER_FOR_ALL);
     for (uint32_t i = 1; i <= b->peers.count; i++)
         kafka_broker_peer_at(world, b, i)->counted = 0;
 }
 
-void kafka_broker_say(struct world *world, uint32_t id, const char *words, uint32_t about)
+void kafka_broker_log(struct world *world, uint32_t id, const char *words, uint32_t about)
 {
     char line[160];
     const char *const names[4] = {component_at(world, about)->name, NULL, NULL, NULL};
@@ -35,51 +36,51 @@ void kafka_broker_say(struct world *world, uint32_t id, const char *words, uint3
     component_log(world, id, line);
 }
 
-static struct payload life_of(const struct world *world, uint32_t id)
+static struct payload broker_generation_payload(const struct world *world, uint32_t id)
 {
     return (struct payload){.u32 = {component_at(world, id)->life}};
 }
 
 /* --- Startup ---------------------------------------------------------------------------------- */
 
-static void opens(struct world *world, uint32_t id)
+static void kafka_start_serving(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = life_of(world, id);
+    const struct payload life = broker_generation_payload(world, id);
     b->state = KAFKA_BROKER_UP;
     b->isr_ns = b->clean_ns = world->now_ns;
     b->beat_ns = 0;
     tcp_listen(world, id, BACKLOG);
     quorum_start(world, id);
-    peers_link(world, id);
+    peers_connect_all(world, id);
     if (component_at(world, id)->life == 1)
-        controller_welcome(world, id);
+        controller_register_new_broker(world, id);
     world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
 }
 
 /* A newly added broker is up immediately. A restarted one waits for `startup`. */
-static void starts(struct world *world, uint32_t id)
+static void kafka_start_process(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = life_of(world, id);
+    const struct payload life = broker_generation_payload(world, id);
     b->state = KAFKA_BROKER_BOOTS;
     if (component_at(world, id)->life > 1)
         kafka_broker_renew_settings(world, id);
-    replica_disks(world, id);
+    replica_drop_lost_disks(world, id);
     if (!memory_take(world, id, HEAP_BYTES))
         return;
     if (component_at(world, id)->life == 1)
-        opens(world, id);
+        kafka_start_serving(world, id);
     else
         world_after(world, parameter_get(world, id, KAFKA_BROKER_STARTUP), id,
                     KAFKA_BROKER_EVENT_BOOTED, &life);
 }
 
-COLD static void booted(struct world *world, uint32_t id)
+COLD static void kafka_finish_boot(struct world *world, uint32_t id)
 {
     uint64_t records = 0;
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    opens(world, id);
+    kafka_start_serving(world, id);
     if (b->replicas.count != 0)
         group_reload(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++)
@@ -90,7 +91,7 @@ COLD static void booted(struct world *world, uint32_t id)
 
 /* --- Shutdown --------------------------------------------------------------------------------- */
 
-static void gone(struct world *world, uint32_t id, bool power)
+static void kafka_clean_up_after_exit(struct world *world, uint32_t id, bool power)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     if (!power)
@@ -98,11 +99,11 @@ static void gone(struct world *world, uint32_t id, bool power)
     roles_drop(world, id);
     b->state = KAFKA_BROKER_DOWN;
     b->news = b->closing = b->closes = 0;
-    quorum_gone(world, id, power);
+    quorum_on_exit(world, id, power);
     kafka_broker_channels_forget(world, id);
-    peers_unlink(world, id);
+    peers_clear(world, id);
     if (power)
-        replica_power(world, id);
+        replica_handle_power_cut(world, id);
     group_forget(world, id);
     vector_clear(&world->region, &b->missed);
     cpu_cancel_all(world, id);
@@ -114,37 +115,37 @@ void kafka_broker_halt(struct world *world, uint32_t id)
 {
     component_log(world, id, "Shutdown broker because all log dirs have failed");
     component_exit(world, id, 1);
-    gone(world, id, false);
+    kafka_clean_up_after_exit(world, id, false);
 }
 
 /* Starts a controlled shutdown. The broker notifies the controller, which moves leadership
  * elsewhere, and then it syncs its files and exits. */
-static void ends(struct world *world, uint32_t id)
+static void kafka_begin_shutdown(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    if (!component_at(world, id)->up || b->state == KAFKA_BROKER_ENDS)
+    if (!component_at(world, id)->up || b->state == KAFKA_BROKER_STOPPING)
         return;
     if (b->state == KAFKA_BROKER_BOOTS) {
         component_exit(world, id, 0);
-        gone(world, id, false);
+        kafka_clean_up_after_exit(world, id, false);
         return;
     }
-    b->state = KAFKA_BROKER_ENDS;
+    b->state = KAFKA_BROKER_STOPPING;
     b->ends_ns = world->now_ns;
     b->beat_ns = 0;
 }
 
-COLD static void exits(struct world *world, uint32_t id)
+COLD static void kafka_exit_cleanly(struct world *world, uint32_t id)
 {
     component_log(world, id, "[KafkaRaftServer] shut down completed");
     component_exit(world, id, 0);
-    gone(world, id, false);
+    kafka_clean_up_after_exit(world, id, false);
 }
 
 /* Returns this broker's entry in the committed metadata, or zeros if it has no metadata yet. */
-static struct log_node own_node(const struct world *world, const struct kafka_broker *b)
+static struct kafka_node own_node(const struct world *world, const struct kafka_broker *b)
 {
-    return b->now == 0 ? (struct log_node){0} : *log_node_at(world, b->now, b->node);
+    return b->now == 0 ? (struct kafka_node){0} : *kafka_node_at(world, b->now, b->node);
 }
 
 static bool is_fenced(const struct world *world, const struct kafka_broker *b)
@@ -154,17 +155,17 @@ static bool is_fenced(const struct world *world, const struct kafka_broker *b)
 
 /* Continues a controlled shutdown once the broker is fenced or the wait times out. Returns false
  * if the process has exited. */
-static bool ends_when_let(struct world *world, uint32_t id)
+static bool kafka_continue_shutdown(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    if (b->state != KAFKA_BROKER_ENDS || b->closes != 0 ||
-        (!is_fenced(world, b) && b->ends_ns + LEAVE_NS > world->now_ns))
+    if (b->state != KAFKA_BROKER_STOPPING || b->closes != 0 ||
+        (!is_fenced(world, b) && b->ends_ns + CONTROLLED_SHUTDOWN_WAIT_NS > world->now_ns))
         return true;
     b->closes = 1;
     b->closing = replica_sync_all(world, id);
     if (b->closing != 0)
         return true;
-    exits(world, id);
+    kafka_exit_cleanly(world, id);
     return false;
 }
 
@@ -172,43 +173,43 @@ static bool ends_when_let(struct world *world, uint32_t id)
 
 /* Sends a heartbeat to the controller every two seconds, and on every tick until the metadata
  * reflects the broker's current state. */
-static void beats(struct world *world, uint32_t id)
+static void kafka_send_heartbeat(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct component *own = component_at(world, id);
     struct message beat = kafka_message(KAFKA_BROKER_HEARTBEAT);
     uint32_t peer = peers_find(world, id, b->controller);
-    bool in = b->node != 0 && own_node(world, b).life == own->life &&
-              own_node(world, b).fenced == (b->state == KAFKA_BROKER_ENDS);
-    if (in && b->beat_ns + BEAT_NS > world->now_ns)
+    bool is_acknowledged = b->node != 0 && own_node(world, b).life == own->life &&
+                           own_node(world, b).fenced == (b->state == KAFKA_BROKER_STOPPING);
+    if (is_acknowledged && b->beat_ns + BROKER_HEARTBEAT_NS > world->now_ns)
         return;
     beat.kafka.first = own->life;
-    beat.flags = b->state == KAFKA_BROKER_ENDS;
+    beat.flags = b->state == KAFKA_BROKER_STOPPING;
     if (b->controller == id)
-        controller_beat(world, id, id, &beat);
-    else if (peer == 0 || !peers_say(world, id, peer, &beat))
+        controller_handle_heartbeat(world, id, id, &beat);
+    else if (peer == 0 || !peers_send(world, id, peer, &beat))
         return;
     b->beat_ns = world->now_ns;
 }
 
-COLD static void ticks(struct world *world, uint32_t id)
+COLD static void kafka_run_tick(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = life_of(world, id);
-    peers_link(world, id);
+    const struct payload life = broker_generation_payload(world, id);
+    peers_connect_all(world, id);
     quorum_tick(world, id);
-    beats(world, id);
+    kafka_send_heartbeat(world, id);
     controller_tick(world, id);
     leader_tick(world, id);
     for (uint32_t i = 1; i <= b->peers.count; i++)
         follower_fetch(world, id, i);
     group_tick(world, id);
-    replica_disks(world, id);
+    replica_drop_lost_disks(world, id);
     if (b->clean_ns + CLEAN_NS <= world->now_ns) {
         b->clean_ns = world->now_ns;
         replica_clean(world, id);
     }
-    if (b->state == KAFKA_BROKER_DOWN || !ends_when_let(world, id))
+    if (b->state == KAFKA_BROKER_DOWN || !kafka_continue_shutdown(world, id))
         return;
     leader_serve(world, id);
     world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
@@ -216,37 +217,38 @@ COLD static void ticks(struct world *world, uint32_t id)
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+static void kafka_dispatch_event(struct world *world, uint32_t id, unsigned what,
+                                 const struct payload *payload)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    bool lives = payload->u32[0] == component_at(world, id)->life;
+    bool is_current_generation = payload->u32[0] == component_at(world, id)->life;
     switch ((enum kafka_broker_event)what) {
     case KAFKA_BROKER_EVENT_READ:
         kafka_broker_channels_read(world, id, payload);
         break;
-    case KAFKA_BROKER_EVENT_HEARD:
-        peers_heard(world, id, payload);
+    case KAFKA_BROKER_EVENT_PEER_RESPONSES:
+        peers_process_responses(world, id, payload);
         break;
     case KAFKA_BROKER_EVENT_TICK:
-        if (lives && b->state >= KAFKA_BROKER_UP)
-            ticks(world, id);
+        if (is_current_generation && b->state >= KAFKA_BROKER_UP)
+            kafka_run_tick(world, id);
         break;
     case KAFKA_BROKER_EVENT_BOOTED:
-        if (lives && b->state == KAFKA_BROKER_BOOTS)
-            booted(world, id);
+        if (is_current_generation && b->state == KAFKA_BROKER_BOOTS)
+            kafka_finish_boot(world, id);
         break;
     case KAFKA_BROKER_EVENT_META:
         quorum_synced(world, id, payload);
         break;
     case KAFKA_BROKER_EVENT_CLOSED:
         if (b->closing != 0 && --b->closing == 0)
-            exits(world, id);
+            kafka_exit_cleanly(world, id);
         break;
     }
 }
 
 /* Runs at the end of every event, and responds to the fetches that were waiting for new data. */
-static void settles(struct world *world, uint32_t id)
+static void kafka_serve_waiting_fetches(struct world *world, uint32_t id)
 {
     if (kafka_broker_of(world, id)->news != 0 &&
         kafka_broker_of(world, id)->state >= KAFKA_BROKER_UP)
@@ -259,8 +261,8 @@ static void kafka_event(struct world *world, uint32_t id, const struct event *ev
         late_keep(world, &kafka_broker_of(world, id)->missed, event);
         return;
     }
-    happens(world, id, event_what(event), &event->payload);
-    settles(world, id);
+    kafka_dispatch_event(world, id, event_what(event), &event->payload);
+    kafka_serve_waiting_fetches(world, id);
 }
 
 static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
@@ -270,37 +272,37 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
         kafka_broker_channels_accept(world, id);
     else if (!peers_socket(world, id, connection, what))
         kafka_broker_channels_socket(world, id, connection, what);
-    settles(world, id);
+    kafka_serve_waiting_fetches(world, id);
 }
 
 /* Handles SIGCONT by running the events that came due during the pause, in order. */
-static void thaws(struct world *world, uint32_t id)
+static void kafka_resume_process(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &kafka_broker_of(world, id)->missed, happens);
-    settles(world, id);
+    late_happen(world, id, &kafka_broker_of(world, id)->missed, kafka_dispatch_event);
+    kafka_serve_waiting_fetches(world, id);
 }
 
 static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
 {
     switch (signal) {
     case SIGNAL_START:
-        starts(world, id);
+        kafka_start_process(world, id);
         break;
     case SIGNAL_KILL:
-        gone(world, id, false);
+        kafka_clean_up_after_exit(world, id, false);
         break;
     case SIGNAL_POWER:
-        gone(world, id, true);
+        kafka_clean_up_after_exit(world, id, true);
         break;
     case SIGNAL_TERM:
-        ends(world, id);
+        kafka_begin_shutdown(world, id);
         break;
     case SIGNAL_STOP:
         process_pause(world, id);
         break;
     case SIGNAL_CONT:
-        thaws(world, id);
+        kafka_resume_process(world, id);
         break;
     }
 }
@@ -311,13 +313,13 @@ static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
 static bool partitions_check(const struct world *world, uint32_t id, uint64_t wanted,
                              struct error *error)
 {
-    char given[24], least[24];
-    uint32_t places = log_version(world, kafka_broker_newest(world, id))->places;
+    char given[24], minimum[24];
+    uint32_t places = kafka_metadata(world, kafka_broker_newest(world, id))->places;
     if (places <= wanted + 1)
         return true;
     text_add_u64(&TEXT(given), wanted);
-    text_add_u64(&TEXT(least), places - 1);
-    return error_set(error, ERROR_OUT_OF_RANGE, KAFKA_BROKER_PARTITIONS, given, least, "1000");
+    text_add_u64(&TEXT(minimum), places - 1);
+    return error_set(error, ERROR_OUT_OF_RANGE, KAFKA_BROKER_PARTITIONS, given, minimum, "1000");
 }
 
 static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -335,7 +337,7 @@ static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values
         return error_set(error, ERROR_NO_LOG, KAFKA_BROKER_JOIN, join);
     for (uint32_t i = 0; (i = kafka_broker_next(world, to, i)) != 0;)
         nodes++;
-    return nodes < KAFKA_BROKER_NODES_MOST ||
+    return nodes < KAFKA_BROKER_NODES_MAX ||
            error_set(error, ERROR_CLUSTER_FULL, KAFKA_BROKER_JOIN, join);
 }
 
@@ -346,7 +348,7 @@ static void kafka_init(struct world *world, uint32_t id)
         kafka_broker_of(world, id)->inherits |= file_at(world, file)->owner == id;
     ledger_open(world, id);
     kafka_broker_name_cluster(world, id);
-    kafka_broker_take_settings(world, id);
+    kafka_broker_adopt_settings(world, id);
 }
 
 static void kafka_changed(struct world *world, uint32_t id, unsigned parameter)
@@ -376,10 +378,11 @@ static bool kafka_is_full(const struct world *world, uint32_t id)
     const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 1; kafka_broker_serves(world, id) && place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
-        uint64_t copies = parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR);
-        uint64_t least = parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
+        uint64_t replication_factor = parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR);
+        uint64_t minimum = parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
         if (r->role == REPLICA_LEADS &&
-            (uint64_t)__builtin_popcount(r->isr) < (least < copies ? least : copies))
+            (uint64_t)__builtin_popcount(r->isr) <
+                (minimum < replication_factor ? minimum : replication_factor))
             return true;
     }
     return false;

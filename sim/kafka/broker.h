@@ -181,7 +181,7 @@ enum kafka_broker_state {
     KAFKA_BROKER_DOWN,
     KAFKA_BROKER_BOOTS,
     KAFKA_BROKER_UP,
-    KAFKA_BROKER_ENDS
+    KAFKA_BROKER_STOPPING
 };
 enum quorum_role { QUORUM_FOLLOWER, QUORUM_CANDIDATE, QUORUM_LEADER };
 
@@ -225,15 +225,15 @@ struct kafka_broker {
     /* the last inputs for which controller.c found nothing to change */
     struct kafka_broker_plan fulfilled;
     /* the channel of each node's last fetch, indexed by node - 1 */
-    uint32_t fetches_on[KAFKA_BROKER_NODES_MOST];
+    uint32_t fetches_on[KAFKA_BROKER_NODES_MAX];
 };
 #define KAFKA_BROKER_NEWS_MANY UINT32_MAX
 
 /* The broker's event types. */
 enum kafka_broker_event {
-    KAFKA_BROKER_EVENT_READ = 1, /* u32: channel, serial, messages */
-    KAFKA_BROKER_EVENT_HEARD,    /* u32: socket, messages */
-    KAFKA_BROKER_EVENT_TICK,     /* u32: the process generation, as for the next event */
+    KAFKA_BROKER_EVENT_READ = 1,       /* u32: channel, serial, messages */
+    KAFKA_BROKER_EVENT_PEER_RESPONSES, /* u32: socket, messages */
+    KAFKA_BROKER_EVENT_TICK,           /* u32: the process generation, as for the next event */
     KAFKA_BROKER_EVENT_BOOTED,
     KAFKA_BROKER_EVENT_META,  /* The metadata has been synced to disk. */
     KAFKA_BROKER_EVENT_CLOSED /* A segment has been synced during a clean shutdown. */
@@ -259,11 +259,11 @@ kafka_broker_channel_at(const struct world *world, const struct kafka_broker *b,
     return vector_at_sized(&world->region, &b->channels, channel - 1,
                            sizeof(struct kafka_broker_channel));
 }
-static inline struct kafka_wish *kafka_broker_wish_at(const struct world *world,
-                                                      const struct kafka_broker_channel *c,
-                                                      uint32_t place)
+static inline struct kafka_fetch_position *
+kafka_broker_fetch_position_at(const struct world *world, const struct kafka_broker_channel *c,
+                               uint32_t place)
 {
-    return vector_at_sized(&world->region, &c->wishes, place, sizeof(struct kafka_wish));
+    return vector_at_sized(&world->region, &c->wishes, place, sizeof(struct kafka_fetch_position));
 }
 static inline struct kafka_broker_peer *
 kafka_broker_peer_at(const struct world *world, const struct kafka_broker *b, uint32_t peer)
@@ -286,14 +286,14 @@ enum kafka_broker_audience {
 };
 /* Notes that a partition has more to read. Waiting fetches are checked at the end of the current
  * event. */
-void kafka_broker_news(struct world *world, struct kafka_broker *b, uint32_t place,
-                       enum kafka_broker_audience whom);
+void kafka_broker_notify_fetchers(struct world *world, struct kafka_broker *b, uint32_t place,
+                                  enum kafka_broker_audience whom);
 /* Call this when a partition's role changes or records are removed from it. The next inbound and
  * outbound fetches then re-examine it. */
-void kafka_broker_upset(struct world *world, struct kafka_broker *b, uint32_t place);
+void kafka_broker_invalidate_fetches(struct world *world, struct kafka_broker *b, uint32_t place);
 void kafka_broker_halt(struct world *world, uint32_t id); /* Exits after a disk write has failed. */
 /* Logs `words`, with {0} replaced by the name of the component `about`. */
-void kafka_broker_say(struct world *world, uint32_t id, const char *words, uint32_t about);
+void kafka_broker_log(struct world *world, uint32_t id, const char *words, uint32_t about);
 
 /* --- broker_cluster.c: cluster membership ----------------------------------------------------- */
 
@@ -308,13 +308,13 @@ bool kafka_broker_check_names(const struct world *world, const char *names, unsi
 void kafka_broker_name_cluster(struct world *world, uint32_t id);
 void kafka_broker_share_settings(struct world *world, uint32_t id, unsigned parameter);
 /* Adopts the existing brokers' settings. */
-void kafka_broker_take_settings(struct world *world, uint32_t id);
+void kafka_broker_adopt_settings(struct world *world, uint32_t id);
 void kafka_broker_renew_settings(struct world *world, uint32_t id); /* Called after a restart. */
 /* Returns the broker that is currently acting as the partition's leader, or 0 if there is none. */
 uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t place);
 /* Like kafka_broker_leader_of, but without a leader it returns the broker with the highest high
  * watermark. */
-uint32_t kafka_broker_best_of(const struct world *world, uint32_t id, uint32_t place);
+uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, uint32_t place);
 /* Returns a consumer group's lag, summed over all partitions except those in `except`, which may
  * be NULL. */
 uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
@@ -334,8 +334,8 @@ void kafka_broker_channels_read(struct world *world, uint32_t id, const struct p
 void kafka_broker_channels_close(struct world *world, uint32_t id, uint32_t channel);
 void kafka_broker_channels_forget(struct world *world, uint32_t id);
 /* Sends a response, unless the requester's connection has closed. */
-void kafka_broker_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
-                         const struct message *answer);
+void kafka_broker_respond(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
+                          const struct message *answer);
 void kafka_broker_channel_flush(struct world *world, uint32_t id,
                                 uint32_t channel); /* Sends the queued responses. */
 uint64_t kafka_broker_channels_payloads(const struct world *world, uint32_t id);
@@ -343,24 +343,26 @@ uint64_t kafka_broker_channels_payloads(const struct world *world, uint32_t id);
 /* --- broker_peers.c: outbound connections to other brokers ------------------------------------ */
 
 /* Connects to each unconnected peer whose backoff has ended. */
-void peers_link(struct world *world, uint32_t id);
-void peers_unlink(struct world *world, uint32_t id);
+void peers_connect_all(struct world *world, uint32_t id);
+void peers_clear(struct world *world, uint32_t id);
 /* Returns 0 if it is not a peer. */
 uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component);
 /* Call this when a connection arrives from `component`. An outbound connection to an earlier
  * generation of that process is useless, so it is replaced. */
-void peers_met(struct world *world, uint32_t id, uint32_t component);
+void peers_reconnect_if_stale(struct world *world, uint32_t id, uint32_t component);
 bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
-void peers_heard(struct world *world, uint32_t id, const struct payload *payload);
-bool peers_say(struct world *world, uint32_t id, uint32_t peer, const struct message *what);
+void peers_process_responses(struct world *world, uint32_t id, const struct payload *payload);
+bool peers_send(struct world *world, uint32_t id, uint32_t peer, const struct message *what);
 
 /* --- quorum.c: Raft consensus on the metadata ------------------------------------------------- */
 
 void quorum_start(struct world *world, uint32_t id);
-void quorum_gone(struct world *world, uint32_t id, bool power);
+void quorum_on_exit(struct world *world, uint32_t id, bool power);
 void quorum_tick(struct world *world, uint32_t id);
-void quorum_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
-void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct message *what);
+void quorum_handle_request(struct world *world, uint32_t id, uint32_t channel,
+                           const struct message *what);
+void quorum_handle_response(struct world *world, uint32_t id, uint32_t from,
+                            const struct message *what);
 void quorum_propose(struct world *world, uint32_t id, uint32_t version);
 void quorum_synced(struct world *world, uint32_t id, const struct payload *payload);
 
@@ -368,13 +370,15 @@ void quorum_synced(struct world *world, uint32_t id, const struct payload *paylo
 
 void controller_begin(struct world *world, uint32_t id);
 void controller_tick(struct world *world, uint32_t id);
-void controller_welcome(struct world *world, uint32_t id); /* Registers a newly added broker. */
-void controller_beat(struct world *world, uint32_t id, uint32_t from, const struct message *what);
+void controller_register_new_broker(struct world *world,
+                                    uint32_t id); /* Registers a newly added broker. */
+void controller_handle_heartbeat(struct world *world, uint32_t id, uint32_t from,
+                                 const struct message *what);
 void controller_alter(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 
 /* --- roles.c: applying the metadata to a broker ----------------------------------------------- */
 
-void roles_take(struct world *world, uint32_t id, uint32_t version);
+void roles_apply_metadata(struct world *world, uint32_t id, uint32_t version);
 void roles_drop(struct world *world, uint32_t id); /* Called when the process exits. */
 
 /* --- replica.c: a partition's log and its files ----------------------------------------------- */
@@ -387,13 +391,13 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                  enum ledger_cause cause);
 void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledger_cause cause);
 /* Drops the records that a power cut loses. */
-void replica_power(struct world *world, uint32_t id);
+void replica_handle_power_cut(struct world *world, uint32_t id);
 /* Lists the records that replica_drop_lost_disks will drop. This is `list_destroyed` of its
  * struct kind. */
 void replica_list_destroyed(const struct world *world, uint32_t id,
                             struct destroyed_copies *copies);
 /* Drops the logs on all of the cluster's lost disks. */
-void replica_disks(struct world *world, uint32_t id);
+void replica_drop_lost_disks(struct world *world, uint32_t id);
 void replica_clean(struct world *world, uint32_t id); /* Deletes segments older than `retention`. */
 /* Returns the latest epoch that is not greater than `epoch`, and the offset at which it ends. */
 struct epoch_start replica_epoch_end(const struct world *world, const struct replica *r,
@@ -401,7 +405,7 @@ struct epoch_start replica_epoch_end(const struct world *world, const struct rep
 void replica_limit_epochs(const struct world *world, const struct replica *r);
 uint32_t replica_last_epoch(const struct world *world, const struct replica *r);
 /* Tells message tracking that the replica starts or stops serving its records as the leader. */
-void replica_answers(struct world *world, const struct replica *r, bool answers);
+void replica_set_serving(struct world *world, const struct replica *r, bool answers);
 uint64_t replica_bytes(const struct world *world, const struct replica *r);
 /* Returns the number of records that are not on disk yet. */
 uint64_t replica_at_risk(const struct world *world, const struct replica *r);
@@ -417,13 +421,13 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
 bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t first, uint32_t count,
                    const struct kafka_broker_wait *wait);
 /* Updates a follower's progress in each partition from its latest fetch request. */
-void leader_follower_says(struct world *world, uint32_t id, uint32_t channel);
+void leader_update_follower(struct world *world, uint32_t id, uint32_t channel);
 /* These make the follower's next fetch on this channel re-examine one partition, or all of them. */
 void leader_follower_wake(const struct world *world, const struct kafka_broker *b,
                           struct kafka_broker_channel *c, uint32_t place);
 void leader_follower_wake_all(const struct world *world, const struct kafka_broker *b,
                               struct kafka_broker_channel *c);
-void leader_high(struct world *world, uint32_t id, uint32_t place);
+void leader_update_high_watermark(struct world *world, uint32_t id, uint32_t place);
 void leader_begin(struct world *world, uint32_t id, uint32_t place);
 void leader_end(struct world *world, uint32_t id, uint32_t place);
 void leader_tick(struct world *world, uint32_t id); /* Removes lagging followers from the ISR. */
@@ -441,11 +445,13 @@ void leader_list(struct world *world, uint32_t id, uint32_t channel, const struc
 /* --- follower.c ------------------------------------------------------------------------------- */
 
 void follower_fetch(struct world *world, uint32_t id, uint32_t number);
-void follower_heard(struct world *world, uint32_t id, uint32_t number, const struct message *what);
+void follower_handle_response(struct world *world, uint32_t id, uint32_t number,
+                              const struct message *what);
 
 /* --- group.c: the consumer group coordinator -------------------------------------------------- */
 
-void group_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
+void group_handle_request(struct world *world, uint32_t id, uint32_t channel,
+                          const struct message *what);
 /* Applies a record that was appended to __consumer_offsets. */
 void group_record(struct world *world, uint32_t id, uint32_t record);
 /* Rebuilds the groups after __consumer_offsets was truncated, or when this broker starts to lead

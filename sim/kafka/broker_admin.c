@@ -9,22 +9,22 @@
 
 #define TOPIC "topic"
 
-static void nodes_add(const struct world *world, uint32_t version, const struct log_place *p,
-                      uint32_t set, struct text *answer)
+static void append_broker_names(const struct world *world, uint32_t version,
+                                const struct log_place *p, uint32_t set, struct text *answer)
 {
-    const struct log_version *v = log_version(world, version);
-    const char *between = "";
+    const struct kafka_metadata *v = kafka_metadata(world, version);
+    const char *separator = "";
     for (uint32_t i = 0; i < v->nodes; i++) {
         uint32_t node = 1 + (p->first - 1 + i) % v->nodes;
         if ((set & 1u << (node - 1)) == 0)
             continue;
-        text_add(answer, between);
-        text_add(answer, component_at(world, log_node_at(world, version, node)->component)->name);
-        between = ",";
+        text_add(answer, separator);
+        text_add(answer, component_at(world, kafka_node_at(world, version, node)->component)->name);
+        separator = ",";
     }
 }
 
-static void number_add(struct text *answer, const char *before, uint64_t number)
+static void append_prefixed_number(struct text *answer, const char *before, uint64_t number)
 {
     text_printf(answer, "%s%" PRIu64, before, number);
 }
@@ -52,12 +52,12 @@ static unsigned filters_matching(const struct log_place *p, uint64_t min_isr)
            (in_sync == min_isr ? 1u << AT_MIN_ISR : 0);
 }
 
-static void topics_tell(const struct world *world, uint32_t id, const struct command *words,
-                        struct text *answer)
+static void describe_kafka_topic(const struct world *world, uint32_t id,
+                                 const struct command *words, struct text *answer)
 {
     bool offsets = has_word(words, "__consumer_offsets"); /* It has a single partition here. */
     uint32_t version = kafka_broker_of(world, id)->now,
-             places = log_version(world, version)->places;
+             places = kafka_metadata(world, version)->places;
     const char *name = offsets ? "__consumer_offsets" : TOPIC;
     uint32_t first = offsets ? 0 : 1, end = offsets && places != 0 ? 1 : places;
     uint64_t min_isr = offsets ? 1 : parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
@@ -77,25 +77,26 @@ static void topics_tell(const struct world *world, uint32_t id, const struct com
         if (p->replicas == 0 || (filters != 0 && (filters & filters_matching(p, min_isr)) == 0))
             continue;
         text_printf(answer, "\tTopic: %s", name);
-        number_add(answer, "\tPartition: ", i - first);
+        append_prefixed_number(answer, "\tPartition: ", i - first);
         text_add(answer, "\tLeader: ");
         text_add(
             answer,
             p->leader == 0
                 ? "none"
-                : component_at(world, log_node_at(world, version, p->leader)->component)->name);
+                : component_at(world, kafka_node_at(world, version, p->leader)->component)->name);
         text_add(answer, "\tReplicas: ");
-        nodes_add(world, version, p, p->replicas, answer);
+        append_broker_names(world, version, p, p->replicas, answer);
         text_add(answer, "\tIsr: ");
-        nodes_add(world, version, p, p->isr, answer);
+        append_broker_names(world, version, p, p->isr, answer);
         text_add_char(answer, '\n');
     }
 }
 
 /* --- Consumer groups -------------------------------------------------------------------------- */
 
-static const struct group_member *reader_of(const struct world *world,
-                                            const struct kafka_broker_group *g, uint32_t place)
+static const struct group_member *member_assigned_to_partition(const struct world *world,
+                                                               const struct kafka_broker_group *g,
+                                                               uint32_t place)
 {
     for (uint32_t i = 0; i < g->members.count; i++) {
         const struct group_member *m = vector_at(&world->region, &g->members, i);
@@ -105,8 +106,8 @@ static const struct group_member *reader_of(const struct world *world,
     return NULL;
 }
 
-static void group_row(const struct world *world, uint32_t id, uint32_t group, uint32_t place,
-                      struct text *answer)
+static void append_group_partition_row(const struct world *world, uint32_t id, uint32_t group,
+                                       uint32_t place, struct text *answer)
 {
     const struct kafka_broker *c = kafka_broker_of(world, kafka_broker_leader_of(world, id, 0));
     const struct kafka_broker_group *g = vector_at(&world->region, &c->groups, group - 1);
@@ -115,24 +116,25 @@ static void group_row(const struct world *world, uint32_t id, uint32_t group, ui
     uint64_t at = place < g->positions.count
                       ? *(uint64_t *)vector_at(&world->region, &g->positions, place)
                       : 0;
-    const struct group_member *reader = reader_of(world, g, place);
-    text_add(answer, log_group_name(world, group));
-    number_add(answer, "\t" TOPIC "\t", place - 1);
+    const struct group_member *reader = member_assigned_to_partition(world, g, place);
+    text_add(answer, kafka_group_name(world, group));
+    append_prefixed_number(answer, "\t" TOPIC "\t", place - 1);
     if (at == 0) {
-        number_add(answer, "\t-\t", end);
+        append_prefixed_number(answer, "\t-\t", end);
         text_add(answer, "\t-");
     } else {
-        number_add(answer, "\t", at - 1);
-        number_add(answer, "\t", end);
-        number_add(answer, "\t", end + 1 > at ? end + 1 - at : 0);
+        append_prefixed_number(answer, "\t", at - 1);
+        append_prefixed_number(answer, "\t", end);
+        append_prefixed_number(answer, "\t", end + 1 > at ? end + 1 - at : 0);
     }
     text_add(answer, "\t");
     text_add(answer, reader == NULL ? "-" : component_at(world, reader->component)->name);
     text_add_char(answer, '\n');
 }
 
-static bool groups_tell(const struct world *world, uint32_t id, const struct command *words,
-                        struct text *answer, struct error *error)
+static bool describe_consumer_group(const struct world *world, uint32_t id,
+                                    const struct command *words, struct text *answer,
+                                    struct error *error)
 {
     const char *name = "";
     uint32_t group = 0, coordinator = kafka_broker_leader_of(world, id, 0);
@@ -142,8 +144,8 @@ static bool groups_tell(const struct world *world, uint32_t id, const struct com
             at = i + 1;
             name = command_word(words, at);
         }
-    for (uint32_t i = 1; i <= log_groups(world); i++)
-        if (strcmp(log_group_name(world, i), name) == 0)
+    for (uint32_t i = 1; i <= kafka_group_count(world); i++)
+        if (strcmp(kafka_group_name(world, i), name) == 0)
             group = i;
     if (coordinator == 0) {
         text_add(answer, "Error: the coordinator is not available.\n");
@@ -152,9 +154,9 @@ static bool groups_tell(const struct world *world, uint32_t id, const struct com
     if (group == 0 || group > kafka_broker_of(world, coordinator)->groups.count)
         return error_set(error, ERROR_NOTHING_NAMED, (uint16_t)at, name);
     text_add(answer, "GROUP\tTOPIC\tPARTITION\tCURRENT-OFFSET\tLOG-END-OFFSET\tLAG\tCONSUMER-ID\n");
-    for (uint32_t place = 1; place < log_version(world, kafka_broker_of(world, id)->now)->places;
+    for (uint32_t place = 1; place < kafka_metadata(world, kafka_broker_of(world, id)->now)->places;
          place++)
-        group_row(world, id, group, place, answer);
+        append_group_partition_row(world, id, group, place, answer);
     return true;
 }
 
@@ -193,16 +195,16 @@ bool kafka_broker_tell(struct world *world, uint32_t id, const struct command *w
         if (has_word(words, "--list"))
             text_add(answer, "__consumer_offsets\n" TOPIC "\n");
         else
-            topics_tell(world, id, words, answer);
+            describe_kafka_topic(world, id, words, answer);
         return true;
     }
     if (groups && has_word(words, "--list")) {
         for (uint32_t group = 0; (group = partition_group_next(world, id, group)) != 0;)
-            text_printf(answer, "%s\n", log_group_name(world, group));
+            text_printf(answer, "%s\n", kafka_group_name(world, group));
         return true;
     }
     if (groups)
-        return groups_tell(world, id, words, answer, error);
+        return describe_consumer_group(world, id, words, answer, error);
     return error_set(error, ERROR_NOT_A_CHOICE, 0, tool,
                      "kafka-topics --describe, kafka-consumer-groups --group");
 }

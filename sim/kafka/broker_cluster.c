@@ -17,7 +17,7 @@ uint32_t kafka_broker_root(const struct world *world, uint32_t id)
     return root != 0 && component_at(world, root)->kind == KIND_KAFKA ? root : id;
 }
 
-static bool log_together(const struct world *world, uint32_t one, uint32_t other)
+static bool brokers_share_cluster(const struct world *world, uint32_t one, uint32_t other)
 {
     return one == other ||
            strcmp(kafka_broker_cluster(world, one), kafka_broker_cluster(world, other)) == 0;
@@ -26,7 +26,7 @@ static bool log_together(const struct world *world, uint32_t one, uint32_t other
 uint32_t kafka_broker_next(const struct world *world, uint32_t id, uint32_t after)
 {
     while ((after = component_next(world, after, KIND_KAFKA)) != 0)
-        if (log_together(world, id, after))
+        if (brokers_share_cluster(world, id, after))
             break;
     return after;
 }
@@ -50,7 +50,7 @@ bool kafka_broker_check_names(const struct world *world, const char *names, unsi
             return error_set(error, ERROR_NOTHING_NAMED, (uint16_t)parameter, name);
         if (component_at(world, id)->kind != KIND_KAFKA)
             return error_set(error, ERROR_NO_LOG, (uint16_t)parameter, name);
-        if (first != 0 && !log_together(world, first, id))
+        if (first != 0 && !brokers_share_cluster(world, first, id))
             return error_set(error, ERROR_NO_CLUSTER, (uint16_t)parameter, name,
                              component_at(world, first)->name);
         first = first != 0 ? first : id;
@@ -65,7 +65,8 @@ static bool is_shared(unsigned parameter)
     return parameter >= KAFKA_BROKER_PARTITIONS && parameter <= KAFKA_BROKER_LAG_TIME_MAX;
 }
 
-static void setting_put(struct world *world, uint32_t id, unsigned parameter, uint64_t value)
+static void store_broker_setting(struct world *world, uint32_t id, unsigned parameter,
+                                 uint64_t value)
 {
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     file[parameter] = value;
@@ -77,7 +78,7 @@ void kafka_broker_share_settings(struct world *world, uint32_t id, unsigned para
     uint64_t value = parameter_get(world, id, parameter);
     for (uint32_t i = 0; is_shared(parameter) && (i = kafka_broker_next(world, id, i)) != 0;)
         if (i != id)
-            setting_put(world, i, parameter, value);
+            store_broker_setting(world, i, parameter, value);
 }
 
 /* Rewrites join= to the name of the cluster's first broker, because the broker that was named
@@ -96,21 +97,22 @@ void kafka_broker_name_cluster(struct world *world, uint32_t id)
 
 /* A non-default setting on a joining broker applies to the whole cluster. For the others, the
  * broker adopts the cluster's values. */
-void kafka_broker_take_settings(struct world *world, uint32_t id)
+void kafka_broker_adopt_settings(struct world *world, uint32_t id)
 {
     uint32_t other = kafka_broker_next(world, id, 0);
     if (other == id)
         other = kafka_broker_next(world, id, id);
     for (unsigned i = 0; other != 0 && i < KAFKA_BROKER_PARAMETERS; i++) {
-        uint64_t usual = 0, value = parameter_get(world, id, i);
+        uint64_t default_value = 0, value = parameter_get(world, id, i);
         struct error error;
-        if (!is_shared(i) || !parameter_parse(world, &kafka_broker_parameters[i],
-                                              kafka_broker_parameters[i].initial, &usual, &error))
+        if (!is_shared(i) ||
+            !parameter_parse(world, &kafka_broker_parameters[i], kafka_broker_parameters[i].initial,
+                             &default_value, &error))
             continue;
-        if (value != usual)
+        if (value != default_value)
             kafka_broker_share_settings(world, id, i);
         else
-            setting_put(world, id, i, parameter_get(world, other, i));
+            store_broker_setting(world, id, i, parameter_get(world, other, i));
     }
 }
 
@@ -123,7 +125,7 @@ void kafka_broker_renew_settings(struct world *world, uint32_t id)
             continue;
         for (unsigned i = 0; i < KAFKA_BROKER_PARAMETERS; i++)
             if (is_shared(i))
-                setting_put(world, id, i, parameter_get(world, other, i));
+                store_broker_setting(world, id, i, parameter_get(world, other, i));
         return;
     }
 }
@@ -146,17 +148,17 @@ uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t
     return leader;
 }
 
-uint32_t kafka_broker_best_of(const struct world *world, uint32_t id, uint32_t place)
+uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, uint32_t place)
 {
     uint32_t best = kafka_broker_leader_of(world, id, place);
-    uint64_t most = 0;
+    uint64_t best_high = 0;
     if (best != 0)
         return best;
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *b = kafka_broker_of(world, i);
         uint64_t high = place < b->replicas.count ? replica_at(world, b, place)->high + 1 : 0;
-        best = high > most ? i : best;
-        most = high > most ? high : most;
+        best = high > best_high ? i : best;
+        best_high = high > best_high ? high : best_high;
     }
     return best;
 }
@@ -164,14 +166,14 @@ uint32_t kafka_broker_best_of(const struct world *world, uint32_t id, uint32_t p
 uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
                           const struct partition_set *except)
 {
-    uint32_t coordinator = kafka_broker_best_of(world, id, 0);
+    uint32_t coordinator = kafka_broker_best_replica_of(world, id, 0);
     const struct kafka_broker *c = coordinator == 0 ? NULL : kafka_broker_of(world, coordinator);
     const struct kafka_broker_group *g = c == NULL || group == 0 || group > c->groups.count
                                              ? NULL
                                              : vector_at(&world->region, &c->groups, group - 1);
     uint64_t lag = 0;
     for (uint32_t place = 1; place <= parameter_get(world, id, KAFKA_BROKER_PARTITIONS); place++) {
-        uint32_t leader = kafka_broker_best_of(world, id, place);
+        uint32_t leader = kafka_broker_best_replica_of(world, id, place);
         if (leader == 0 || (except != NULL && partition_set_has(except, place)))
             continue;
         const struct replica *r = replica_at(world, kafka_broker_of(world, leader), place);
@@ -189,7 +191,7 @@ uint32_t kafka_broker_newest(const struct world *world, uint32_t id)
     uint32_t newest = 0;
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *b = kafka_broker_of(world, i);
-        if (kafka_broker_serves(world, i) && log_version_newer(world, b->now, newest))
+        if (kafka_broker_serves(world, i) && kafka_metadata_is_newer(world, b->now, newest))
             newest = b->now;
     }
     return newest;
@@ -199,7 +201,7 @@ uint32_t kafka_broker_offline(const struct world *world, uint32_t id)
 {
     uint32_t version = kafka_broker_newest(world, id), led = 0;
     uint32_t count = (uint32_t)parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
-    for (uint32_t place = 1; place < log_version(world, version)->places; place++)
+    for (uint32_t place = 1; place < kafka_metadata(world, version)->places; place++)
         led += log_place_at(world, version, place)->leader != 0;
     return count > led ? count - led : 0;
 }

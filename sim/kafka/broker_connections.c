@@ -8,22 +8,22 @@
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define REQUEST_NS (30 * US_NS) /* CPU time to process one request */
-#define READ_MOST  64u
+#define REQUEST_NS            (30 * US_NS) /* CPU time to process one request */
+#define REQUESTS_PER_READ_MAX 64u
 
-static bool log_channels_is(const struct world *world, const struct kafka_broker *b,
-                            uint32_t channel, uint32_t serial)
+static bool kafka_channel_is_open(const struct world *world, const struct kafka_broker *b,
+                                  uint32_t channel, uint32_t serial)
 {
     return channel != 0 && channel <= b->channels.count &&
            kafka_broker_channel_at(world, b, channel)->socket != 0 &&
            kafka_broker_channel_at(world, b, channel)->serial == serial;
 }
 
-void kafka_broker_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
-                         const struct message *answer)
+void kafka_broker_respond(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
+                          const struct message *answer)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    if (!log_channels_is(world, b, channel, serial))
+    if (!kafka_channel_is_open(world, b, channel, serial))
         return;
     struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     if (c->unsent.count == 0 && tcp_send(world, c->socket, id, answer))
@@ -93,7 +93,7 @@ void kafka_broker_channels_accept(struct world *world, uint32_t id)
             (struct kafka_broker_channel){.socket = socket, .serial = ++b->serials};
         tcp_set_cookie(world, socket, id, channel);
         tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
-        peers_met(world, id, from);
+        peers_reconnect_if_stale(world, id, from);
     }
 }
 
@@ -102,7 +102,7 @@ void kafka_broker_channels_close(struct world *world, uint32_t id, uint32_t chan
     struct kafka_broker_channel *c =
         kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t socket = c->socket;
-    message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
+    message_tracking_reader_closed(world, socket, MESSAGE_TRACKING_TO_BROKER);
     channel_clear(world, id, c);
     tcp_close(world, socket, id);
 }
@@ -113,7 +113,7 @@ void kafka_broker_channels_forget(struct world *world, uint32_t id)
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, i);
         if (c->socket != 0)
-            message_tracking_over(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
+            message_tracking_reader_closed(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
         channel_clear(world, id, c);
     }
     vector_clear(&world->region, &b->channels);
@@ -122,12 +122,12 @@ void kafka_broker_channels_forget(struct world *world, uint32_t id)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Responds with the leader of each partition, as far as this broker knows. */
-COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
-                               const struct message *what)
+COLD static void send_metadata_response(struct world *world, uint32_t id, uint32_t channel,
+                                        const struct message *what)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct log_version *v = log_version(world, b->now);
-    struct message answer = kafka_message(KAFKA_METADATA_TOLD);
+    const struct kafka_metadata *v = kafka_metadata(world, b->now);
+    struct message answer = kafka_message(KAFKA_METADATA_RESPONSE);
     uint32_t places = v->places;
     while (places > 1 && log_place_at(world, b->now, places - 1)->replicas == 0)
         places--; /* The topic does not exist yet. */
@@ -136,26 +136,26 @@ COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channe
                     : payload_write(world, &answer, places * (uint32_t)sizeof(struct kafka_leader));
     for (uint32_t i = 0; rows != NULL && i < places; i++) {
         const struct log_place *p = log_place_at(world, b->now, i);
-        rows[i].component = p->leader == 0 ? 0 : log_node_at(world, b->now, p->leader)->component;
+        rows[i].component = p->leader == 0 ? 0 : kafka_node_at(world, b->now, p->leader)->component;
         rows[i].epoch = p->epoch;
     }
     answer.bytes += 40 * places;
     answer.kafka.tag = what->kafka.tag;
-    kafka_broker_answer(world, id, channel, kafka_broker_channel_at(world, b, channel)->serial,
-                        &answer);
+    kafka_broker_respond(world, id, channel, kafka_broker_channel_at(world, b, channel)->serial,
+                         &answer);
 }
 
 /* Looks up the node of the broker that fetches on this channel. */
-static void follower_find(const struct world *world, const struct kafka_broker *b,
-                          struct kafka_broker_channel *c, uint32_t from)
+static void identify_fetching_follower(const struct world *world, const struct kafka_broker *b,
+                                       struct kafka_broker_channel *c, uint32_t from)
 {
     uint32_t node = c->follower;
     c->flags |= KAFKA_BROKER_CHANNEL_BROKER;
     if (c->version == b->now)
         return;
     c->version = b->now;
-    for (uint32_t i = 1; i <= log_version(world, b->now)->nodes; i++)
-        node = log_node_at(world, b->now, i)->component == from ? i : node;
+    for (uint32_t i = 1; i <= kafka_metadata(world, b->now)->nodes; i++)
+        node = kafka_node_at(world, b->now, i)->component == from ? i : node;
     if (node == c->follower)
         return;
     leader_follower_wake_all(world, b, c);
@@ -166,8 +166,8 @@ static void follower_find(const struct world *world, const struct kafka_broker *
     }
 }
 
-static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
-                         const struct message *what)
+static void dispatch_kafka_request(struct world *world, uint32_t id, uint32_t channel,
+                                   const struct message *what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
@@ -178,14 +178,14 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
     }
     switch ((enum kafka_type)what->type) {
     case KAFKA_METADATA:
-        metadata_tell(world, id, channel, what);
+        send_metadata_response(world, id, channel, what);
         break;
     case KAFKA_PRODUCE:
         leader_produce(world, id, channel, what);
         break;
     case KAFKA_FETCH:
         if (component_at(world, from)->kind == KIND_KAFKA)
-            follower_find(world, b, c, from);
+            identify_fetching_follower(world, b, c, from);
         leader_fetch(world, id, channel, what);
         break;
     case KAFKA_LIST_OFFSETS:
@@ -193,16 +193,16 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
         break;
     case KAFKA_VOTE:
     case KAFKA_APPEND:
-        quorum_asked(world, id, channel, what);
+        quorum_handle_request(world, id, channel, what);
         break;
     case KAFKA_BROKER_HEARTBEAT:
-        controller_beat(world, id, from, what);
+        controller_handle_heartbeat(world, id, from, what);
         break;
     case KAFKA_ALTER_PARTITION:
         controller_alter(world, id, from, what);
         break;
     default:
-        group_asked(world, id, channel, what);
+        group_handle_request(world, id, channel, what);
         break;
     }
 }
@@ -216,7 +216,8 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
     if ((c->flags & KAFKA_BROKER_CHANNEL_BUSY) != 0 || waiting == 0)
         return;
     const struct payload payload = {
-        .u32 = {channel, c->serial, waiting < READ_MOST ? waiting : READ_MOST}};
+        .u32 = {channel, c->serial,
+                waiting < REQUESTS_PER_READ_MAX ? waiting : REQUESTS_PER_READ_MAX}};
     c->flags |= KAFKA_BROKER_CHANNEL_BUSY;
     cpu_run(world, id, payload.u32[2] * REQUEST_NS, KAFKA_BROKER_EVENT_READ, &payload);
 }
@@ -228,12 +229,12 @@ void kafka_broker_channels_read(struct world *world, uint32_t id, const struct p
     for (uint32_t i = 0; i < payload->u32[2]; i++) {
         const struct kafka_broker *b =
             kafka_broker_of(world, id); /* A request may end the process. */
-        if (!log_channels_is(world, b, channel, serial) ||
+        if (!kafka_channel_is_open(world, b, channel, serial) ||
             !tcp_receive(world, kafka_broker_channel_at(world, b, channel)->socket, id, &what))
             break;
-        channel_hear(world, id, channel, &what);
+        dispatch_kafka_request(world, id, channel, &what);
     }
-    if (!log_channels_is(world, kafka_broker_of(world, id), channel, serial))
+    if (!kafka_channel_is_open(world, kafka_broker_of(world, id), channel, serial))
         return;
     kafka_broker_channel_at(world, kafka_broker_of(world, id), channel)->flags &=
         ~(uint32_t)KAFKA_BROKER_CHANNEL_BUSY;
@@ -256,7 +257,7 @@ bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t soc
         kafka_broker_channels_close(world, id, channel);
         break;
     case SOCKET_RESET:
-        message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
+        message_tracking_reader_closed(world, socket, MESSAGE_TRACKING_TO_BROKER);
         channel_clear(world, id, kafka_broker_channel_at(world, b, channel));
         break;
     case SOCKET_WRITABLE:

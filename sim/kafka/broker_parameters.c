@@ -14,10 +14,10 @@ const struct parameter kafka_broker_parameters[] = {
          "토픽의 파티션 수. 늘릴 수만 있습니다. 새 파티션은 5분 안에 클라이언트에 "
          "반영되며, 그때부터 키가 배정되는 파티션이 달라집니다"},
     [KAFKA_BROKER_REPLICATION_FACTOR] =
-        {"replication.factor", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MOST, "1", NULL, true,
+        {"replication.factor", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MAX, "1", NULL, true,
          "Replicas per partition. The topic is created once this many brokers exist",
          "파티션당 레플리카 수. 브로커가 이 수 이상이어야 토픽이 생성됩니다"},
-    [KAFKA_BROKER_MIN_INSYNC] = {"min.insync.replicas", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MOST, "1",
+    [KAFKA_BROKER_MIN_INSYNC] = {"min.insync.replicas", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MAX, "1",
                                  NULL, true,
                                  "Minimum in-sync replicas for an acks=all write to succeed",
                                  "acks=all 쓰기가 성공하는 데 필요한 ISR의 최소 레플리카 수"},

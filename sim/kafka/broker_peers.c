@@ -8,10 +8,10 @@
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 
-#define ANSWER_NS  (20 * US_NS) /* CPU time to process one response */
-#define RETRY_NS   (100 * MS_NS)
-#define SILENCE_NS (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
-#define SETUP_NS   (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
+#define PEER_RESPONSE_CPU_NS      (20 * US_NS) /* CPU time to process one response */
+#define RETRY_NS                  (100 * MS_NS)
+#define QUORUM_REQUEST_TIMEOUT_NS (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
+#define SETUP_NS                  (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
 
 uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component)
 {
@@ -22,7 +22,7 @@ uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component)
     return 0;
 }
 
-static void connects(struct world *world, uint32_t id, uint32_t number)
+static void kafka_peer_connect(struct world *world, uint32_t id, uint32_t number)
 {
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
@@ -32,7 +32,7 @@ static void connects(struct world *world, uint32_t id, uint32_t number)
     peer->asked_ns = world->now_ns;
 }
 
-COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
+COLD static void kafka_peer_disconnect(struct world *world, uint32_t id, uint32_t number)
 {
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
@@ -45,13 +45,13 @@ COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
 static void peer_drop(struct world *world, uint32_t id, uint32_t number)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    cut_off(world, id, number);
+    kafka_peer_disconnect(world, id, number);
     *kafka_broker_peer_at(world, b, number) = *kafka_broker_peer_at(world, b, b->peers.count);
     *kafka_broker_peer_at(world, b, b->peers.count) = (struct kafka_broker_peer){0};
     b->peers.count--;
 }
 
-void peers_link(struct world *world, uint32_t id)
+void peers_connect_all(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = b->peers.count; i > 0; i--) {
@@ -73,21 +73,21 @@ void peers_link(struct world *world, uint32_t id)
     }
     for (uint32_t i = 1; i <= b->peers.count; i++) {
         const struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
-        uint64_t patience_ns = peer->up != 0 ? SILENCE_NS : SETUP_NS;
+        uint64_t timeout_ns = peer->up != 0 ? QUORUM_REQUEST_TIMEOUT_NS : SETUP_NS;
         if (peer->socket != 0 && peer->asked_ns != TIME_NEVER &&
-            peer->asked_ns + patience_ns <= world->now_ns)
-            cut_off(world, id, i);
+            peer->asked_ns + timeout_ns <= world->now_ns)
+            kafka_peer_disconnect(world, id, i);
         if (peer->socket == 0 && peer->retry_ns <= world->now_ns)
-            connects(world, id, i);
+            kafka_peer_connect(world, id, i);
     }
 }
 
-void peers_unlink(struct world *world, uint32_t id)
+void peers_clear(struct world *world, uint32_t id)
 {
     vector_clear(&world->region, &kafka_broker_of(world, id)->peers);
 }
 
-void peers_met(struct world *world, uint32_t id, uint32_t component)
+void peers_reconnect_if_stale(struct world *world, uint32_t id, uint32_t component)
 {
     uint32_t number = peers_find(world, id, component);
     if (number == 0)
@@ -98,11 +98,11 @@ void peers_met(struct world *world, uint32_t id, uint32_t component)
         return;
     if (peer->up == 0 && peer->socket != 0 && peer->asked_ns + SECOND_NS > world->now_ns)
         return; /* A connection attempt has only just started. */
-    cut_off(world, id, number);
-    connects(world, id, number);
+    kafka_peer_disconnect(world, id, number);
+    kafka_peer_connect(world, id, number);
 }
 
-bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct message *what)
+bool peers_send(struct world *world, uint32_t id, uint32_t number, const struct message *what)
 {
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
@@ -116,7 +116,8 @@ bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct m
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-static uint32_t number_of(const struct world *world, const struct kafka_broker *b, uint32_t socket)
+static uint32_t kafka_peer_by_socket(const struct world *world, const struct kafka_broker *b,
+                                     uint32_t socket)
 {
     for (uint32_t i = 1; socket != 0 && i <= b->peers.count; i++)
         if (kafka_broker_peer_at(world, b, i)->socket == socket)
@@ -124,20 +125,21 @@ static uint32_t number_of(const struct world *world, const struct kafka_broker *
     return 0;
 }
 
-static void reads(struct world *world, uint32_t id, uint32_t socket)
+static void schedule_peer_responses(struct world *world, uint32_t id, uint32_t socket)
 {
     uint32_t waiting = tcp_waiting(world, socket, id);
     const struct payload payload = {.u32 = {socket, waiting}};
     if (waiting != 0)
-        cpu_run(world, id, waiting * ANSWER_NS, KAFKA_BROKER_EVENT_HEARD, &payload);
+        cpu_run(world, id, waiting * PEER_RESPONSE_CPU_NS, KAFKA_BROKER_EVENT_PEER_RESPONSES,
+                &payload);
 }
 
-void peers_heard(struct world *world, uint32_t id, const struct payload *payload)
+void peers_process_responses(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct message what;
     for (uint32_t i = 0; i < payload->u32[1]; i++) {
         const struct kafka_broker *b = kafka_broker_of(world, id);
-        uint32_t number = number_of(world, b, payload->u32[0]);
+        uint32_t number = kafka_peer_by_socket(world, b, payload->u32[0]);
         if (number == 0 || !tcp_receive(world, payload->u32[0], id, &what))
             return;
         kafka_broker_peer_at(world, b, number)->asked_ns =
@@ -145,16 +147,16 @@ void peers_heard(struct world *world, uint32_t id, const struct payload *payload
                 ? world->now_ns
                 : TIME_NEVER;
         if (what.type == KAFKA_FETCHED)
-            follower_heard(world, id, number, &what);
+            follower_handle_response(world, id, number, &what);
         else
-            quorum_heard(world, id, number, &what);
+            quorum_handle_response(world, id, number, &what);
     }
 }
 
 bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    uint32_t number = number_of(world, b, socket);
+    uint32_t number = kafka_peer_by_socket(world, b, socket);
     if (number == 0)
         return false;
     struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, number);
@@ -168,15 +170,15 @@ bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket
         follower_fetch(world, id, number);
         break;
     case SOCKET_READABLE:
-        reads(world, id, socket);
+        schedule_peer_responses(world, id, socket);
         break;
     case SOCKET_CLOSED:
-        cut_off(world, id, number);
+        kafka_peer_disconnect(world, id, number);
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
         peer->socket = 0;
-        cut_off(world, id, number);
+        kafka_peer_disconnect(world, id, number);
         break;
     default:
         break;

@@ -7,12 +7,12 @@
 #include "sim/engine/hot.h"
 #include "sim/net/payload.h"
 
-#define WISH_BYTES 20u /* size of one partition's entry on the wire */
+#define FETCH_PARTITION_BYTES 20u /* size of one partition's entry on the wire */
 
 struct source {
     uint32_t broker;
-    uint32_t remembers; /* 1 if the broker has a fetch session for this connection */
-    uint32_t refused;   /* 1 if a fetch could not be sent in this pass */
+    uint32_t has_session; /* 1 if the broker has a fetch session for this connection */
+    uint32_t refused;     /* 1 if a fetch could not be sent in this pass */
     uint32_t unused;
     struct partition_set wanted;  /* the position is known, and no records are buffered */
     struct partition_set asked;   /* covered by the fetch in flight */
@@ -34,7 +34,8 @@ static uint32_t source_find(const struct world *world, const struct fetcher *f, 
 
 /* --- Grouping partitions by leader ------------------------------------------------------------ */
 
-COLD static void part_move(struct world *world, struct fetcher *f, uint32_t place, uint32_t leader)
+COLD static void move_partition_to_leader(struct world *world, struct fetcher *f, uint32_t place,
+                                          uint32_t leader)
 {
     struct fetcher_part *part = fetcher_part(world, f, place);
     if (part->source != 0) {
@@ -51,14 +52,14 @@ COLD static void part_move(struct world *world, struct fetcher *f, uint32_t plac
     part->source = f->sources.count;
 }
 
-void fetcher_changed(struct world *world, struct fetcher *f, const struct log_view *view,
+void fetcher_changed(struct world *world, struct fetcher *f, const struct kafka_view *view,
                      uint32_t place)
 {
     const struct fetcher_part *part = fetcher_part(world, f, place);
     uint32_t leader = view_leader(world, view, place);
     struct source *s = part->source == 0 ? NULL : source_at(world, f, part->source);
     if (s == NULL || (s->broker != leader && !partition_set_has(&s->asked, place))) {
-        part_move(world, f, place, leader);
+        move_partition_to_leader(world, f, place, leader);
         s = part->source == 0 ? NULL : source_at(world, f, part->source);
     }
     partition_set_put(&f->unsure, place,
@@ -79,7 +80,7 @@ void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint
     }
 }
 
-void fetcher_forget(struct world *world, struct fetcher *f)
+void fetcher_reset(struct world *world, struct fetcher *f)
 {
     vector_clear(&world->region, &f->parts);
     vector_clear(&world->region, &f->sources);
@@ -88,30 +89,30 @@ void fetcher_forget(struct world *world, struct fetcher *f)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
+static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, struct kafka_view *view,
                        struct source *s)
 {
     struct message fetch = kafka_message(KAFKA_FETCH);
-    const struct partition_set *named = s->remembers != 0 ? &s->changed : &s->wanted;
+    const struct partition_set *named = s->has_session != 0 ? &s->changed : &s->wanted;
     if (named->count != 0) {
-        struct kafka_wish *wish =
-            payload_write(world, &fetch, named->count * (uint32_t)sizeof *wish);
-        if (wish == NULL)
+        struct kafka_fetch_position *entry =
+            payload_write(world, &fetch, named->count * (uint32_t)sizeof *entry);
+        if (entry == NULL)
             return;
         PARTITION_SET_EACH(place, named)
-        *wish++ = (struct kafka_wish){.place = place,
-                                      .epoch = fetcher_part(world, f, place)->epoch,
-                                      .offset = partition_set_has(&s->wanted, place)
-                                                    ? fetcher_part(world, f, place)->next
-                                                    : KAFKA_NO_OFFSET};
+        *entry++ = (struct kafka_fetch_position){.place = place,
+                                                 .epoch = fetcher_part(world, f, place)->epoch,
+                                                 .offset = partition_set_has(&s->wanted, place)
+                                                               ? fetcher_part(world, f, place)->next
+                                                               : KAFKA_NO_OFFSET};
     }
-    if (s->remembers == 0)
+    if (s->has_session == 0)
         fetch.flags = KAFKA_ALL;
-    fetch.bytes += WISH_BYTES * s->wanted.count;
-    s->refused = !view_say(world, id, view, s->broker, &fetch, true);
+    fetch.bytes += FETCH_PARTITION_BYTES * s->wanted.count;
+    s->refused = !view_send(world, id, view, s->broker, &fetch, true);
     if (s->refused != 0)
         return;
-    s->remembers = 1;
+    s->has_session = 1;
     s->asked = s->wanted;
     partition_set_clear(&s->changed);
 }
@@ -123,20 +124,20 @@ static bool may_fetch(const struct source *s)
 
 /* Requests a starting offset for a partition without a valid position. With `latest`, the
  * consumer starts at the end and skips all earlier records (kafka.offset-reset.1). */
-static void position_ask(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
-                         uint32_t place, bool latest)
+static void request_start_offset(struct world *world, uint32_t id, struct fetcher *f,
+                                 struct kafka_view *view, uint32_t place, bool latest)
 {
     struct message ask = kafka_message(KAFKA_LIST_OFFSETS);
     ask.kafka.place = place;
     ask.kafka.first = latest;
-    if (!view_say(world, id, view, view_leader(world, view, place), &ask, true))
+    if (!view_send(world, id, view, view_leader(world, view, place), &ask, true))
         return;
     fetcher_part(world, f, place)->position = POSITION_ASKED;
     fetcher_changed(world, f, view, place);
 }
 
-COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f,
-                             struct log_view *view, uint32_t place, bool latest)
+COLD static void resolve_partition_state(struct world *world, uint32_t id, struct fetcher *f,
+                                         struct kafka_view *view, uint32_t place, bool latest)
 {
     const struct fetcher_part *part = fetcher_part(world, f, place);
     uint32_t leader = view_leader(world, view, place);
@@ -146,28 +147,28 @@ COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f
         fetcher_changed(world, f, view, place);
     }
     if (leader == 0)
-        view_doubt(world, view);
+        view_mark_stale(world, view);
     else if (part->position == POSITION_UNKNOWN)
-        position_ask(world, id, f, view, place, latest);
+        request_start_offset(world, id, f, view, place, latest);
 }
 
 /* Returns the first partition at or after `from` for which a fetch can be sent, and sets
  * *source_out to its source. */
-static uint32_t wanted_from(const struct world *world, const struct fetcher *f, uint32_t from,
-                            struct source **of)
+static uint32_t next_fetchable_partition(const struct world *world, const struct fetcher *f,
+                                         uint32_t from, struct source **source_out)
 {
     uint32_t first = PARTITION_SET_END;
     for (uint32_t row = 1; row <= f->sources.count; row++) {
         struct source *s = source_at(world, f, row);
         uint32_t place = may_fetch(s) ? partition_set_from(&s->wanted, from) : PARTITION_SET_END;
-        *of = place < first ? s : *of;
+        *source_out = place < first ? s : *source_out;
         first = place < first ? place : first;
     }
     return first;
 }
 
-void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
-                  unsigned flags)
+void fetcher_send_requests(struct world *world, uint32_t id, struct fetcher *f,
+                           struct kafka_view *view, unsigned flags)
 {
     for (uint32_t i = 0; f->answers != view->answers && i < f->parts.count; i++)
         partition_set_add(&f->unsure, f->first + i); /* Any partition may have a new leader. */
@@ -178,10 +179,11 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
     for (uint32_t from = 0;;) {
         struct source *s = NULL;
         uint32_t unsure = partition_set_from(&f->unsure, from);
-        uint32_t wanted =
-            (flags & FETCHER_FETCHES) != 0 ? wanted_from(world, f, from, &s) : PARTITION_SET_END;
+        uint32_t wanted = (flags & FETCHER_FETCHES) != 0
+                              ? next_fetchable_partition(world, f, from, &s)
+                              : PARTITION_SET_END;
         if (unsure != PARTITION_SET_END && unsure <= wanted) {
-            unsure_look(world, id, f, view, unsure, (flags & FETCHER_LATEST) != 0);
+            resolve_partition_state(world, id, f, view, unsure, (flags & FETCHER_LATEST) != 0);
             from = partition_set_has(&f->unsure, unsure) ? unsure + 1
                                                          : unsure; /* It may be fetchable now. */
         } else if (s != NULL) {
@@ -198,14 +200,14 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
-                                          uint32_t broker)
+const struct partition_set *fetcher_in_flight_partitions(const struct world *world,
+                                                         const struct fetcher *f, uint32_t broker)
 {
     uint32_t row = source_find(world, f, broker);
     return row == 0 ? NULL : &source_at(world, f, row)->asked;
 }
 
-bool fetcher_accept(struct world *world, struct fetcher_part *part, struct log_view *view,
+bool fetcher_accept(struct world *world, struct fetcher_part *part, struct kafka_view *view,
                     const struct kafka_part *response)
 {
     bool known = part->position == POSITION_KNOWN;
@@ -215,7 +217,7 @@ bool fetcher_accept(struct world *world, struct fetcher_part *part, struct log_v
         part->next = response->offset;
         part->epoch = response->epoch;
     } else if (response->error != KAFKA_OK) {
-        view_doubt(world, view);
+        view_mark_stale(world, view);
     } else if (known && response->offset == part->next) {
         part->epoch = response->epoch;
         return true;
@@ -230,15 +232,16 @@ void fetcher_answered(struct world *world, struct fetcher *f, uint32_t broker)
         source_at(world, f, row)->asked = (struct partition_set){0};
 }
 
-void fetcher_cut_off(struct world *world, struct fetcher *f, uint32_t broker)
+void fetcher_disconnected(struct world *world, struct fetcher *f, uint32_t broker)
 {
     uint32_t row = source_find(world, f, broker);
     fetcher_answered(world, f, broker);
     if (row != 0)
-        source_at(world, f, row)->remembers = 0;
+        source_at(world, f, row)->has_session = 0;
 }
 
-void fetcher_ask_again(struct world *world, struct fetcher *f, const struct log_view *view)
+void fetcher_retry_position_lookups(struct world *world, struct fetcher *f,
+                                    const struct kafka_view *view)
 {
     for (uint32_t place = f->first; place < f->first + f->parts.count; place++) {
         struct fetcher_part *part = fetcher_part(world, f, place);

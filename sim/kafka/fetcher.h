@@ -48,8 +48,8 @@ static inline struct fetcher_part *fetcher_part(const struct world *world, const
 /* Assigns `count` partitions starting at `first`. Partitions that are already assigned must be
  * the start of this range. */
 void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint32_t count);
-void fetcher_forget(struct world *world, struct fetcher *f);
-void fetcher_changed(struct world *world, struct fetcher *f, const struct log_view *view,
+void fetcher_reset(struct world *world, struct fetcher *f);
+void fetcher_changed(struct world *world, struct fetcher *f, const struct kafka_view *view,
                      uint32_t place);
 
 enum fetcher_flag {
@@ -58,22 +58,23 @@ enum fetcher_flag {
 };
 /* Requests whatever is missing for each partition, in order: the leader, the position or the
  * records. */
-void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
-                  unsigned flags);
+void fetcher_send_requests(struct world *world, uint32_t id, struct fetcher *f,
+                           struct kafka_view *view, unsigned flags);
 
 /* Returns the partitions in the outstanding fetch to this broker, or NULL if the broker is
  * unknown. */
-const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
-                                          uint32_t broker);
+const struct partition_set *fetcher_in_flight_partitions(const struct world *world,
+                                                         const struct fetcher *f, uint32_t broker);
 /* Applies one partition of a fetch response to the position.  Returns true if the caller should
  * take its records, advancing `next` for each. */
-bool fetcher_accept(struct world *world, struct fetcher_part *part, struct log_view *view,
+bool fetcher_accept(struct world *world, struct fetcher_part *part, struct kafka_view *view,
                     const struct kafka_part *response);
 void fetcher_answered(struct world *world, struct fetcher *f, uint32_t broker);
 /* Call this when the connection to a broker is lost, because the broker's fetch session is lost
  * with it. */
-void fetcher_cut_off(struct world *world, struct fetcher *f, uint32_t broker);
+void fetcher_disconnected(struct world *world, struct fetcher *f, uint32_t broker);
 /* Resets the outstanding position lookups, so that they are sent again. */
-void fetcher_ask_again(struct world *world, struct fetcher *f, const struct log_view *view);
+void fetcher_retry_position_lookups(struct world *world, struct fetcher *f,
+                                    const struct kafka_view *view);
 
 #endif

@@ -12,8 +12,9 @@
 
 /* Recomputes which partitions this broker follows from the peer. This is needed after a role or
  * log changes, and on a new connection. */
-COLD static void peer_count(const struct world *world, const struct kafka_broker *b,
-                            struct kafka_broker_peer *peer)
+COLD static void collect_followed_partitions(const struct world *world,
+                                             const struct kafka_broker *b,
+                                             struct kafka_broker_peer *peer)
 {
     partition_set_clear(&peer->untold);
     for (uint32_t place = 0; place < b->replicas.count; place++) {
@@ -26,8 +27,8 @@ COLD static void peer_count(const struct world *world, const struct kafka_broker
 }
 
 /* Keeps only the partitions whose offset or epoch has changed since the last fetch. */
-static void untold_sift(const struct world *world, const struct kafka_broker *b,
-                        struct kafka_broker_peer *peer)
+static void drop_unchanged_partitions(const struct world *world, const struct kafka_broker *b,
+                                      struct kafka_broker_peer *peer)
 {
     PARTITION_SET_EACH(place, &peer->untold)
     {
@@ -44,28 +45,28 @@ void follower_fetch(struct world *world, uint32_t id, uint32_t number)
     if (peer->up == 0 || peer->fetches != 0 || peer->fetch_ns > world->now_ns)
         return;
     if (peer->counted == 0)
-        peer_count(world, b, peer);
+        collect_followed_partitions(world, b, peer);
     if (peer->follows == 0)
         return;
     if (peer->all == 0)
-        untold_sift(world, b, peer);
+        drop_unchanged_partitions(world, b, peer);
     struct message fetch = kafka_message(KAFKA_FETCH);
     uint32_t count = peer->untold.count;
-    struct kafka_wish *wish =
-        count == 0 ? NULL : payload_write(world, &fetch, count * (uint32_t)sizeof *wish);
-    if (wish != NULL)
+    struct kafka_fetch_position *entry =
+        count == 0 ? NULL : payload_write(world, &fetch, count * (uint32_t)sizeof *entry);
+    if (entry != NULL)
         PARTITION_SET_EACH(place, &peer->untold)
         {
             struct replica *r = replica_at(world, b, place);
             r->told = replica_end(r);
             r->told_epoch = replica_last_epoch(world, r);
-            *wish++ =
-                (struct kafka_wish){.place = place, .epoch = r->told_epoch, .offset = r->told};
+            *entry++ = (struct kafka_fetch_position){
+                .place = place, .epoch = r->told_epoch, .offset = r->told};
         }
     partition_set_clear(&peer->untold);
     fetch.bytes += 20 * count;
     fetch.flags = peer->all != 0 ? KAFKA_ALL : 0;
-    peer->fetches = peers_say(world, id, number, &fetch);
+    peer->fetches = peers_send(world, id, number, &fetch);
     /* If the send buffer was full, the leader has missed these changes, so the next tick sends a
      * full fetch. */
     peer->all = peer->fetches == 0;
@@ -73,8 +74,8 @@ void follower_fetch(struct world *world, uint32_t id, uint32_t number)
 }
 
 /* Returns false if the process has exited. */
-static bool takes(struct world *world, uint32_t id, const struct kafka_part *part,
-                  const uint32_t *records)
+static bool append_replicated_records(struct world *world, uint32_t id,
+                                      const struct kafka_part *part, const uint32_t *records)
 {
     for (uint32_t i = 0; i < part->count; i++) {
         uint32_t write = log_record(world, records[i])->write;
@@ -89,8 +90,9 @@ static bool takes(struct world *world, uint32_t id, const struct kafka_part *par
 }
 
 /* Returns false if the process has exited. */
-static bool part_heard(struct world *world, uint32_t id, struct kafka_broker_peer *peer,
-                       const struct kafka_part *part, const uint32_t *records)
+static bool apply_partition_response(struct world *world, uint32_t id,
+                                     struct kafka_broker_peer *peer, const struct kafka_part *part,
+                                     const uint32_t *records)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, part->place);
@@ -111,14 +113,15 @@ static bool part_heard(struct world *world, uint32_t id, struct kafka_broker_pee
     } else if (part->offset != replica_end(r)) {
         r->told = KAFKA_NO_OFFSET;
     } else {
-        if (!takes(world, id, part, records))
+        if (!append_replicated_records(world, id, part, records))
             return false;
         r->high = part->high < replica_end(r) ? part->high : replica_end(r);
     }
     return true;
 }
 
-void follower_heard(struct world *world, uint32_t id, uint32_t number, const struct message *what)
+void follower_handle_response(struct world *world, uint32_t id, uint32_t number,
+                              const struct message *what)
 {
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
@@ -128,7 +131,8 @@ void follower_heard(struct world *world, uint32_t id, uint32_t number, const str
         const struct kafka_part *part =
             (const void *)((const unsigned char *)payload_of(world, what) + at);
         at += kafka_part_bytes(part->count);
-        if (!part_heard(world, id, peer, part, (const uint32_t *)(const void *)(part + 1)))
+        if (!apply_partition_response(world, id, peer, part,
+                                      (const uint32_t *)(const void *)(part + 1)))
             return;
     }
     follower_fetch(world, id, number);

@@ -14,11 +14,11 @@
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define FIRST_DELAY_NS   (3 * SECOND_NS)         /* group.initial.rebalance.delay.ms */
-#define SESSION_LEAST_NS (6 * SECOND_NS)         /* group.min.session.timeout.ms */
-#define SESSION_MOST_NS  (1800 * SECOND_NS)      /* group.max.session.timeout.ms */
-#define KEPT_NS          (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
-#define OFFSET_BYTES     120u                    /* size of an offset commit record */
+#define FIRST_DELAY_NS       (3 * SECOND_NS)         /* group.initial.rebalance.delay.ms */
+#define GROUP_SESSION_MIN_NS (6 * SECOND_NS)         /* group.min.session.timeout.ms */
+#define GROUP_SESSION_MAX_NS (1800 * SECOND_NS)      /* group.max.session.timeout.ms */
+#define OFFSETS_RETENTION_NS (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
+#define OFFSET_BYTES         120u                    /* size of an offset commit record */
 
 static struct kafka_broker_group *group_at(const struct world *world, const struct kafka_broker *b,
                                            uint32_t group)
@@ -26,7 +26,8 @@ static struct kafka_broker_group *group_at(const struct world *world, const stru
     return vector_at(&world->region, &b->groups, group - 1);
 }
 
-static struct kafka_broker_group *group_need(struct world *world, uint32_t id, uint32_t group)
+static struct kafka_broker_group *consumer_group_find_or_create(struct world *world, uint32_t id,
+                                                                uint32_t group)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     while (b->groups.count < group)
@@ -62,7 +63,7 @@ static struct group_member *member_of(const struct world *world, const struct ka
 void group_record(struct world *world, uint32_t id, uint32_t record)
 {
     const struct log_record *what = log_record(world, record);
-    struct kafka_broker_group *g = group_need(world, id, what->producer);
+    struct kafka_broker_group *g = consumer_group_find_or_create(world, id, what->producer);
     if (g == NULL)
         return;
     g->empty_ns = what->time_ns; /* This applies until the group has a member. */
@@ -79,7 +80,7 @@ void group_record(struct world *world, uint32_t id, uint32_t record)
 }
 
 /* Restores the members of the last generation and restarts their sessions. */
-static void restore(struct world *world, struct kafka_broker_group *g)
+static void restore_group_members(struct world *world, struct kafka_broker_group *g)
 {
     const struct log_record *what = g->block == 0 ? NULL : log_record(world, g->block);
     for (uint32_t i = 0; what != NULL && i < what->count; i++) {
@@ -113,7 +114,7 @@ void group_reload(struct world *world, uint32_t id)
     for (uint64_t at = r->start; at < replica_end(r); at++)
         group_record(world, id, replica_record(world, r, at));
     for (uint32_t i = 1; r->role == REPLICA_LEADS && i <= b->groups.count; i++)
-        restore(world, group_at(world, b, i));
+        restore_group_members(world, group_at(world, b, i));
 }
 
 static bool members_write(struct world *world, uint32_t id, uint32_t group)
@@ -137,7 +138,8 @@ static bool members_write(struct world *world, uint32_t id, uint32_t group)
 
 /* --- Rebalancing ------------------------------------------------------------------------------ */
 
-static void joined_say(struct world *world, uint32_t id, uint32_t group, struct group_member *m)
+static void send_join_response(struct world *world, uint32_t id, uint32_t group,
+                               struct group_member *m)
 {
     const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     struct message answer = kafka_message(KAFKA_JOINED);
@@ -146,7 +148,7 @@ static void joined_say(struct world *world, uint32_t id, uint32_t group, struct 
     answer.kafka.first = m->first;
     answer.kafka.count = m->count;
     answer.flags = m == member_at(world, g, 0) ? KAFKA_LEADS : 0;
-    kafka_broker_answer(world, id, m->channel, m->serial, &answer);
+    kafka_broker_respond(world, id, m->channel, m->serial, &answer);
 }
 
 void group_resign(struct world *world, uint32_t id)
@@ -159,7 +161,7 @@ void group_resign(struct world *world, uint32_t id)
         for (uint32_t k = 0; k < g->members.count; k++) {
             struct group_member *m = member_at(world, g, k);
             if (m->joined != 0)
-                kafka_broker_answer(world, id, m->channel, m->serial, &answer);
+                kafka_broker_respond(world, id, m->channel, m->serial, &answer);
             m->joined = 0;
         }
     }
@@ -172,15 +174,15 @@ static uint32_t rank_of(const struct world *world, const struct kafka_broker_gro
     uint32_t before = 0, order = component_at(world, m->component)->order;
     for (uint32_t i = 0; i < g->members.count; i++) {
         const struct group_member *other = member_at(world, g, i);
-        uint32_t its = component_at(world, other->component)->order;
-        before += its < order || (its == order && other->life < m->life);
+        uint32_t other_order = component_at(world, other->component)->order;
+        before += other_order < order || (other_order == order && other->life < m->life);
     }
     return before;
 }
 
 /* Completes a rebalance like RangeAssignor. Each member gets a contiguous range, the first
  * members share the remainder, and surplus members get nothing. */
-static void completes(struct world *world, uint32_t id, uint32_t group)
+static void complete_rebalance(struct world *world, uint32_t id, uint32_t group)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     for (uint32_t i = g->members.count; i-- > 0;)
@@ -199,43 +201,43 @@ static void completes(struct world *world, uint32_t id, uint32_t group)
         m->count = each + (rank < rest);
         m->joined = 0;
         m->heard_ns = world->now_ns;
-        joined_say(world, id, group, m);
+        send_join_response(world, id, group, m);
     }
     members_write(world, id, group);
 }
 
-static void looks(struct world *world, uint32_t id, uint32_t group)
+static void complete_rebalance_if_all_joined(struct world *world, uint32_t id, uint32_t group)
 {
     const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     uint32_t missing = 0;
     for (uint32_t i = 0; i < g->members.count; i++)
         missing += member_at(world, g, i)->joined == 0;
     if (g->state == GROUP_JOINS && g->fresh == 0 && missing == 0)
-        completes(world, id, group);
+        complete_rebalance(world, id, group);
 }
 
 /* Starts a rebalance. All members must rejoin within the longest max.poll.interval in the group. */
-static void rebalances(struct world *world, uint32_t id, uint32_t group)
+static void start_rebalance(struct world *world, uint32_t id, uint32_t group)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
-    uint64_t most_ns = 0;
+    uint64_t max_poll_ns = 0;
     for (uint32_t i = 0; i < g->members.count; i++)
-        if (member_at(world, g, i)->poll_ns > most_ns)
-            most_ns = member_at(world, g, i)->poll_ns;
+        if (member_at(world, g, i)->poll_ns > max_poll_ns)
+            max_poll_ns = member_at(world, g, i)->poll_ns;
     g->fresh = g->state == GROUP_EMPTY;
     g->came = 0;
     g->state = GROUP_JOINS;
     g->began_ns = world->now_ns;
-    g->until_ns = world->now_ns + (g->fresh != 0 ? FIRST_DELAY_NS : most_ns);
+    g->until_ns = world->now_ns + (g->fresh != 0 ? FIRST_DELAY_NS : max_poll_ns);
 }
 
-COLD static void member_gone(struct world *world, uint32_t id, uint32_t group, uint32_t i)
+COLD static void remove_group_member(struct world *world, uint32_t id, uint32_t group, uint32_t i)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     member_drop(world, g, i);
     if (g->state == GROUP_STABLE)
-        rebalances(world, id, group);
-    looks(world, id, group);
+        start_rebalance(world, id, group);
+    complete_rebalance_if_all_joined(world, id, group);
 }
 
 /* --- Requests --------------------------------------------------------------------------------- */
@@ -246,7 +248,7 @@ COLD static void join(struct world *world, uint32_t id, uint32_t channel,
     const struct kafka_broker_channel *c =
         kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t from = tcp_peer(world, c->socket, id), group = what->kafka.place;
-    struct kafka_broker_group *g = group_need(world, id, group);
+    struct kafka_broker_group *g = consumer_group_find_or_create(world, id, group);
     struct group_member *m = g == NULL ? NULL : member_of(world, g, from, what->kafka.count);
     if (m == NULL && g != NULL)
         m = vector_push(&world->region, &g->members, sizeof *m);
@@ -263,8 +265,8 @@ COLD static void join(struct world *world, uint32_t id, uint32_t channel,
                                .heard_ns = world->now_ns};
     g->came = 1;
     if (g->state != GROUP_JOINS)
-        rebalances(world, id, group);
-    looks(world, id, group);
+        start_rebalance(world, id, group);
+    complete_rebalance_if_all_joined(world, id, group);
 }
 
 static enum kafka_error heartbeat(const struct kafka_broker_group *g, struct group_member *m,
@@ -275,10 +277,11 @@ static enum kafka_error heartbeat(const struct kafka_broker_group *g, struct gro
     return g->state == GROUP_JOINS ? KAFKA_REBALANCE_IN_PROGRESS : KAFKA_OK;
 }
 
-COLD static void positions_tell(struct world *world, uint32_t id, const struct message *what,
-                                struct message *answer)
+COLD static void fill_committed_offsets(struct world *world, uint32_t id,
+                                        const struct message *what, struct message *answer)
 {
-    const struct kafka_broker_group *g = group_need(world, id, what->kafka.place);
+    const struct kafka_broker_group *g =
+        consumer_group_find_or_create(world, id, what->kafka.place);
     uint32_t count = what->kafka.count;
     struct kafka_position *rows =
         g == NULL || count == 0 ? NULL
@@ -314,7 +317,8 @@ static void commit(struct world *world, uint32_t id, const struct message *what,
         leader_append(world, id, 0, first, count, wait);
 }
 
-void group_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+void group_handle_request(struct world *world, uint32_t id, uint32_t channel,
+                          const struct message *what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
@@ -328,11 +332,12 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
     if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
         answer.kafka.error = KAFKA_NOT_COORDINATOR;
     else
-        g = group_need(world, id, what->kafka.place);
+        g = consumer_group_find_or_create(world, id, what->kafka.place);
     struct group_member *m = g == NULL ? NULL : member_of(world, g, from, what->kafka.count);
     if (m != NULL)
         m->heard_ns = world->now_ns;
-    bool session = what->kafka.offset >= SESSION_LEAST_NS && what->kafka.offset <= SESSION_MOST_NS;
+    bool session =
+        what->kafka.offset >= GROUP_SESSION_MIN_NS && what->kafka.offset <= GROUP_SESSION_MAX_NS;
     if (g != NULL && what->type == KAFKA_JOIN && session) {
         join(world, id, channel, what);
         return; /* The response is sent once all members have joined. */
@@ -342,7 +347,7 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
     if (g != NULL && what->type == KAFKA_HEARTBEAT)
         answer.kafka.error = (uint32_t)heartbeat(g, m, what);
     if (g != NULL && what->type == KAFKA_FETCH_COMMITTED)
-        positions_tell(world, id, what, &answer);
+        fill_committed_offsets(world, id, what, &answer);
     if (g != NULL && what->type == KAFKA_COMMIT) {
         if (m != NULL && g->generation == what->kafka.epoch) {
             commit(world, id, what, &wait);
@@ -352,15 +357,15 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
     }
     for (uint32_t i = 0; m != NULL && what->type == KAFKA_LEAVE && i < g->members.count; i++)
         if (member_at(world, g, i) == m) {
-            member_gone(world, id, what->kafka.place, i);
+            remove_group_member(world, id, what->kafka.place, i);
             break;
         }
-    kafka_broker_answer(world, id, channel, serial, &answer);
+    kafka_broker_respond(world, id, channel, serial, &answer);
 }
 
 /* --- Timeouts --------------------------------------------------------------------------------- */
 
-static void group_look(struct world *world, uint32_t id, uint32_t group)
+static void check_group_timeouts(struct world *world, uint32_t id, uint32_t group)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     for (uint32_t i = g->members.count; i-- > 0;) {
@@ -368,13 +373,13 @@ static void group_look(struct world *world, uint32_t id, uint32_t group)
         if (m->joined != 0 || m->heard_ns + m->session_ns > world->now_ns)
             continue;
         trace(world, id, TRACE_GROUP_OUT, m->component, 0);
-        kafka_broker_say(world, id, "Member {0} has failed, removing it from the group",
+        kafka_broker_log(world, id, "Member {0} has failed, removing it from the group",
                          m->component);
-        member_gone(world, id, group, i);
+        remove_group_member(world, id, group, i);
         return;
     }
     if (g->state == GROUP_EMPTY && g->positions.count != 0 &&
-        g->empty_ns + KEPT_NS <= world->now_ns)
+        g->empty_ns + OFFSETS_RETENTION_NS <= world->now_ns)
         vector_clear(&world->region, &g->positions);
     if (g->state != GROUP_JOINS || g->until_ns > world->now_ns)
         return;
@@ -384,7 +389,7 @@ static void group_look(struct world *world, uint32_t id, uint32_t group)
     if (waits)
         g->until_ns = world->now_ns + FIRST_DELAY_NS; /* More members may arrive. */
     else
-        completes(world, id, group);
+        complete_rebalance(world, id, group);
 }
 
 void group_tick(struct world *world, uint32_t id)
@@ -393,5 +398,5 @@ void group_tick(struct world *world, uint32_t id)
     if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
         return;
     for (uint32_t i = 1; i <= b->groups.count; i++)
-        group_look(world, id, i);
+        check_group_timeouts(world, id, i);
 }

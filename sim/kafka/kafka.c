@@ -6,7 +6,7 @@
 /* The base size of each message: the header with a client ID, and the fixed fields. */
 static const uint16_t lengths[] = {
     [KAFKA_METADATA & 0xff] = 60,
-    [KAFKA_METADATA_TOLD & 0xff] = 90,
+    [KAFKA_METADATA_RESPONSE & 0xff] = 90,
     [KAFKA_PRODUCE & 0xff] = 70,
     [KAFKA_PRODUCED & 0xff] = 60,
     [KAFKA_FETCH & 0xff] = 80,
@@ -16,7 +16,7 @@ static const uint16_t lengths[] = {
     [KAFKA_JOIN & 0xff] = 140,
     [KAFKA_JOINED & 0xff] = 150,
     [KAFKA_HEARTBEAT & 0xff] = 90,
-    [KAFKA_HEARTBEAT_TOLD & 0xff] = 14,
+    [KAFKA_HEARTBEAT_RESPONSE & 0xff] = 14,
     [KAFKA_LEAVE & 0xff] = 90,
     [KAFKA_LEFT & 0xff] = 20,
     [KAFKA_FETCH_COMMITTED & 0xff] = 60,
@@ -76,16 +76,16 @@ uint32_t kafka_partition(uint64_t key, uint32_t partitions)
 
 /* --- Descriptions for display ----------------------------------------------------------------- */
 
-static void place_words(struct text *text, const struct message *message)
+static void append_partition_name(struct text *text, const struct message *message)
 {
     text_add(text, message->kafka.place == 0 ? " __consumer_offsets-0" : " topic-");
     if (message->kafka.place != 0)
         text_add_u64(text, message->kafka.place - 1);
 }
 
-static void count_words(struct text *text, const struct message *message)
+static void append_record_count(struct text *text, const struct message *message)
 {
-    place_words(text, message);
+    append_partition_name(text, message);
     text_add(text, " records ");
     text_add_u64(text, message->kafka.count);
 }
@@ -106,7 +106,7 @@ static const char *const error_names[KAFKA_ERRORS] = {
     [KAFKA_INVALID_SESSION_TIMEOUT] = "INVALID_SESSION_TIMEOUT",
 };
 
-static void error_words(struct text *text, const struct message *message)
+static void append_kafka_error_name(struct text *text, const struct message *message)
 {
     if (message->kafka.error == KAFKA_OK || message->kafka.error >= KAFKA_ERRORS)
         return;
@@ -115,40 +115,43 @@ static void error_words(struct text *text, const struct message *message)
 }
 
 /* The protocol is binary, so there is no text to show. */
-static void bytes_spell(struct spelling *to, const struct message *message, const char *wire)
+static void format_binary_message(struct spelling *to, const struct message *message,
+                                  const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
-#define ASKS(type, name, more)    [(type)&0xff] = {name, MESSAGE_ASKS, more, bytes_spell, ""}
-#define ANSWERS(type, name, more) [(type)&0xff] = {name, MESSAGE_ANSWERS, more, bytes_spell, ""}
+#define ASKS(type, name, more)                                                                     \
+    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, format_binary_message, ""}
+#define ANSWERS(type, name, more)                                                                  \
+    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, format_binary_message, ""}
 
 static const struct message_row rows[] = {
     ASKS(KAFKA_METADATA, "Metadata", NULL),
-    ANSWERS(KAFKA_METADATA_TOLD, "Metadata answer", NULL),
-    ASKS(KAFKA_PRODUCE, "Produce", count_words),
-    ANSWERS(KAFKA_PRODUCED, "Produce answer", error_words),
+    ANSWERS(KAFKA_METADATA_RESPONSE, "Metadata answer", NULL),
+    ASKS(KAFKA_PRODUCE, "Produce", append_record_count),
+    ANSWERS(KAFKA_PRODUCED, "Produce answer", append_kafka_error_name),
     ASKS(KAFKA_FETCH, "Fetch", NULL),
     ANSWERS(KAFKA_FETCHED, "Fetch answer", NULL),
-    ASKS(KAFKA_LIST_OFFSETS, "ListOffsets", place_words),
-    ANSWERS(KAFKA_OFFSET, "ListOffsets answer", error_words),
+    ASKS(KAFKA_LIST_OFFSETS, "ListOffsets", append_partition_name),
+    ANSWERS(KAFKA_OFFSET, "ListOffsets answer", append_kafka_error_name),
     ASKS(KAFKA_JOIN, "JoinGroup", NULL),
-    ANSWERS(KAFKA_JOINED, "JoinGroup answer", error_words),
+    ANSWERS(KAFKA_JOINED, "JoinGroup answer", append_kafka_error_name),
     ASKS(KAFKA_HEARTBEAT, "Heartbeat", NULL),
-    ANSWERS(KAFKA_HEARTBEAT_TOLD, "Heartbeat answer", error_words),
+    ANSWERS(KAFKA_HEARTBEAT_RESPONSE, "Heartbeat answer", append_kafka_error_name),
     ASKS(KAFKA_LEAVE, "LeaveGroup", NULL),
     ANSWERS(KAFKA_LEFT, "LeaveGroup answer", NULL),
     ASKS(KAFKA_FETCH_COMMITTED, "OffsetFetch", NULL),
-    ANSWERS(KAFKA_POSITIONS, "OffsetFetch answer", error_words),
+    ANSWERS(KAFKA_POSITIONS, "OffsetFetch answer", append_kafka_error_name),
     ASKS(KAFKA_COMMIT, "OffsetCommit", NULL),
-    ANSWERS(KAFKA_COMMITTED, "OffsetCommit answer", error_words),
+    ANSWERS(KAFKA_COMMITTED, "OffsetCommit answer", append_kafka_error_name),
     ASKS(KAFKA_VOTE, "Vote", NULL),
     ANSWERS(KAFKA_VOTED, "Vote answer", NULL),
     ASKS(KAFKA_APPEND, "metadata", NULL),
     ANSWERS(KAFKA_APPENDED, "metadata answer", NULL),
     ASKS(KAFKA_BROKER_HEARTBEAT, "BrokerHeartbeat", NULL),
-    ASKS(KAFKA_ALTER_PARTITION, "AlterPartition", place_words),
+    ASKS(KAFKA_ALTER_PARTITION, "AlterPartition", append_partition_name),
 };
 
 const struct protocol kafka_protocol = {PROTOCOL_OF(KIND_KAFKA), false, sizeof rows / sizeof *rows,

@@ -12,7 +12,7 @@
 
 enum kafka_type {
     KAFKA_METADATA = PROTOCOL_OF(KIND_KAFKA) << PROTOCOL_SHIFT,
-    KAFKA_METADATA_TOLD, /* payload: a struct kafka_leader for each partition */
+    KAFKA_METADATA_RESPONSE, /* payload: a struct kafka_leader for each partition */
     KAFKA_PRODUCE, /* first, count: records; flags: enum kafka_acks; tag: the producer's batch */
     KAFKA_PRODUCED,
     /* payload: struct kafka_fetch_position; flags: KAFKA_ALL resets the fetch session */
@@ -25,7 +25,7 @@ enum kafka_type {
     KAFKA_JOIN,
     KAFKA_JOINED, /* flags: KAFKA_LEADS if the member is the group leader */
     KAFKA_HEARTBEAT,
-    KAFKA_HEARTBEAT_TOLD,
+    KAFKA_HEARTBEAT_RESPONSE,
     KAFKA_LEAVE,
     KAFKA_LEFT,
     KAFKA_FETCH_COMMITTED, /* place: the group; first, count: a range of partitions */
@@ -72,7 +72,7 @@ struct kafka_leader {
     uint32_t epoch;
 };
 
-struct kafka_wish {
+struct kafka_fetch_position {
     uint32_t place;
     uint32_t epoch; /* of the last record that the follower or consumer has; 0: unknown */
     uint64_t offset;

@@ -26,18 +26,19 @@ static bool has_at_least(uint32_t set, uint64_t count)
 }
 
 /* Returns whether the ISR has min.insync.replicas members, or contains all replicas. */
-static bool enough(const struct world *world, uint32_t id, uint32_t place, const struct replica *r)
+static bool isr_meets_minimum(const struct world *world, uint32_t id, uint32_t place,
+                              const struct replica *r)
 {
     if (has_at_least(r->isr, place == 0 ? 1 : parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC)))
         return true;
-    uint32_t copies = log_place_at(world, kafka_broker_of(world, id)->now, place)->replicas;
-    return has_at_least(r->isr, (uint64_t)__builtin_popcount(copies));
+    uint32_t replica_set = log_place_at(world, kafka_broker_of(world, id)->now, place)->replicas;
+    return has_at_least(r->isr, (uint64_t)__builtin_popcount(replica_set));
 }
 
 /* --- Delayed responses ------------------------------------------------------------------------ */
 
-static void wait_answer(struct world *world, uint32_t id, uint32_t place,
-                        const struct kafka_broker_wait *wait, enum kafka_error error)
+static void send_leader_response(struct world *world, uint32_t id, uint32_t place,
+                                 const struct kafka_broker_wait *wait, enum kafka_error error)
 {
     struct message answer = kafka_message((enum kafka_type)wait->type);
     answer.kafka.place = place;
@@ -45,12 +46,12 @@ static void wait_answer(struct world *world, uint32_t id, uint32_t place,
     answer.kafka.epoch = wait->number;
     answer.kafka.offset = wait->end;
     answer.kafka.error = (uint32_t)error;
-    kafka_broker_answer(world, id, wait->channel, wait->serial, &answer);
+    kafka_broker_respond(world, id, wait->channel, wait->serial, &answer);
 }
 
 /* Sends all delayed responses up to offset `end`. */
-static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t end,
-                      enum kafka_error error)
+static void complete_delayed_responses(struct world *world, uint32_t id, uint32_t place,
+                                       uint64_t end, enum kafka_error error)
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     while (r->waits_first < r->waits.count) {
@@ -59,7 +60,7 @@ static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t
         if (wait.end > end)
             return;
         r->waits_first++;
-        wait_answer(world, id, place, &wait, error);
+        send_leader_response(world, id, place, &wait, error);
     }
     if (r->waits.count != 0) { /* Keep the storage for reuse. */
         memset(vector_at(&world->region, &r->waits, 0), 0,
@@ -68,8 +69,8 @@ static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t
     }
 }
 
-static void wait_put(struct world *world, uint32_t id, uint32_t place,
-                     const struct kafka_broker_wait *wait)
+static void delay_until_high_watermark(struct world *world, uint32_t id, uint32_t place,
+                                       const struct kafka_broker_wait *wait)
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     struct kafka_broker_wait *row = vector_push(&world->region, &r->waits, sizeof *row);
@@ -77,17 +78,18 @@ static void wait_put(struct world *world, uint32_t id, uint32_t place,
         return;
     *row = *wait;
     row->end = replica_end(r);
-    leader_high(world, id, place);
+    leader_update_high_watermark(world, id, place);
 }
 
-void leader_high(struct world *world, uint32_t id, uint32_t place)
+void leader_update_high_watermark(struct world *world, uint32_t id, uint32_t place)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
     uint64_t high = replica_end(r);
     uint32_t others = (r->isr | r->asked) & ~(1u << (b->node - 1));
-    if (!enough(world, id, place, r)) {
-        waits_end(world, id, place, UINT64_MAX, KAFKA_NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+    if (!isr_meets_minimum(world, id, place, r)) {
+        complete_delayed_responses(world, id, place, UINT64_MAX,
+                                   KAFKA_NOT_ENOUGH_REPLICAS_AFTER_APPEND);
         return;
     }
     for (; others != 0; others &= others - 1) {
@@ -97,15 +99,15 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
     }
     if (high > r->high) {
         r->high = high;
-        kafka_broker_news(world, b, place, KAFKA_BROKER_FOR_CONSUMERS);
+        kafka_broker_notify_fetchers(world, b, place, KAFKA_BROKER_FOR_CONSUMERS);
     }
     if (r->waits.count != 0)
-        waits_end(world, id, place, r->high, KAFKA_OK);
+        complete_delayed_responses(world, id, place, r->high, KAFKA_OK);
 }
 
 /* --- The in-sync replica set (ISR) ------------------------------------------------------------ */
 
-static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t set)
+static void request_isr_change(struct world *world, uint32_t id, uint32_t place, uint32_t set)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
@@ -119,7 +121,7 @@ static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t s
     if (b->controller == id)
         controller_alter(world, id, id, &ask);
     else if (peer != 0)
-        peers_say(world, id, peer, &ask);
+        peers_send(world, id, peer, &ask);
 }
 
 /* A follower rejoins the ISR once it has all committed records and all records from before this
@@ -130,27 +132,27 @@ COLD static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint
     struct replica *r = replica_at(world, b, place);
     const struct kafka_broker_follower *f = follower_at(world, r, node);
     uint32_t bit = 1u << (node - 1);
-    bool asks = r->asked != r->isr && r->asked_ns + ISR_RETRY_NS > world->now_ns;
+    bool change_is_pending = r->asked != r->isr && r->asked_ns + ISR_RETRY_NS > world->now_ns;
     const struct epoch_start before = replica_epoch_end(world, r, r->epoch - 1);
-    if (((r->isr | (asks ? r->asked : 0)) & bit) != 0 || f->end < r->high ||
-        f->end < before.offset || log_node_at(world, b->now, node)->fenced != 0)
+    if (((r->isr | (change_is_pending ? r->asked : 0)) & bit) != 0 || f->end < r->high ||
+        f->end < before.offset || kafka_node_at(world, b->now, node)->fenced != 0)
         return;
-    isr_ask(world, id, place, (asks ? r->asked : r->isr) | bit);
+    request_isr_change(world, id, place, (change_is_pending ? r->asked : r->isr) | bit);
 }
 
 static void isr_shrink(struct world *world, uint32_t id, uint32_t place)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     const struct replica *r = replica_at(world, b, place);
-    uint64_t most_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX);
+    uint64_t max_lag_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX);
     uint32_t set = r->isr;
     for (uint32_t node = 1; node <= r->followers.count; node++) {
         const struct kafka_broker_follower *f = follower_at(world, r, node);
-        if (node != b->node && f->end < replica_end(r) && f->caught_ns + most_ns < world->now_ns)
+        if (node != b->node && f->end < replica_end(r) && f->caught_ns + max_lag_ns < world->now_ns)
             set &= ~(1u << (node - 1));
     }
     if (set != r->isr)
-        isr_ask(world, id, place, set);
+        request_isr_change(world, id, place, set);
 }
 
 /* --- Produce requests ------------------------------------------------------------------------- */
@@ -158,7 +160,7 @@ static void isr_shrink(struct world *world, uint32_t id, uint32_t place)
 /* Checks that an idempotent producer's batch is the next in sequence, and sets *is_duplicate if
  * it was already appended. */
 static enum kafka_error sequence_check(const struct world *world, const struct replica *r,
-                                       uint32_t first, bool *again)
+                                       uint32_t first, bool *is_duplicate)
 {
     const struct log_record *record = log_record(world, first);
     /* An unknown producer's sequence is accepted if old records have been deleted. */
@@ -176,7 +178,7 @@ static enum kafka_error sequence_check(const struct world *world, const struct r
             return KAFKA_INVALID_PRODUCER_EPOCH;
         next = record->epoch == s->epoch ? s->next : 0;
     }
-    *again = record->sequence < next;
+    *is_duplicate = record->sequence < next;
     return record->sequence > next ? KAFKA_OUT_OF_ORDER_SEQUENCE : KAFKA_OK;
 }
 
@@ -185,7 +187,8 @@ static enum kafka_error sequence_check(const struct world *world, const struct r
 
 /* Returns whether an earlier attempt already appended this write. The search stops at records
  * that are older than the original request. */
-COLD static bool has_already(const struct world *world, const struct replica *r, uint32_t record)
+COLD static bool log_contains_write(const struct world *world, const struct replica *r,
+                                    uint32_t record)
 {
     const struct log_record *what = log_record(world, record);
     uint64_t due_ns = what->time_ns - what->count * MS_NS;
@@ -200,7 +203,8 @@ COLD static bool has_already(const struct world *world, const struct replica *r,
 }
 
 /* Returns false if the disk is full and the process has exited. */
-static bool appends(struct world *world, uint32_t id, uint32_t socket, const struct message *what)
+static bool append_produced_records(struct world *world, uint32_t id, uint32_t socket,
+                                    const struct message *what)
 {
     uint32_t root = kafka_broker_root(world, id), place = what->kafka.place;
     for (uint32_t i = 0; i < what->kafka.count; i++) {
@@ -211,13 +215,13 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
             return false;
         if (write == 0) /* Chat messages are accounted for in sim/net/bus_message.h. */
             continue;
-        bool again = (what->flags & ~KAFKA_RETRY) != KAFKA_ACKS_NONE &&
-                     ledger_times(world, write) != 0 && has_already(world, r, record);
+        bool is_duplicate = (what->flags & ~KAFKA_RETRY) != KAFKA_ACKS_NONE &&
+                            ledger_times(world, write) != 0 && log_contains_write(world, r, record);
         if (!replica_append(world, id, place, record, r->epoch))
             return false;
-        message_tracking_append(world, root, write, again);
+        message_tracking_append(world, root, write, is_duplicate);
         trace(world, id, TRACE_LOG_APPENDED, write, replica_end(r) - 1);
-        if (message_tracking_take(world, socket, MESSAGE_TRACKING_TO_BROKER, write))
+        if (message_tracking_received(world, socket, MESSAGE_TRACKING_TO_BROKER, write))
             /* Drop the copy that was in the socket. */
             message_tracking_drop(world, write, LOST_SOCKET);
     }
@@ -245,31 +249,31 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
     enum kafka_error error = r == NULL                  ? KAFKA_UNKNOWN_TOPIC
                              : r->role != REPLICA_LEADS ? KAFKA_NOT_LEADER
                                                         : KAFKA_OK;
-    bool again = false;
-    if (error == KAFKA_OK && acks == KAFKA_ACKS_ALL && !enough(world, id, place, r))
+    bool is_duplicate = false;
+    if (error == KAFKA_OK && acks == KAFKA_ACKS_ALL && !isr_meets_minimum(world, id, place, r))
         error = KAFKA_NOT_ENOUGH_REPLICAS;
     if (error == KAFKA_OK && is_too_large(world, id, what))
         error = KAFKA_MESSAGE_TOO_LARGE;
     if (error == KAFKA_OK)
-        error = sequence_check(world, r, what->kafka.first, &again);
+        error = sequence_check(world, r, what->kafka.first, &is_duplicate);
     if (error != KAFKA_OK && acks == KAFKA_ACKS_NONE) {
         /* With acks=0 there is no response, so the close signals the error. */
         kafka_broker_channels_close(world, id, channel);
         return;
     }
     if (error != KAFKA_OK) {
-        wait_answer(world, id, place, &wait, error);
+        send_leader_response(world, id, place, &wait, error);
         return;
     }
-    if (!again && !appends(world, id, c->socket, what))
+    if (!is_duplicate && !append_produced_records(world, id, c->socket, what))
         return;
-    kafka_broker_news(world, b, place, KAFKA_BROKER_FOR_FOLLOWERS);
+    kafka_broker_notify_fetchers(world, b, place, KAFKA_BROKER_FOR_FOLLOWERS);
     if (acks == KAFKA_ACKS_LEADER)
-        wait_answer(world, id, place, &wait, KAFKA_OK);
+        send_leader_response(world, id, place, &wait, KAFKA_OK);
     if (acks == KAFKA_ACKS_ALL)
-        wait_put(world, id, place, &wait);
+        delay_until_high_watermark(world, id, place, &wait);
     else
-        leader_high(world, id, place);
+        leader_update_high_watermark(world, id, place);
 }
 
 bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t first, uint32_t count,
@@ -280,11 +284,12 @@ bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t fi
         if (!replica_append(world, id, place, first + i, r->epoch))
             return false;
     }
-    kafka_broker_news(world, kafka_broker_of(world, id), place, KAFKA_BROKER_FOR_FOLLOWERS);
+    kafka_broker_notify_fetchers(world, kafka_broker_of(world, id), place,
+                                 KAFKA_BROKER_FOR_FOLLOWERS);
     if (wait != NULL)
-        wait_put(world, id, place, wait);
+        delay_until_high_watermark(world, id, place, wait);
     else
-        leader_high(world, id, place);
+        leader_update_high_watermark(world, id, place);
     return true;
 }
 
@@ -294,7 +299,7 @@ void leader_begin(struct world *world, uint32_t id, uint32_t place)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
-    while (r->followers.count < KAFKA_BROKER_NODES_MOST) {
+    while (r->followers.count < KAFKA_BROKER_NODES_MAX) {
         struct kafka_broker_follower *f = vector_push(&world->region, &r->followers, sizeof *f);
         if (f == NULL)
             return;
@@ -302,7 +307,7 @@ void leader_begin(struct world *world, uint32_t id, uint32_t place)
     }
     r->isr = r->asked = log_place_at(world, b->now, place)->isr;
     replica_limit_epochs(world, r);
-    replica_answers(world, r, true);
+    replica_set_serving(world, r, true);
     if (place == 0)
         group_reload(world, id);
 }
@@ -310,11 +315,12 @@ void leader_begin(struct world *world, uint32_t id, uint32_t place)
 void leader_end(struct world *world, uint32_t id, uint32_t place)
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
-    waits_end(world, id, place, UINT64_MAX, place == 0 ? KAFKA_NOT_COORDINATOR : KAFKA_NOT_LEADER);
+    complete_delayed_responses(world, id, place, UINT64_MAX,
+                               place == 0 ? KAFKA_NOT_COORDINATOR : KAFKA_NOT_LEADER);
     if (place == 0)
         group_resign(world, id);
     vector_clear(&world->region, &r->followers);
-    replica_answers(world, r, false);
+    replica_set_serving(world, r, false);
 }
 
 /* --- Follower progress ------------------------------------------------------------------------ */
@@ -339,26 +345,26 @@ void leader_follower_wake_all(const struct world *world, const struct kafka_brok
 
 /* Updates a follower's progress in one partition. Its fetch offset implies that it has all
  * earlier records. */
-static void follower_says(struct world *world, uint32_t id, struct kafka_broker_channel *c,
-                          uint32_t place)
+static void update_follower_progress(struct world *world, uint32_t id,
+                                     struct kafka_broker_channel *c, uint32_t place)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct kafka_wish *wish = kafka_broker_wish_at(world, c, place);
+    const struct kafka_fetch_position *position = kafka_broker_fetch_position_at(world, c, place);
     struct replica *r = place < b->replicas.count ? replica_at(world, b, place) : NULL;
-    if (wish->offset == KAFKA_NO_OFFSET || r == NULL || r->role != REPLICA_LEADS) {
+    if (position->offset == KAFKA_NO_OFFSET || r == NULL || r->role != REPLICA_LEADS) {
         partition_set_drop(&c->moving, place);
         return;
     }
     struct kafka_broker_follower *f = follower_at(world, r, c->follower);
-    const struct epoch_start same = replica_epoch_end(world, r, wish->epoch);
-    if (f == NULL || same.epoch != wish->epoch || wish->offset > same.offset)
+    const struct epoch_start same = replica_epoch_end(world, r, position->epoch);
+    if (f == NULL || same.epoch != position->epoch || position->offset > same.offset)
         return; /* Its log has diverged, which the fetch response will report. */
-    bool has_all = wish->offset >= replica_end(r), more = wish->offset != f->end;
+    bool has_all = position->offset >= replica_end(r), more = position->offset != f->end;
     if (has_all)
         f->caught_ns = world->now_ns;
-    else if (wish->offset >= f->end_then && f->fetch_ns > f->caught_ns)
+    else if (position->offset >= f->end_then && f->fetch_ns > f->caught_ns)
         f->caught_ns = f->fetch_ns;
-    f->end = wish->offset;
+    f->end = position->offset;
     f->fetch_ns = world->now_ns;
     f->end_then = replica_end(r);
     if ((r->isr & 1u << (c->follower - 1)) == 0) {
@@ -368,10 +374,10 @@ static void follower_says(struct world *world, uint32_t id, struct kafka_broker_
         partition_set_add(&c->resting, place);
     }
     if (more && r->high < replica_end(r))
-        leader_high(world, id, place);
+        leader_update_high_watermark(world, id, place);
 }
 
-void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
+void leader_update_follower(struct world *world, uint32_t id, uint32_t channel)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
@@ -382,7 +388,7 @@ void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
     c->fetch_ns = world->now_ns;
     PARTITION_SET_EACH(place, &c->moving)
     {
-        follower_says(world, id, c, place);
+        update_follower_progress(world, id, c, place);
         if (channel > b->channels.count)
             return; /* The process has exited. */
     }
@@ -391,8 +397,8 @@ void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
 void leader_tick(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    uint64_t each_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX) / 2;
-    if (b->isr_ns + each_ns > world->now_ns)
+    uint64_t interval_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX) / 2;
+    if (b->isr_ns + interval_ns > world->now_ns)
         return;
     b->isr_ns = world->now_ns;
     for (uint32_t place = 0; place < b->replicas.count; place++)

@@ -5,44 +5,44 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define PARTITION_SET_MOST 1024u /* __consumer_offsets plus a topic's maximum partitions */
-#define PARTITION_SET_END  UINT32_MAX
+#define PARTITION_SET_MAX 1024u /* __consumer_offsets plus a topic's maximum partitions */
+#define PARTITION_SET_END UINT32_MAX
 
 /* A zeroed struct is an empty set. */
 struct partition_set {
     uint32_t count;
     uint32_t used; /* one bit for each nonzero element of `words` */
-    uint64_t words[PARTITION_SET_MOST / 64];
+    uint64_t words[PARTITION_SET_MAX / 64];
 };
 
-static inline bool partition_set_has(const struct partition_set *set, uint32_t place)
+static inline bool partition_set_has(const struct partition_set *set, uint32_t partition)
 {
-    return (set->words[place / 64] >> place % 64 & 1) != 0;
+    return (set->words[partition / 64] >> partition % 64 & 1) != 0;
 }
 
-static inline void partition_set_add(struct partition_set *set, uint32_t place)
+static inline void partition_set_add(struct partition_set *set, uint32_t partition)
 {
-    set->count += !partition_set_has(set, place);
-    set->words[place / 64] |= 1ull << place % 64;
-    set->used |= 1u << place / 64;
+    set->count += !partition_set_has(set, partition);
+    set->words[partition / 64] |= 1ull << partition % 64;
+    set->used |= 1u << partition / 64;
 }
 
-static inline void partition_set_drop(struct partition_set *set, uint32_t place)
+static inline void partition_set_drop(struct partition_set *set, uint32_t partition)
 {
-    if (!partition_set_has(set, place))
+    if (!partition_set_has(set, partition))
         return;
     set->count--;
-    set->words[place / 64] &= ~(1ull << place % 64);
-    if (set->words[place / 64] == 0)
-        set->used &= ~(1u << place / 64);
+    set->words[partition / 64] &= ~(1ull << partition % 64);
+    if (set->words[partition / 64] == 0)
+        set->used &= ~(1u << partition / 64);
 }
 
-static inline void partition_set_put(struct partition_set *set, uint32_t place, bool in)
+static inline void partition_set_put(struct partition_set *set, uint32_t partition, bool in)
 {
     if (in)
-        partition_set_add(set, place);
+        partition_set_add(set, partition);
     else
-        partition_set_drop(set, place);
+        partition_set_drop(set, partition);
 }
 
 static inline void partition_set_clear(struct partition_set *set)
@@ -67,8 +67,8 @@ static inline uint32_t partition_set_from(const struct partition_set *set, uint3
 }
 
 /* Iterates in ascending order. The set may be modified during the loop. */
-#define PARTITION_SET_EACH(place, set)                                                             \
-    for (uint32_t place = partition_set_from(set, 0); place != PARTITION_SET_END;                  \
-         place = partition_set_from(set, place + 1))
+#define PARTITION_SET_EACH(partition, set)                                                         \
+    for (uint32_t partition = partition_set_from(set, 0); partition != PARTITION_SET_END;          \
+         partition = partition_set_from(set, partition + 1))
 
 #endif

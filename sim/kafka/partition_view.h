@@ -9,25 +9,27 @@
 
 /* The state of one of the topic's partitions. A set of brokers has one bit per broker, indexed
  * as in partition_broker. */
-struct partition_seat {
+struct partition_status {
     uint32_t leader; /* a component ID, or 0 if there is no leader */
     uint32_t first;  /* the preferred leader */
     uint32_t replicas, isr;
     uint64_t end; /* the offset after the last record */
 };
-uint32_t partitions_count(const struct world *world, uint32_t log);
-struct partition_seat partition_seat(const struct world *world, uint32_t log, uint32_t partition);
-uint32_t partition_brokers(const struct world *world, uint32_t log); /* Includes removed brokers. */
+uint32_t partitions_count(const struct world *world, uint32_t broker);
+struct partition_status partition_status(const struct world *world, uint32_t broker,
+                                         uint32_t partition);
+uint32_t partition_brokers(const struct world *world,
+                           uint32_t broker); /* Includes removed brokers. */
 /* Returns 0 if it was removed. */
-uint32_t partition_broker(const struct world *world, uint32_t log, uint32_t i);
+uint32_t partition_broker(const struct world *world, uint32_t broker, uint32_t i);
 
 /* Returns whether a majority of the brokers is running, so that the controllers can change the
  * metadata. */
-bool partitions_have_majority(const struct world *world, uint32_t log);
+bool partitions_have_majority(const struct world *world, uint32_t broker);
 
 /* Iterates over the consumer groups that have members or committed offsets. Returns the group
  * after `group`, or 0 at the end. */
-uint32_t partition_group_next(const struct world *world, uint32_t log, uint32_t group);
+uint32_t partition_group_next(const struct world *world, uint32_t broker, uint32_t group);
 const char *partition_group_name(const struct world *world, uint32_t group);
 struct partition_reader {
     uint32_t worker;   /* the consumer assigned in the last rebalance, or 0 */
@@ -39,7 +41,7 @@ struct partition_reader {
      * reassigned. */
     uint64_t until_ns;
 };
-struct partition_reader partition_reader(const struct world *world, uint32_t log, uint32_t group,
+struct partition_reader partition_reader(const struct world *world, uint32_t broker, uint32_t group,
                                          uint32_t partition);
 
 extern const struct kind_report partition_table; /* `report partitions` */

@@ -78,7 +78,8 @@ static bool lane_append(const struct sender *s, uint32_t row)
     struct world *world = s->world;
     struct producer *p = s->producer;
     struct producer_record *record = record_at(world, p, row);
-    if (!producing_takes(world, s->id, record->key, record->value_bytes, s->max_request_bytes)) {
+    if (!producing_check_record_size(world, s->id, record->key, record->value_bytes,
+                                     s->max_request_bytes)) {
         record_fail(s, row, PRODUCER_REQUEST_TOO_LARGE);
         return false;
     }
@@ -188,7 +189,7 @@ static void batch_retry(struct world *world, struct producer *p, uint32_t row)
 {
     struct batch *batch = batch_at(world, p, row);
     batch->to = 0;
-    batch->ready_ns = world->now_ns + view_pause(&p->view, batch->tries);
+    batch->ready_ns = world->now_ns + view_backoff_ns(&p->view, batch->tries);
     lane_at(world, p, batch->place)->sent--;
     lane_list(world, p, batch->place, true);
 }
@@ -204,7 +205,7 @@ static void batch_written(const struct sender *s, uint32_t row, uint32_t broker)
     for (uint32_t i = 0; i < batch->count; i++) {
         uint32_t write = log_record(world, batch->first + i)->write;
         message_tracking_publish(world, kafka_broker_root(world, broker), write);
-        message_tracking_put(world, socket, MESSAGE_TRACKING_TO_BROKER, write);
+        message_tracking_sent(world, socket, MESSAGE_TRACKING_TO_BROKER, write);
     }
     batch_end(s, row, (struct producer_result){.broker = broker});
 }
@@ -219,10 +220,10 @@ static bool batch_send(const struct sender *s, uint32_t row)
     uint32_t leader = view_leader(world, &p->view, batch->place);
     struct message produce = kafka_message(KAFKA_PRODUCE);
     if (leader == 0) {
-        view_doubt(world, &p->view);
+        view_mark_stale(world, &p->view);
         return false;
     }
-    if (batch->first == 0 || !sequences_put(world, p, lane, batch))
+    if (batch->first == 0 || !sequences_assign(world, p, lane, batch))
         return false; /* The region is full, so the world stops. */
     produce.bytes += batch->bytes;
     produce.flags = (uint16_t)(s->acks | (batch->tries != 0 ? KAFKA_RETRY : 0));
@@ -231,7 +232,7 @@ static bool batch_send(const struct sender *s, uint32_t row)
     produce.kafka.count = batch->count;
     produce.kafka.tag = row;
     produce.kafka.epoch = batch->serial;
-    if (!view_say(world, s->id, &p->view, leader, &produce, s->acks != KAFKA_ACKS_NONE))
+    if (!view_send(world, s->id, &p->view, leader, &produce, s->acks != KAFKA_ACKS_NONE))
         return false;
     sequences_sent(lane, batch);
     if (batch->tries++ != 0 && s->retries != NULL) {
@@ -280,7 +281,7 @@ static void lane_send(const struct sender *s, uint32_t place)
             lane->since_ns + s->linger_ns > world->now_ns)
             return;
         if ((row == 0 || batch_at(world, p, row)->numbered == 0) &&
-            !sequences_are_free(world, p, lane))
+            !sequences_can_assign(world, p, lane))
             return;
         row = row != 0 ? row : batch_new(world, p, place);
         if (row == 0 || !batch_send(s, row))
@@ -348,7 +349,7 @@ void producer_disconnected(struct world *world, struct producer *p, uint32_t bro
 void producer_time_out(const struct sender *s)
 {
     struct producer *p = s->producer;
-    for (uint32_t broker; (broker = view_silent(s->world, s->id, &p->view)) != 0;)
+    for (uint32_t broker; (broker = view_close_timed_out(s->world, s->id, &p->view)) != 0;)
         producer_disconnected(s->world, p, broker);
     if (s->world->now_ns >= p->sent_ns + VIEW_REQUEST_NS)
         retry_in_flight(s->world, p, 0, s->world->now_ns - VIEW_REQUEST_NS);
@@ -364,7 +365,7 @@ void producer_expire(const struct sender *s, uint32_t row)
                         "org.apache.kafka.common.errors.TimeoutException: Expiring 1 "
                         "record(s): delivery.timeout.ms has passed since batch creation");
     if (record->batch != 0) {
-        sequences_given_up(lane, batch_at(world, p, record->batch));
+        sequences_expired(lane, batch_at(world, p, record->batch));
         batch_end(s, record->batch, (struct producer_result){.error = PRODUCER_EXPIRED});
         return;
     }
@@ -408,7 +409,7 @@ static void batch_too_large(const struct sender *s, uint32_t row)
         batch->tries = 0;
         return;
     }
-    producing_refused(s->world, s->id);
+    producing_log_rejected_record(s->world, s->id);
     batch_end(s, row, (struct producer_result){.error = PRODUCER_MESSAGE_TOO_LARGE});
     sequences_refused(s->world, p, lane_at(s->world, p, place));
 }
@@ -435,7 +436,7 @@ void producer_response(const struct sender *s, uint32_t broker, const struct mes
         return;
     }
     if (error == KAFKA_NOT_LEADER || error == KAFKA_UNKNOWN_TOPIC)
-        view_doubt(world, &p->view);
+        view_mark_stale(world, &p->view);
     if (error == KAFKA_OUT_OF_ORDER_SEQUENCE)
         sequences_gap(world, p, lane, batch);
     batch_retry(world, p, row);
@@ -446,7 +447,8 @@ enum view_news producer_socket(const struct sender *s, uint32_t socket, enum soc
     uint32_t broker = 0;
     struct message response;
     enum view_news news = view_socket(s->world, s->id, &s->producer->view, socket, what, &broker);
-    while (news == VIEW_READS && view_hear(s->world, s->id, &s->producer->view, broker, &response))
+    while (news == VIEW_READS &&
+           view_receive(s->world, s->id, &s->producer->view, broker, &response))
         producer_response(s, broker, &response);
     if (news == VIEW_DOWN)
         producer_disconnected(s->world, s->producer, broker);

@@ -14,7 +14,7 @@
 #include "sim/kafka/view.h"
 
 struct producer {
-    struct log_view view;
+    struct kafka_view view;
     struct rows records, batches;
     struct vector lanes;     /* struct lane, for each partition. */
     struct row_list busy;    /* The lanes that have something to send. */

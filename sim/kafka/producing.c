@@ -10,12 +10,12 @@
 
 /* The default delivery timeout is accepted with any linger.ms, but another value must be long
  * enough. */
-bool producing_fits(uint64_t delivery_ns, uint64_t linger_ns)
+bool producing_config_is_valid(uint64_t delivery_ns, uint64_t linger_ns)
 {
     return delivery_ns == PRODUCING_DELIVERY_NS || delivery_ns >= linger_ns + VIEW_REQUEST_NS;
 }
 
-void producing_unfit(struct world *world, uint32_t id)
+void producing_log_invalid_config(struct world *world, uint32_t id)
 {
     component_log_often(
         world, id, "org.apache.kafka.common.KafkaException: Failed to construct kafka producer");
@@ -62,19 +62,19 @@ uint32_t producing_record_bytes(uint64_t key, uint32_t value_bytes)
            length_bytes(value_bytes) + value_bytes + 1;
 }
 
-bool producing_takes(struct world *world, uint32_t id, uint64_t key, uint32_t value_bytes,
-                     uint64_t most_bytes)
+bool producing_check_record_size(struct world *world, uint32_t id, uint64_t key,
+                                 uint32_t value_bytes, uint64_t max_bytes)
 {
     char line[200];
     struct text text = TEXT(line);
     uint32_t bytes = producing_record_bytes(key, value_bytes);
-    if (bytes <= most_bytes && bytes <= PRODUCING_MEMORY_BYTES)
+    if (bytes <= max_bytes && bytes <= PRODUCING_MEMORY_BYTES)
         return true;
     text_add(&text, "RecordTooLargeException: The message is ");
     text_add_u64(&text, bytes);
     text_add(&text, " bytes when serialized which is larger than ");
-    if (bytes > most_bytes) {
-        text_add_u64(&text, most_bytes);
+    if (bytes > max_bytes) {
+        text_add_u64(&text, max_bytes);
         text_add(&text, ", which is the value of the max.request.size configuration.");
     } else {
         text_add(&text, "the total memory buffer you have configured with the buffer.memory "
@@ -84,7 +84,7 @@ bool producing_takes(struct world *world, uint32_t id, uint64_t key, uint32_t va
     return false;
 }
 
-void producing_refused(struct world *world, uint32_t id)
+void producing_log_rejected_record(struct world *world, uint32_t id)
 {
     component_log_often(world, id, producer_error_text(PRODUCER_MESSAGE_TOO_LARGE));
 }

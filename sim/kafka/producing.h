@@ -33,15 +33,16 @@ enum producer_error {
 const char *producer_error_text(enum producer_error error);
 
 /* Returns whether a producer can be constructed with these settings. */
-bool producing_fits(uint64_t delivery_ns, uint64_t linger_ns);
-void producing_unfit(struct world *world, uint32_t id); /* Logs why the construction failed. */
+bool producing_config_is_valid(uint64_t delivery_ns, uint64_t linger_ns);
+void producing_log_invalid_config(struct world *world,
+                                  uint32_t id); /* Logs why the construction failed. */
 
 /* Checks a record's size as send() does. `max_bytes` is max.request.size. If the record is too
  * large, logs the exception for `id` and returns false. */
-bool producing_takes(struct world *world, uint32_t id, uint64_t key, uint32_t value_bytes,
-                     uint64_t most_bytes);
+bool producing_check_record_size(struct world *world, uint32_t id, uint64_t key,
+                                 uint32_t value_bytes, uint64_t max_bytes);
 /* Logs that the broker rejected a record because of message.max.bytes. */
-void producing_refused(struct world *world, uint32_t id);
+void producing_log_rejected_record(struct world *world, uint32_t id);
 
 /* Returns the size that the producer compares with max.request.size. */
 uint32_t producing_record_bytes(uint64_t key, uint32_t value_bytes);

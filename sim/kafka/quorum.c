@@ -18,7 +18,7 @@
 static void sync_last(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct log_version *v = log_version(world, b->last);
+    const struct kafka_metadata *v = kafka_metadata(world, b->last);
     uint64_t written = 0;
     if (b->syncing != 0 || b->synced == b->last || b->file == 0)
         return;
@@ -37,20 +37,22 @@ static void append_all(struct world *world, uint32_t id)
     append.kafka.epoch = b->term;
     append.kafka.first = b->last;
     append.kafka.count = b->now;
-    append.bytes += 40 * log_version(world, b->last)->places;
+    append.bytes += 40 * kafka_metadata(world, b->last)->places;
     b->append_ns = world->now_ns;
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        peers_say(world, id, i, &append);
+        peers_send(world, id, i, &append);
 }
 
 /* --- Leader ----------------------------------------------------------------------------------- */
 
 /* Counts the nodes that have this version or a newer one on disk. */
-static uint32_t holders(const struct world *world, const struct kafka_broker *b, uint32_t version)
+static uint32_t count_nodes_with_version(const struct world *world, const struct kafka_broker *b,
+                                         uint32_t version)
 {
-    uint32_t count = !log_version_newer(world, version, b->synced);
+    uint32_t count = !kafka_metadata_is_newer(world, version, b->synced);
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        count += !log_version_newer(world, version, kafka_broker_peer_at(world, b, i)->appended);
+        count +=
+            !kafka_metadata_is_newer(world, version, kafka_broker_peer_at(world, b, i)->appended);
     return count;
 }
 
@@ -60,13 +62,14 @@ static void commit(struct world *world, uint32_t id)
     uint32_t best = b->now, majority = kafka_broker_majority(world, id);
     for (uint32_t i = 0; i <= b->peers.count; i++) {
         uint32_t version = i == 0 ? b->synced : kafka_broker_peer_at(world, b, i)->appended;
-        if (version != 0 && log_version(world, version)->term == b->term &&
-            log_version_newer(world, version, best) && holders(world, b, version) >= majority)
+        if (version != 0 && kafka_metadata(world, version)->term == b->term &&
+            kafka_metadata_is_newer(world, version, best) &&
+            count_nodes_with_version(world, b, version) >= majority)
             best = version;
     }
     if (best == b->now)
         return;
-    roles_take(world, id, best);
+    roles_apply_metadata(world, id, best);
     append_all(world, id);
 }
 
@@ -77,10 +80,10 @@ void quorum_propose(struct world *world, uint32_t id, uint32_t version)
     append_all(world, id);
 }
 
-static void leads(struct world *world, uint32_t id)
+static void quorum_become_leader(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct log_version last = *log_version(world, b->last);
+    const struct kafka_metadata last = *kafka_metadata(world, b->last);
     b->role = QUORUM_LEADER;
     b->controller = id;
     for (uint32_t i = 1; i <= b->peers.count; i++) {
@@ -90,14 +93,14 @@ static void leads(struct world *world, uint32_t id)
     }
     trace(world, id, TRACE_LOG_CONTROLLER, id, b->term);
     controller_begin(world, id);
-    uint32_t version = log_version_new(world, b->last, b->term, last.nodes, last.places);
+    uint32_t version = kafka_metadata_new(world, b->last, b->term, last.nodes, last.places);
     if (version != 0)
         quorum_propose(world, id, version);
 }
 
 /* Becomes a follower with no known leader, for example after seeing a newer term or losing
  * contact with the majority. */
-static void steps_down(struct world *world, uint32_t id, uint32_t term)
+static void quorum_step_down(struct world *world, uint32_t id, uint32_t term)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     if (term > b->term) {
@@ -113,7 +116,7 @@ static void steps_down(struct world *world, uint32_t id, uint32_t term)
 
 /* --- Elections -------------------------------------------------------------------------------- */
 
-static uint32_t reached(const struct world *world, const struct kafka_broker *b)
+static uint32_t count_reachable_voters(const struct world *world, const struct kafka_broker *b)
 {
     uint32_t count = 1;
     for (uint32_t i = 1; i <= b->peers.count; i++)
@@ -121,65 +124,65 @@ static uint32_t reached(const struct world *world, const struct kafka_broker *b)
     return count;
 }
 
-static void runs(struct world *world, uint32_t id)
+static void quorum_start_election(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct message vote = kafka_message(KAFKA_VOTE);
     b->controller = 0;
     b->election_ns =
         world->now_ns + ELECTION_TIMEOUT_NS + stream_below(&b->draws, ELECTION_TIMEOUT_NS);
-    if (reached(world, b) < kafka_broker_majority(world, id))
+    if (count_reachable_voters(world, b) < kafka_broker_majority(world, id))
         return; /* It could not win and would only disrupt the others. */
     b->role = QUORUM_CANDIDATE;
     b->term++;
     b->voted = id;
     if (kafka_broker_majority(world, id) == 1) {
-        leads(world, id);
+        quorum_become_leader(world, id);
         return;
     }
     vote.kafka.epoch = b->term;
     vote.kafka.first = b->last;
     for (uint32_t i = 1; i <= b->peers.count; i++) {
         kafka_broker_peer_at(world, b, i)->voted = 0;
-        peers_say(world, id, i, &vote);
+        peers_send(world, id, i, &vote);
     }
 }
 
-static void vote_asked(struct world *world, uint32_t id, uint32_t channel,
-                       const struct message *what)
+static void handle_vote_request(struct world *world, uint32_t id, uint32_t channel,
+                                const struct message *what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id);
     struct message answer = kafka_message(KAFKA_VOTED);
-    bool leader_lives = b->role == QUORUM_LEADER ||
-                        (b->controller != 0 && b->heard_ns + FETCH_TIMEOUT_NS > world->now_ns);
-    if (what->kafka.epoch > b->term && !leader_lives)
-        steps_down(world, id, what->kafka.epoch);
+    bool leader_is_alive = b->role == QUORUM_LEADER ||
+                           (b->controller != 0 && b->heard_ns + FETCH_TIMEOUT_NS > world->now_ns);
+    if (what->kafka.epoch > b->term && !leader_is_alive)
+        quorum_step_down(world, id, what->kafka.epoch);
     bool grants = what->kafka.epoch == b->term && (b->voted == 0 || b->voted == from) &&
-                  !log_version_newer(world, b->last, what->kafka.first);
+                  !kafka_metadata_is_newer(world, b->last, what->kafka.first);
     if (grants) {
         b->voted = from;
         b->heard_ns = world->now_ns;
     }
     answer.kafka.epoch = b->term;
     answer.kafka.first = grants;
-    kafka_broker_answer(world, id, channel, c->serial, &answer);
+    kafka_broker_respond(world, id, channel, c->serial, &answer);
 }
 
 /* --- Follower --------------------------------------------------------------------------------- */
 
-static void appended_say(struct world *world, uint32_t id)
+static void send_append_response(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct message answer = kafka_message(KAFKA_APPENDED);
     answer.kafka.epoch = b->term;
     answer.kafka.first = b->synced;
-    kafka_broker_answer(world, id, b->asker, b->asker_serial, &answer);
+    kafka_broker_respond(world, id, b->asker, b->asker_serial, &answer);
 }
 
-static void append_asked(struct world *world, uint32_t id, uint32_t channel,
-                         const struct message *what)
+static void handle_append_request(struct world *world, uint32_t id, uint32_t channel,
+                                  const struct message *what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
@@ -187,31 +190,33 @@ static void append_asked(struct world *world, uint32_t id, uint32_t channel,
     b->asker_serial = c->serial;
     if (what->kafka.epoch >= b->term) {
         if (what->kafka.epoch > b->term || b->role != QUORUM_FOLLOWER)
-            steps_down(world, id, what->kafka.epoch);
+            quorum_step_down(world, id, what->kafka.epoch);
         b->controller = tcp_peer(world, c->socket, id);
         b->heard_ns = world->now_ns;
         b->last = what->kafka.first;
         sync_last(world, id);
-        if (what->kafka.count != 0 && log_version_newer(world, what->kafka.count, b->now))
-            roles_take(world, id, what->kafka.count);
+        if (what->kafka.count != 0 && kafka_metadata_is_newer(world, what->kafka.count, b->now))
+            roles_apply_metadata(world, id, what->kafka.count);
     }
-    appended_say(world, id); /* Another response follows once a newer version is on disk. */
+    send_append_response(world, id); /* Another response follows once a newer version is on disk. */
 }
 
-void quorum_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+void quorum_handle_request(struct world *world, uint32_t id, uint32_t channel,
+                           const struct message *what)
 {
     if (what->type == KAFKA_VOTE)
-        vote_asked(world, id, channel, what);
+        handle_vote_request(world, id, channel, what);
     else
-        append_asked(world, id, channel, what);
+        handle_append_request(world, id, channel, what);
 }
 
-void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct message *what)
+void quorum_handle_response(struct world *world, uint32_t id, uint32_t from,
+                            const struct message *what)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, from);
     if (what->kafka.epoch > b->term) {
-        steps_down(world, id, what->kafka.epoch);
+        quorum_step_down(world, id, what->kafka.epoch);
         return;
     }
     if (what->kafka.epoch < b->term)
@@ -228,7 +233,7 @@ void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct 
     for (uint32_t i = 1; i <= b->peers.count; i++)
         votes += kafka_broker_peer_at(world, b, i)->voted;
     if (b->role == QUORUM_CANDIDATE && votes >= kafka_broker_majority(world, id))
-        leads(world, id);
+        quorum_become_leader(world, id);
 }
 
 void quorum_synced(struct world *world, uint32_t id, const struct payload *payload)
@@ -244,7 +249,7 @@ void quorum_synced(struct world *world, uint32_t id, const struct payload *paylo
     if (b->role == QUORUM_LEADER)
         commit(world, id);
     else
-        appended_say(world, id);
+        send_append_response(world, id);
 }
 
 /* --- Timers and lifecycle --------------------------------------------------------------------- */
@@ -253,11 +258,11 @@ void quorum_tick(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     if (b->role == QUORUM_LEADER) {
-        uint32_t heard = 1;
+        uint32_t responsive = 1;
         for (uint32_t i = 1; i <= b->peers.count; i++)
-            heard += kafka_broker_peer_at(world, b, i)->heard_ns + RESIGN_NS > world->now_ns;
-        if (heard < kafka_broker_majority(world, id))
-            steps_down(world, id, b->term);
+            responsive += kafka_broker_peer_at(world, b, i)->heard_ns + RESIGN_NS > world->now_ns;
+        if (responsive < kafka_broker_majority(world, id))
+            quorum_step_down(world, id, b->term);
         else if (b->append_ns + APPEND_NS <= world->now_ns)
             append_all(world, id);
         return;
@@ -266,29 +271,29 @@ void quorum_tick(struct world *world, uint32_t id)
                           ? b->heard_ns + FETCH_TIMEOUT_NS
                           : b->election_ns;
     if (due_ns <= world->now_ns)
-        runs(world, id);
+        quorum_start_election(world, id);
 }
 
 void quorum_start(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct component *component = component_at(world, id);
-    char words[48];
-    text_printf(&TEXT(words), "%s/__cluster_metadata-0/0.log", component->name);
+    char path[48];
+    text_printf(&TEXT(path), "%s/__cluster_metadata-0/0.log", component->name);
     if (component->life == 1)
         b->draws = stream_of(world->seed, component->name, "quorum");
-    b->file = file_find(world, id, words);
+    b->file = file_find(world, id, path);
     if (b->file == 0) { /* The disk is new. */
         b->last = b->synced = b->term = b->voted = 0;
-        b->file = file_create(world, id, words);
+        b->file = file_create(world, id, path);
     }
     b->now = 0;
-    steps_down(world, id, b->term);
+    quorum_step_down(world, id, b->term);
     if (kafka_broker_majority(world, id) == 1) /* No other node could lead. */
         b->election_ns = world->now_ns;
 }
 
-void quorum_gone(struct world *world, uint32_t id, bool power)
+void quorum_on_exit(struct world *world, uint32_t id, bool power)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     if (power)

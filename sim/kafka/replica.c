@@ -84,8 +84,8 @@ COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     struct kafka_broker_segment *s = vector_push(&world->region, &r->segments, sizeof *s);
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     if (s == NULL)
         return false;
     text_add(&name, component_at(world, id)->name);
@@ -99,7 +99,7 @@ COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
     bool may_exist =
         kafka_broker_of(world, id)->inherits != 0 || name.used >= sizeof((struct file *)0)->name;
     *s = (struct kafka_broker_segment){
-        .base = replica_end(r), .file = (may_exist ? file_create : file_add)(world, id, words)};
+        .base = replica_end(r), .file = (may_exist ? file_create : file_add)(world, id, path)};
     return s->file != 0;
 }
 
@@ -154,7 +154,8 @@ static void record_drop(struct world *world, const struct replica *r, uint32_t r
         return;
     message_tracking_replica(world, write, -1, r->role == REPLICA_LEADS ? 0 : -1, cause);
     for (uint32_t group = 1;
-         group <= log_groups(world) && message_tracking_copies(world, write, &away) == 0; group++)
+         group <= kafka_group_count(world) && message_tracking_copies(world, write, &away) == 0;
+         group++)
         skipped_set(world, group, write, false); /* It counts as lost from now on. */
 }
 
@@ -163,7 +164,7 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     uint64_t before = replica_end(r);
-    kafka_broker_upset(world, kafka_broker_of(world, id), place);
+    kafka_broker_invalidate_fetches(world, kafka_broker_of(world, id), place);
     while (replica_end(r) > end && r->records.count != 0) {
         uint32_t record = replica_record(world, r, replica_end(r) - 1);
         const struct log_record *what = log_record(world, record);
@@ -192,8 +193,8 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
 }
 
 /* Drops the records before `start`, which is a segment boundary. */
-static void cut_front(struct world *world, struct replica *r, uint64_t start,
-                      enum ledger_cause cause)
+static void truncate_log_start(struct world *world, struct replica *r, uint64_t start,
+                               enum ledger_cause cause)
 {
     uint32_t count = (uint32_t)(start - r->start);
     struct vector kept = {0};
@@ -219,7 +220,7 @@ void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledge
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     bool files = cause != LOST_DISK;
-    kafka_broker_upset(world, kafka_broker_of(world, id), place);
+    kafka_broker_invalidate_fetches(world, kafka_broker_of(world, id), place);
     for (uint32_t i = 0; i < r->records.count; i++)
         record_drop(world, r, replica_record(world, r, r->start + i), cause);
     for (uint32_t i = 0; files && i < r->segments.count; i++)
@@ -259,7 +260,7 @@ uint64_t replica_at_risk(const struct world *world, const struct replica *r)
     return replica_end(r) - durable_end(world, r);
 }
 
-void replica_power(struct world *world, uint32_t id)
+void replica_handle_power_cut(struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     uint64_t lost = 0;
@@ -273,7 +274,7 @@ void replica_power(struct world *world, uint32_t id)
         trace(world, id, TRACE_LOG_CUT, lost, trace_lost(0, LOST_POWER, 0));
 }
 
-void replica_disks(struct world *world, uint32_t id)
+void replica_drop_lost_disks(struct world *world, uint32_t id)
 {
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         struct kafka_broker *b = kafka_broker_of(world, i);
@@ -327,19 +328,19 @@ void replica_clean(struct world *world, uint32_t id)
         deleted += r->role == REPLICA_LEADS ? start - r->start : 0;
         vector_clear(&world->region, &r->segments);
         r->segments = kept;
-        kafka_broker_upset(world, kafka_broker_of(world, id), place);
-        cut_front(world, r, start, LOST_TTL);
+        kafka_broker_invalidate_fetches(world, kafka_broker_of(world, id), place);
+        truncate_log_start(world, r, start, LOST_TTL);
     }
     if (deleted != 0)
         trace(world, id, TRACE_LOG_CLEANED, deleted, 0);
 }
 
-void replica_answers(struct world *world, const struct replica *r, bool answers)
+void replica_set_serving(struct world *world, const struct replica *r, bool is_serving)
 {
     for (uint32_t i = 0; i < r->records.count; i++) {
         uint32_t write = log_record(world, replica_record(world, r, r->start + i))->write;
         if (write != 0)
-            message_tracking_replica(world, write, 0, answers ? -1 : 1, LOST_CAUSES);
+            message_tracking_replica(world, write, 0, is_serving ? -1 : 1, LOST_CAUSES);
     }
 }
 

@@ -4,13 +4,13 @@
  */
 #include "sim/kafka/broker.h"
 
-static void role_put(struct world *world, uint32_t id, uint32_t place, enum replica_role role,
-                     uint32_t leader, uint32_t epoch)
+static void set_replica_role(struct world *world, uint32_t id, uint32_t place,
+                             enum replica_role role, uint32_t leader, uint32_t epoch)
 {
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     bool same = r->role == role && r->epoch == epoch && r->leader == leader;
-    kafka_broker_upset(world, kafka_broker_of(world, id),
-                       place); /* The ISR may change even if the role does not. */
+    kafka_broker_invalidate_fetches(world, kafka_broker_of(world, id),
+                                    place); /* The ISR may change even if the role does not. */
     if (same)
         return;
     if (r->role == REPLICA_LEADS)
@@ -24,34 +24,34 @@ static void role_put(struct world *world, uint32_t id, uint32_t place, enum repl
 }
 
 /* Logs which brokers joined or left the ISRs of the partitions that this broker leads. */
-static void sets_tell(struct world *world, uint32_t id, uint32_t version, const uint32_t *out,
-                      const uint32_t *in)
+static void log_isr_changes(struct world *world, uint32_t id, uint32_t version, const uint32_t *out,
+                            const uint32_t *in)
 {
-    for (uint32_t i = 1; i <= log_version(world, version)->nodes; i++) {
-        uint32_t component = log_node_at(world, version, i)->component;
+    for (uint32_t i = 1; i <= kafka_metadata(world, version)->nodes; i++) {
+        uint32_t component = kafka_node_at(world, version, i)->component;
         if (out[i - 1] != 0) {
             trace(world, id, TRACE_LOG_OUT_OF_SYNC, component, out[i - 1]);
-            kafka_broker_say(world, id, "Shrinking ISR: without {0}", component);
+            kafka_broker_log(world, id, "Shrinking ISR: without {0}", component);
         }
         if (in[i - 1] != 0) {
             trace(world, id, TRACE_LOG_IN_SYNC, component, in[i - 1]);
-            kafka_broker_say(world, id, "Expanding ISR: with {0}", component);
+            kafka_broker_log(world, id, "Expanding ISR: with {0}", component);
         }
     }
 }
 
-void roles_take(struct world *world, uint32_t id, uint32_t version)
+void roles_apply_metadata(struct world *world, uint32_t id, uint32_t version)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct log_version v = *log_version(world, version);
-    uint32_t out[KAFKA_BROKER_NODES_MOST] = {0}, in[KAFKA_BROKER_NODES_MOST] = {0};
+    const struct kafka_metadata v = *kafka_metadata(world, version);
+    uint32_t out[KAFKA_BROKER_NODES_MAX] = {0}, in[KAFKA_BROKER_NODES_MAX] = {0};
     uint32_t leads = 0, fresh = 0;
     b->now = version;
-    b->node = log_node_of(world, version, id);
+    b->node = kafka_node_of(world, version, id);
     /* Roles assigned to an earlier generation of the process do not apply, because its log may
      * be shorter now. */
-    bool registered =
-        b->node != 0 && log_node_at(world, version, b->node)->life == component_at(world, id)->life;
+    bool registered = b->node != 0 &&
+                      kafka_node_at(world, version, b->node)->life == component_at(world, id)->life;
     while (b->replicas.count < v.places) {
         struct replica *r = vector_push(&world->region, &b->replicas, sizeof *r);
         if (r == NULL)
@@ -63,11 +63,12 @@ void roles_take(struct world *world, uint32_t id, uint32_t version)
         struct replica *r = replica_at(world, b, place);
         bool mine = b->node != 0 && (p->replicas & 1u << (b->node - 1)) != 0;
         bool led = r->role == REPLICA_LEADS, leader = registered && p->leader == b->node;
-        role_put(world, id, place,
-                 leader               ? REPLICA_LEADS
-                 : mine && registered ? REPLICA_FOLLOWS
-                                      : REPLICA_NONE,
-                 p->leader == 0 ? 0 : log_node_at(world, version, p->leader)->component, p->epoch);
+        set_replica_role(world, id, place,
+                         leader               ? REPLICA_LEADS
+                         : mine && registered ? REPLICA_FOLLOWS
+                                              : REPLICA_NONE,
+                         p->leader == 0 ? 0 : kafka_node_at(world, version, p->leader)->component,
+                         p->epoch);
         if (!mine && r->records.count != 0)
             replica_remove(world, id, place, LOST_COMMAND);
         if (!leader)
@@ -80,11 +81,11 @@ void roles_take(struct world *world, uint32_t id, uint32_t version)
         r->version = p->version;
         leads += place != 0;
         fresh += place != 0 && !led;
-        leader_high(world, id, place);
+        leader_update_high_watermark(world, id, place);
     }
     if (fresh != 0 && component_at(world, id)->began_ns != world->now_ns)
         trace(world, id, TRACE_LOG_LEADS, leads, fresh);
-    sets_tell(world, id, version, out, in);
+    log_isr_changes(world, id, version, out, in);
     for (uint32_t i = 1; i <= b->peers.count; i++)
         follower_fetch(world, id, i);
     b->news = KAFKA_BROKER_NEWS_MANY;
@@ -94,5 +95,5 @@ void roles_drop(struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 0; place < b->replicas.count; place++)
-        role_put(world, id, place, REPLICA_NONE, 0, 0);
+        set_replica_role(world, id, place, REPLICA_NONE, 0, 0);
 }

@@ -10,13 +10,15 @@
 #include "sim/kafka/batches.h"
 #include "sim/kafka/shared.h"
 
-static bool is_busy(const struct world *world, const struct producer *p, const struct lane *lane)
+static bool lane_has_numbered_batch(const struct world *world, const struct producer *p,
+                                    const struct lane *lane)
 {
     return lane->batches.first != 0 && batch_at(world, p, lane->batches.first)->numbered != 0;
 }
 
 /* Restarts the lane's sequence at 0. Batches in flight get new numbers on their next attempt. */
-static void counts_anew(const struct world *world, const struct producer *p, struct lane *lane)
+static void restart_lane_sequence(const struct world *world, const struct producer *p,
+                                  struct lane *lane)
 {
     lane->epoch = p->epoch;
     lane->sequence = lane->acked = lane->unresolved = 0;
@@ -30,38 +32,39 @@ static void counts_anew(const struct world *world, const struct producer *p, str
     }
 }
 
-static void epoch_next(const struct world *world, struct producer *p, struct lane *lane)
+static void bump_producer_epoch(const struct world *world, struct producer *p, struct lane *lane)
 {
     p->epoch++; /* Other partitions switch once they have nothing in flight. */
-    counts_anew(world, p, lane);
+    restart_lane_sequence(world, p, lane);
 }
 
 void sequences_identify(struct world *world, struct producer *p, bool idempotent)
 {
     if ((p->id != 0) == idempotent)
         return;
-    p->id = idempotent ? log_producer_new(world) : 0;
+    p->id = idempotent ? kafka_producer_id_new(world) : 0;
     p->epoch = 0;
     for (uint32_t place = 0; place < p->lanes.count; place++)
-        counts_anew(world, p, lane_at(world, p, place));
+        restart_lane_sequence(world, p, lane_at(world, p, place));
 }
 
-bool sequences_are_free(const struct world *world, struct producer *p, struct lane *lane)
+bool sequences_can_assign(const struct world *world, struct producer *p, struct lane *lane)
 {
     if (p->id == 0)
         return true;
-    if ((lane->unresolved != 0 || lane->epoch != p->epoch) && is_busy(world, p, lane))
+    if ((lane->unresolved != 0 || lane->epoch != p->epoch) &&
+        lane_has_numbered_batch(world, p, lane))
         return false;
     if (lane->unresolved != 0 && lane->acked != lane->sequence)
-        epoch_next(world, p, lane);
+        bump_producer_epoch(world, p, lane);
     else if (lane->epoch != p->epoch)
-        counts_anew(world, p, lane);
+        restart_lane_sequence(world, p, lane);
     lane->unresolved = 0;
     return true;
 }
 
-bool sequences_put(struct world *world, const struct producer *p, const struct lane *lane,
-                   struct batch *batch)
+bool sequences_assign(struct world *world, const struct producer *p, const struct lane *lane,
+                      struct batch *batch)
 {
     /* Copy the records, because a broker may still read the old ones. */
     if (batch->renumbered != 0) {
@@ -102,7 +105,7 @@ void sequences_acked(struct lane *lane, const struct batch *batch)
 
 /* As in Kafka, a batch whose only attempt is still unanswered is not marked as unresolved. If it
  * was not written, later batches are rejected until they expire too. */
-void sequences_given_up(struct lane *lane, const struct batch *batch)
+void sequences_expired(struct lane *lane, const struct batch *batch)
 {
     uint32_t end = batch->sequence + batch->count;
     bool was_tried_again = batch->tries > (batch->to != 0);
@@ -115,11 +118,11 @@ void sequences_gap(const struct world *world, struct producer *p, struct lane *l
 {
     bool is_next = batch->renumbered == 0 && batch->sequence == lane->acked;
     if (lane->unresolved != 0 ? batch->sequence == lane->unresolved : is_next)
-        epoch_next(world, p, lane);
+        bump_producer_epoch(world, p, lane);
 }
 
 void sequences_refused(const struct world *world, struct producer *p, struct lane *lane)
 {
     if (p->id != 0)
-        epoch_next(world, p, lane);
+        bump_producer_epoch(world, p, lane);
 }

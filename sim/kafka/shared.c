@@ -20,7 +20,7 @@ static struct kafka_broker_root *root_of(const struct world *world)
     return arena_at(&world->region, world->logs.at);
 }
 
-static struct kafka_broker_root *root_need(struct world *world)
+static struct kafka_broker_root *kafka_tables_find_or_create(struct world *world)
 {
     return world->logs.count != 0
                ? root_of(world)
@@ -36,89 +36,89 @@ struct log_record *log_record(const struct world *world, uint32_t record)
 
 uint32_t log_record_new(struct world *world, uint32_t count)
 {
-    struct kafka_broker_root *root = root_need(world);
+    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
     for (uint32_t i = 0; root != NULL && i < count; i++)
         if (vector_push(&world->region, &root->records, sizeof(struct log_record)) == NULL)
             return 0;
     return root == NULL ? 0 : root->records.count - count + 1;
 }
 
-uint32_t log_producer_new(struct world *world)
+uint32_t kafka_producer_id_new(struct world *world)
 {
-    struct kafka_broker_root *root = root_need(world);
+    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
     return root == NULL ? 0 : ++root->producers;
 }
 
 /* --- Metadata versions ------------------------------------------------------------------------ */
 
-const struct log_version *log_version(const struct world *world, uint32_t version)
+const struct kafka_metadata *kafka_metadata(const struct world *world, uint32_t version)
 {
-    static const struct log_version nothing;
+    static const struct kafka_metadata nothing;
     return version == 0 ? &nothing
                         : vector_at(&world->region, &root_of(world)->versions, version - 1);
 }
 
-struct log_node *log_node_at(const struct world *world, uint32_t version, uint32_t node)
+struct kafka_node *kafka_node_at(const struct world *world, uint32_t version, uint32_t node)
 {
-    const struct log_version *v = log_version(world, version);
-    return (struct log_node *)arena_at(&world->region, v->at) + (node - 1);
+    const struct kafka_metadata *v = kafka_metadata(world, version);
+    return (struct kafka_node *)arena_at(&world->region, v->at) + (node - 1);
 }
 
-uint32_t log_node_of(const struct world *world, uint32_t version, uint32_t component)
+uint32_t kafka_node_of(const struct world *world, uint32_t version, uint32_t component)
 {
-    for (uint32_t i = 1; i <= log_version(world, version)->nodes; i++)
-        if (log_node_at(world, version, i)->component == component)
+    for (uint32_t i = 1; i <= kafka_metadata(world, version)->nodes; i++)
+        if (kafka_node_at(world, version, i)->component == component)
             return i;
     return 0;
 }
 
 struct log_place *log_place_at(const struct world *world, uint32_t version, uint32_t place)
 {
-    const struct log_version *v = log_version(world, version);
-    struct log_node *nodes = arena_at(&world->region, v->at);
+    const struct kafka_metadata *v = kafka_metadata(world, version);
+    struct kafka_node *nodes = arena_at(&world->region, v->at);
     return (struct log_place *)(void *)(nodes + v->nodes) + place;
 }
 
-uint32_t log_version_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
-                         uint32_t places)
+uint32_t kafka_metadata_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
+                            uint32_t places)
 {
-    struct kafka_broker_root *root = root_need(world);
-    uint64_t bytes = nodes * sizeof(struct log_node) + places * sizeof(struct log_place);
+    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
+    uint64_t bytes = nodes * sizeof(struct kafka_node) + places * sizeof(struct log_place);
     ref at = root == NULL ? 0 : arena_take(&world->region, bytes);
-    struct log_version *row =
+    struct kafka_metadata *row =
         at == 0 ? NULL : vector_push(&world->region, &root->versions, sizeof *row);
     if (row == NULL)
         return 0;
     uint32_t version = root->versions.count;
-    const struct log_version old = *log_version(world, like);
-    *row = (struct log_version){
+    const struct kafka_metadata old = *kafka_metadata(world, like);
+    *row = (struct kafka_metadata){
         .term = term, .index = old.index + 1, .nodes = nodes, .places = places, .at = at};
     for (uint32_t i = 1; i <= old.nodes && i <= nodes; i++)
-        *log_node_at(world, version, i) = *log_node_at(world, like, i);
+        *kafka_node_at(world, version, i) = *kafka_node_at(world, like, i);
     for (uint32_t i = 0; i < old.places && i < places; i++)
         *log_place_at(world, version, i) = *log_place_at(world, like, i);
     return version;
 }
 
-void log_version_drop(struct world *world, uint32_t version)
+void kafka_metadata_drop(struct world *world, uint32_t version)
 {
     struct vector *versions = &root_of(world)->versions;
-    struct log_version *row = vector_at(&world->region, versions, version - 1);
+    struct kafka_metadata *row = vector_at(&world->region, versions, version - 1);
     arena_give(&world->region, row->at,
-               row->nodes * sizeof(struct log_node) + row->places * sizeof(struct log_place));
-    *row = (struct log_version){0};
+               row->nodes * sizeof(struct kafka_node) + row->places * sizeof(struct log_place));
+    *row = (struct kafka_metadata){0};
     versions->count--;
 }
 
-bool log_version_newer(const struct world *world, uint32_t one, uint32_t other)
+bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t other)
 {
-    const struct log_version *a = log_version(world, one), *b = log_version(world, other);
+    const struct kafka_metadata *a = kafka_metadata(world, one), *b = kafka_metadata(world, other);
     return a->term != b->term ? a->term > b->term : a->index > b->index;
 }
 
 /* --- Consumer groups -------------------------------------------------------------------------- */
 
-uint32_t log_groups(const struct world *world)
+uint32_t kafka_group_count(const struct world *world)
 {
     return world->logs.count == 0 ? 0 : root_of(world)->groups.count;
 }
@@ -130,7 +130,7 @@ static const struct group_name *group_at(const struct world *world, uint32_t gro
 
 uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name)
 {
-    struct kafka_broker_root *root = root_need(world);
+    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
     for (uint32_t i = 1; root != NULL && i <= root->groups.count; i++)
         if (strcmp(string_at(world, group_at(world, i)->cluster), cluster) == 0 &&
             strcmp(string_at(world, group_at(world, i)->name), name) == 0)
@@ -146,12 +146,12 @@ uint32_t kafka_broker_group(struct world *world, const char *cluster, const char
     return group;
 }
 
-const char *log_group_name(const struct world *world, uint32_t group)
+const char *kafka_group_name(const struct world *world, uint32_t group)
 {
     return string_at(world, group_at(world, group)->name);
 }
 
-struct skipped_writes *log_group_skipped(const struct world *world, uint32_t group)
+struct skipped_writes *kafka_group_skipped(const struct world *world, uint32_t group)
 {
     return &((struct group_name *)vector_at(&world->region, &root_of(world)->groups, group - 1))
                 ->skipped;
@@ -166,7 +166,7 @@ bool skipped_has(const struct world *world, const struct skipped_writes *skipped
 
 void skipped_set(struct world *world, uint32_t group, uint32_t write, bool value)
 {
-    struct skipped_writes *skipped = log_group_skipped(world, group);
+    struct skipped_writes *skipped = kafka_group_skipped(world, group);
     if (skipped_has(world, skipped, write) == value)
         return;
     if (!vector_reach(&world->region, &skipped->bits, write / 64, sizeof(uint64_t)))

@@ -28,16 +28,16 @@ struct log_record {
 
 /* A complete version of the metadata, as written by one controller. A newer version replaces all
  * earlier ones. */
-struct log_version {
+struct kafka_metadata {
     uint32_t term, index; /* These determine which of two versions is newer. */
     uint32_t nodes, places;
     ref at; /* a struct kafka_node per node, then a struct log_place per partition */
     uint32_t unused;
 };
 
-#define KAFKA_BROKER_NODES_MOST 32u
+#define KAFKA_BROKER_NODES_MAX 32u
 
-struct log_node {
+struct kafka_node {
     uint32_t component; /* 0 if the broker was removed */
     uint32_t life;      /* its process generation when it last registered */
     uint32_t fenced;    /* 1 if it is fenced and serves no clients */
@@ -57,34 +57,34 @@ struct log_place {
 struct log_record *log_record(const struct world *world, uint32_t record);
 /* Allocates `count` consecutive zeroed records. Returns the first, or 0 if the region is full. */
 uint32_t log_record_new(struct world *world, uint32_t count);
-uint32_t log_producer_new(struct world *world);
+uint32_t kafka_producer_id_new(struct world *world);
 
-const struct log_version *log_version(const struct world *world, uint32_t version);
-struct log_node *log_node_at(const struct world *world, uint32_t version, uint32_t node);
+const struct kafka_metadata *kafka_metadata(const struct world *world, uint32_t version);
+struct kafka_node *kafka_node_at(const struct world *world, uint32_t version, uint32_t node);
 /* The number of a broker's node in that version, or 0 if the broker is not a member. */
-uint32_t log_node_of(const struct world *world, uint32_t version, uint32_t component);
+uint32_t kafka_node_of(const struct world *world, uint32_t version, uint32_t component);
 struct log_place *log_place_at(const struct world *world, uint32_t version, uint32_t place);
 /* Creates a version with the next index, a copy of the contents of `like` (empty if 0), and room
  * for the given numbers of nodes and partitions. */
-uint32_t log_version_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
-                         uint32_t places);
+uint32_t kafka_metadata_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
+                            uint32_t places);
 /* Only for the newest, before it is published. */
-void log_version_drop(struct world *world, uint32_t version);
+void kafka_metadata_drop(struct world *world, uint32_t version);
 /* Returns whether `one` is newer than `other`. */
-bool log_version_newer(const struct world *world, uint32_t one, uint32_t other);
+bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t other);
 
 /* Returns the number of the named consumer group in the cluster `cluster`, creating the group if
  * necessary. */
 uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name);
-const char *log_group_name(const struct world *world, uint32_t group);
-uint32_t log_groups(const struct world *world);
+const char *kafka_group_name(const struct world *world, uint32_t group);
+uint32_t kafka_group_count(const struct world *world);
 
 /* The writes that lie before a group's position although the group has not processed them. */
 struct skipped_writes {
     struct vector bits; /* uint64_t: one bit per write */
     uint64_t count;
 };
-struct skipped_writes *log_group_skipped(const struct world *world, uint32_t group);
+struct skipped_writes *kafka_group_skipped(const struct world *world, uint32_t group);
 bool skipped_has(const struct world *world, const struct skipped_writes *skipped, uint32_t write);
 void skipped_set(struct world *world, uint32_t group, uint32_t write, bool value);
 

@@ -22,7 +22,8 @@ static struct topic_owed *owed_at(const struct world *world, const struct topic_
     return vector_at(&world->region, &link->owed, i);
 }
 
-void topic_owes(struct world *world, struct topic_link *reader, const struct topic_owed *what)
+void topic_expect_record(struct world *world, struct topic_link *reader,
+                         const struct topic_owed *what)
 {
     const struct fetcher_part *part = fetcher_part(world, &reader->fetcher, what->place);
     if (part == NULL || part->next >= what->end)
@@ -72,7 +73,7 @@ void topic_forget(struct world *world, struct topic_link *link)
         if (post != 0)
             bus_message_drop(world, post);
     producer_reset(world, &link->producer);
-    fetcher_forget(world, &link->fetcher);
+    fetcher_reset(world, &link->fetcher);
     vector_clear(&world->region, &link->records);
     link->first = link->reads = 0;
 }
@@ -97,23 +98,23 @@ static bool has_read_all(const struct topic_link *link)
 
 static void broker_lost(struct world *world, struct topic_link *link, uint32_t broker)
 {
-    fetcher_cut_off(world, &link->fetcher, broker);
-    fetcher_ask_again(world, &link->fetcher, &link->producer.view);
+    fetcher_disconnected(world, &link->fetcher, broker);
+    fetcher_retry_position_lookups(world, &link->fetcher, &link->producer.view);
     producer_disconnected(world, &link->producer, broker);
 }
 
-void topic_look(struct world *world, uint32_t id, struct topic_link *link, const char *names)
+void topic_poll(struct world *world, uint32_t id, struct topic_link *link, const char *names)
 {
-    for (uint32_t broker; (broker = view_silent(world, id, &link->producer.view)) != 0;)
+    for (uint32_t broker; (broker = view_close_timed_out(world, id, &link->producer.view)) != 0;)
         broker_lost(world, link, broker);
-    view_look(world, id, &link->producer.view, names);
+    view_refresh_metadata(world, id, &link->producer.view, names);
     fetcher_assign(world, &link->fetcher, 1, view_partitions(&link->producer.view));
     if (link->reads != 0)
-        fetcher_look(world, id, &link->fetcher, &link->producer.view,
-                     FETCHER_LATEST | (has_read_all(link) ? FETCHER_FETCHES : 0));
+        fetcher_send_requests(world, id, &link->fetcher, &link->producer.view,
+                              FETCHER_LATEST | (has_read_all(link) ? FETCHER_FETCHES : 0));
 }
 
-bool topic_stands(const struct world *world, const struct topic_link *link)
+bool topic_is_ready(const struct world *world, const struct topic_link *link)
 {
     for (uint32_t place = 1; place <= link->fetcher.parts.count; place++)
         if (fetcher_part(world, &link->fetcher, place)->position != POSITION_KNOWN)
@@ -140,8 +141,8 @@ static void part_fetched(struct world *world, struct topic_link *link, const str
     fetcher_changed(world, &link->fetcher, &link->producer.view, got->place);
 }
 
-static void fetched(struct world *world, struct topic_link *link, uint32_t from,
-                    const struct message *what)
+static void topic_handle_fetch_response(struct world *world, struct topic_link *link, uint32_t from,
+                                        const struct message *what)
 {
     for (uint32_t at = 0; at < what->payload_bytes;) {
         const struct kafka_part *got =
@@ -151,16 +152,17 @@ static void fetched(struct world *world, struct topic_link *link, uint32_t from,
         if (fetcher_part(world, &link->fetcher, got->place) != NULL)
             owed_release(world, link, got->place, 0);
     }
-    const struct partition_set *asked = fetcher_asked(world, &link->fetcher, from);
+    const struct partition_set *asked = fetcher_in_flight_partitions(world, &link->fetcher, from);
     /* The reader is fully caught up. */
-    bool all = what->payload_bytes == 0 && world->now_ns > LOST_NS;
-    if (all && asked != NULL && link->owed.count != 0)
+    bool is_caught_up = what->payload_bytes == 0 && world->now_ns > LOST_NS;
+    if (is_caught_up && asked != NULL && link->owed.count != 0)
         PARTITION_SET_EACH(place, asked)
     owed_release(world, link, place, world->now_ns - LOST_NS);
     fetcher_answered(world, &link->fetcher, from);
 }
 
-static void placed(struct world *world, struct topic_link *link, const struct message *what)
+static void topic_handle_offset_response(struct world *world, struct topic_link *link,
+                                         const struct message *what)
 {
     struct fetcher_part *part = fetcher_part(world, &link->fetcher, what->kafka.place);
     if (part == NULL || part->position != POSITION_ASKED)
@@ -170,7 +172,7 @@ static void placed(struct world *world, struct topic_link *link, const struct me
     part->epoch = what->kafka.epoch;
     fetcher_changed(world, &link->fetcher, &link->producer.view, what->kafka.place);
     if (part->position == POSITION_UNKNOWN)
-        view_doubt(world, &link->producer.view);
+        view_mark_stale(world, &link->producer.view);
 }
 
 bool topic_read(struct world *world, struct topic_link *link, ref *post)
@@ -198,10 +200,10 @@ uint64_t topic_payloads(const struct world *world, const struct topic_link *link
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-bool topic_takes(struct world *world, uint32_t id, ref post)
+bool topic_accepts_message(struct world *world, uint32_t id, ref post)
 {
     const struct bus_message *p = bus_message_at(world, post);
-    return producing_takes(world, id, p->room.first, p->body, PRODUCING_REQUEST_BYTES);
+    return producing_check_record_size(world, id, p->room.first, p->body, PRODUCING_REQUEST_BYTES);
 }
 
 /* --- Sockets ---------------------------------------------------------------------------------- */
@@ -222,11 +224,11 @@ void topic_receive(const struct sender *sender, struct topic_link *link, uint32_
     uint32_t broker = tcp_peer(world, socket, sender->id);
     struct message what;
     while (view_socket_to(world, &link->producer.view, broker) == socket &&
-           view_hear(world, sender->id, &link->producer.view, broker, &what)) {
+           view_receive(world, sender->id, &link->producer.view, broker, &what)) {
         if (what.type == KAFKA_FETCHED)
-            fetched(world, link, broker, &what);
+            topic_handle_fetch_response(world, link, broker, &what);
         else if (what.type == KAFKA_OFFSET)
-            placed(world, link, &what);
+            topic_handle_offset_response(world, link, &what);
         if (what.type != KAFKA_PRODUCED)
             continue;
         producer_response(sender, broker, &what);

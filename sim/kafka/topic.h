@@ -36,15 +36,16 @@ void topic_end(struct world *world, uint32_t id, struct topic_link *link);
 void topic_forget(struct world *world, struct topic_link *link);
 
 /* Runs pending work. Call it every 100 ms and after each socket event. */
-void topic_look(struct world *world, uint32_t id, struct topic_link *link, const char *names);
+void topic_poll(struct world *world, uint32_t id, struct topic_link *link, const char *names);
 /* Returns whether the reader has a position in every partition. */
-bool topic_stands(const struct world *world, const struct topic_link *link);
+bool topic_is_ready(const struct world *world, const struct topic_link *link);
 
 /* Returns false if the chat message is too large to send. */
-bool topic_takes(struct world *world, uint32_t id, ref post);
+bool topic_accepts_message(struct world *world, uint32_t id, ref post);
 /* Records that a reader has yet to fetch this record. The message counts as in transit until the
  * reader gets it or no longer can. */
-void topic_owes(struct world *world, struct topic_link *reader, const struct topic_owed *what);
+void topic_expect_record(struct world *world, struct topic_link *reader,
+                         const struct topic_owed *what);
 
 /* Handles a socket event. Returns false if the socket does not belong to this link. */
 bool topic_socket(struct world *world, uint32_t id, struct topic_link *link, uint32_t socket,

@@ -7,21 +7,21 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/message_tracking.h"
 
-#define BACKOFF_NS      (100 * MS_NS) /* retry.backoff.ms */
-#define BACKOFF_MOST_NS SECOND_NS     /* retry.backoff.max.ms */
-#define SETUP_NS        (10 * SECOND_NS)
-#define AGE_NS          (300 * SECOND_NS) /* metadata.max.age.ms */
+#define BACKOFF_NS           (100 * MS_NS) /* retry.backoff.ms */
+#define RETRY_BACKOFF_MAX_NS SECOND_NS     /* retry.backoff.max.ms */
+#define SETUP_NS             (10 * SECOND_NS)
+#define AGE_NS               (300 * SECOND_NS) /* metadata.max.age.ms */
 
-uint64_t view_pause(struct log_view *view, uint32_t tries)
+uint64_t view_backoff_ns(struct kafka_view *view, uint32_t tries)
 {
     uint64_t delay_ns = BACKOFF_NS;
-    for (uint32_t i = 1; i < tries && delay_ns < BACKOFF_MOST_NS; i++)
+    for (uint32_t i = 1; i < tries && delay_ns < RETRY_BACKOFF_MAX_NS; i++)
         delay_ns *= 2;
-    delay_ns = delay_ns < BACKOFF_MOST_NS ? delay_ns : BACKOFF_MOST_NS;
+    delay_ns = delay_ns < RETRY_BACKOFF_MAX_NS ? delay_ns : RETRY_BACKOFF_MAX_NS;
     return delay_ns - delay_ns / 5 + stream_below(&view->draws, 2 * delay_ns / 5 + 1);
 }
 
-void view_begin(struct world *world, uint32_t id, struct log_view *view)
+void view_begin(struct world *world, uint32_t id, struct kafka_view *view)
 {
     if (view->draws.s[0] == 0)
         view->draws = stream_of(world->seed, component_at(world, id)->name, "kafka");
@@ -29,23 +29,23 @@ void view_begin(struct world *world, uint32_t id, struct log_view *view)
     view->ask_ns = world->now_ns;
 }
 
-void view_forget(struct world *world, struct log_view *view)
+void view_forget(struct world *world, struct kafka_view *view)
 {
     const struct stream draws = view->draws;
     vector_clear(&world->region, &view->links);
     vector_clear(&world->region, &view->leaders);
-    *view = (struct log_view){.draws = draws, .turn = view->turn};
+    *view = (struct kafka_view){.draws = draws, .turn = view->turn};
 }
 
-void view_doubt(struct world *world, struct log_view *view)
+void view_mark_stale(struct world *world, struct kafka_view *view)
 {
     if (view->stale != 0)
         return;
     view->stale = 1;
-    view->ask_ns = world->now_ns + view_pause(view, ++view->tries);
+    view->ask_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
 }
 
-uint32_t view_leader(const struct world *world, const struct log_view *view, uint32_t place)
+uint32_t view_leader(const struct world *world, const struct kafka_view *view, uint32_t place)
 {
     return place >= view->leaders.count
                ? 0
@@ -55,12 +55,13 @@ uint32_t view_leader(const struct world *world, const struct log_view *view, uin
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static struct view_link *link_at(const struct world *world, const struct log_view *view, uint32_t i)
+static struct view_link *link_at(const struct world *world, const struct kafka_view *view,
+                                 uint32_t i)
 {
     return vector_at_sized(&world->region, &view->links, i, sizeof(struct view_link));
 }
 
-static struct view_link *link_to(const struct world *world, const struct log_view *view,
+static struct view_link *link_to(const struct world *world, const struct kafka_view *view,
                                  uint32_t component)
 {
     for (uint32_t i = 0; i < view->links.count; i++)
@@ -69,7 +70,7 @@ static struct view_link *link_to(const struct world *world, const struct log_vie
     return NULL;
 }
 
-uint32_t view_connections(const struct world *world, const struct log_view *view)
+uint32_t view_connections(const struct world *world, const struct kafka_view *view)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->links.count; i++)
@@ -77,14 +78,15 @@ uint32_t view_connections(const struct world *world, const struct log_view *view
     return count;
 }
 
-uint32_t view_socket_to(const struct world *world, const struct log_view *view, uint32_t component)
+uint32_t view_socket_to(const struct world *world, const struct kafka_view *view,
+                        uint32_t component)
 {
     const struct view_link *link = link_to(world, view, component);
     return link == NULL ? 0 : link->socket;
 }
 
-static struct view_link *link_need(struct world *world, uint32_t id, struct log_view *view,
-                                   uint32_t component)
+static struct view_link *broker_link_find_or_connect(struct world *world, uint32_t id,
+                                                     struct kafka_view *view, uint32_t component)
 {
     struct view_link *link = link_to(world, view, component);
     if (link == NULL && component != 0) {
@@ -102,25 +104,25 @@ static struct view_link *link_need(struct world *world, uint32_t id, struct log_
         tcp_set_cookie(world, link->socket, id, view->cookie);
         return link;
     }
-    link->retry_ns = world->now_ns + view_pause(view, ++link->failed);
-    view_doubt(world, view); /* The broker no longer exists. */
+    link->retry_ns = world->now_ns + view_backoff_ns(view, ++link->failed);
+    view_mark_stale(world, view); /* The broker no longer exists. */
     return link;
 }
 
-COLD static void link_end(struct world *world, struct log_view *view, struct view_link *link)
+COLD static void link_end(struct world *world, struct kafka_view *view, struct view_link *link)
 {
     link->failed += link->up == 0;
     link->socket = link->up = link->awaited = 0;
-    link->retry_ns = world->now_ns + view_pause(view, link->failed + 1);
+    link->retry_ns = world->now_ns + view_backoff_ns(view, link->failed + 1);
     if (view->asked == link->component)
         view->asked = view->pending = 0;
-    view_doubt(world, view);
+    view_mark_stale(world, view);
 }
 
-bool view_say(struct world *world, uint32_t id, struct log_view *view, uint32_t component,
-              const struct message *what, bool answered)
+bool view_send(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
+               const struct message *what, bool answered)
 {
-    struct view_link *link = link_need(world, id, view, component);
+    struct view_link *link = broker_link_find_or_connect(world, id, view, component);
     if (link == NULL || link->up == 0 || !tcp_send(world, link->socket, id, what))
         return false;
     if (answered && link->awaited++ == 0)
@@ -128,7 +130,7 @@ bool view_say(struct world *world, uint32_t id, struct log_view *view, uint32_t 
     return true;
 }
 
-COLD void view_disconnect(struct world *world, uint32_t id, struct log_view *view,
+COLD void view_disconnect(struct world *world, uint32_t id, struct kafka_view *view,
                           uint32_t component)
 {
     struct view_link *link = link_to(world, view, component);
@@ -138,13 +140,13 @@ COLD void view_disconnect(struct world *world, uint32_t id, struct log_view *vie
     link_end(world, view, link);
 }
 
-uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view)
+uint32_t view_close_timed_out(struct world *world, uint32_t id, struct kafka_view *view)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
         struct view_link *link = link_at(world, view, i);
-        uint64_t most_ns = link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS;
+        uint64_t timeout_ns = link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS;
         if (link->socket == 0 || (link->up != 0 && link->awaited == 0) ||
-            link->asked_ns + most_ns > world->now_ns)
+            link->asked_ns + timeout_ns > world->now_ns)
             continue;
         view_disconnect(world, id, view, link->component);
         return link->component;
@@ -155,7 +157,8 @@ uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view)
 /* --- Metadata --------------------------------------------------------------------------------- */
 
 /* Prefers a connected broker without outstanding requests, and falls back to the bootstrap list. */
-static uint32_t someone(const struct world *world, const struct log_view *view, const char *names)
+static uint32_t choose_metadata_broker(const struct world *world, const struct kafka_view *view,
+                                       const char *names)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
         uint32_t at = (view->turn + i) % view->links.count;
@@ -167,7 +170,8 @@ static uint32_t someone(const struct world *world, const struct log_view *view, 
     return count == 0 ? 0 : component_named(world, names, view->turn % count);
 }
 
-void view_look(struct world *world, uint32_t id, struct log_view *view, const char *names)
+void view_refresh_metadata(struct world *world, uint32_t id, struct kafka_view *view,
+                           const char *names)
 {
     const struct message ask = kafka_message(KAFKA_METADATA);
     const struct view_link *waits = view->pending != 0 ? link_to(world, view, view->asked) : NULL;
@@ -177,8 +181,8 @@ void view_look(struct world *world, uint32_t id, struct log_view *view, const ch
         view->stale = 1;
     if (view->stale == 0 || view->asked != 0 || view->ask_ns > world->now_ns)
         return;
-    uint32_t component = someone(world, view, names);
-    if (view_say(world, id, view, component, &ask, true)) {
+    uint32_t component = choose_metadata_broker(world, view, names);
+    if (view_send(world, id, view, component, &ask, true)) {
         view->asked = component;
         return;
     }
@@ -189,10 +193,10 @@ void view_look(struct world *world, uint32_t id, struct log_view *view, const ch
         return;
     }
     view->turn++; /* That broker is unavailable, so try the next one. */
-    view->ask_ns = world->now_ns + view_pause(view, ++view->tries);
+    view->ask_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
 }
 
-uint64_t view_due(const struct world *world, const struct log_view *view)
+uint64_t view_due(const struct world *world, const struct kafka_view *view)
 {
     uint64_t due_ns = view->asked != 0   ? TIME_NEVER
                       : view->stale != 0 ? view->ask_ns
@@ -200,13 +204,14 @@ uint64_t view_due(const struct world *world, const struct log_view *view)
     for (uint32_t i = 0; i < view->links.count; i++) {
         const struct view_link *link = link_at(world, view, i);
         bool waits = link->socket != 0 && (link->up == 0 || link->awaited != 0);
-        uint64_t its_ns = link->asked_ns + (link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS);
-        due_ns = waits && its_ns < due_ns ? its_ns : due_ns;
+        uint64_t deadline_ns = link->asked_ns + (link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS);
+        due_ns = waits && deadline_ns < due_ns ? deadline_ns : due_ns;
     }
     return due_ns;
 }
 
-COLD static void told(struct world *world, struct log_view *view, const struct message *what)
+COLD static void apply_metadata_response(struct world *world, struct kafka_view *view,
+                                         const struct message *what)
 {
     uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_leader);
     view->asked = 0;
@@ -214,7 +219,7 @@ COLD static void told(struct world *world, struct log_view *view, const struct m
     view->answers++;
     if (count <= 1) { /* The topic does not exist yet. */
         view->stale = 0;
-        view_doubt(world, view);
+        view_mark_stale(world, view);
         return;
     }
     while (view->leaders.count < count)
@@ -222,23 +227,24 @@ COLD static void told(struct world *world, struct log_view *view, const struct m
             return;
     bool all = true;
     for (uint32_t i = 0; i < count; i++) {
-        const struct kafka_leader said = ((const struct kafka_leader *)payload_of(world, what))[i];
+        const struct kafka_leader reported =
+            ((const struct kafka_leader *)payload_of(world, what))[i];
         struct kafka_leader *known = vector_at(&world->region, &view->leaders, i);
-        if (said.epoch >= known->epoch) /* A broker may have stale metadata. */
-            *known = said;
+        if (reported.epoch >= known->epoch) /* A broker may have stale metadata. */
+            *known = reported;
         all = all && known->component != 0;
     }
     view->stale = 0;
     if (all)
         view->tries = 0;
     else
-        view_doubt(world, view);
+        view_mark_stale(world, view);
 }
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-enum view_news view_socket(struct world *world, uint32_t id, struct log_view *view, uint32_t socket,
-                           enum socket_event what, uint32_t *component)
+enum view_news view_socket(struct world *world, uint32_t id, struct kafka_view *view,
+                           uint32_t socket, enum socket_event what, uint32_t *component)
 {
     struct view_link *link = NULL;
     for (uint32_t i = 0; i < view->links.count && link == NULL; i++)
@@ -275,17 +281,17 @@ enum view_news view_socket(struct world *world, uint32_t id, struct log_view *vi
     }
 }
 
-bool view_hear(struct world *world, uint32_t id, struct log_view *view, uint32_t component,
-               struct message *what)
+bool view_receive(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
+                  struct message *what)
 {
     struct view_link *link = link_to(world, view, component);
     while (link != NULL && link->socket != 0 && tcp_receive(world, link->socket, id, what)) {
         bool counted = what->type != KAFKA_JOINED && what->type != KAFKA_LEFT;
         link->awaited -= counted && link->awaited != 0;
         link->asked_ns = world->now_ns;
-        if (what->type != KAFKA_METADATA_TOLD)
+        if (what->type != KAFKA_METADATA_RESPONSE)
             return true;
-        told(world, view, what);
+        apply_metadata_response(world, view, what);
     }
     return false;
 }

@@ -23,7 +23,7 @@ struct view_link {
     uint64_t retry_ns; /* earliest time to reconnect */
 };
 
-struct log_view {
+struct kafka_view {
     struct vector links;
     struct vector leaders; /* struct kafka_leader by partition; empty until metadata arrives */
     uint32_t turn;         /* round-robin position of the next broker to ask */
@@ -38,29 +38,31 @@ struct log_view {
     struct stream draws;
 };
 
-void view_begin(struct world *world, uint32_t id, struct log_view *view);
+void view_begin(struct world *world, uint32_t id, struct kafka_view *view);
 /* Called after the process has exited and its sockets are closed. */
-void view_forget(struct world *world, struct log_view *view);
+void view_forget(struct world *world, struct kafka_view *view);
 /* Marks the metadata as stale, so that it is refreshed after a backoff. */
-void view_doubt(struct world *world, struct log_view *view);
+void view_mark_stale(struct world *world, struct kafka_view *view);
 /* Connects and requests metadata if a refresh is due. `names` lists the bootstrap brokers. */
-void view_look(struct world *world, uint32_t id, struct log_view *view, const char *names);
+void view_refresh_metadata(struct world *world, uint32_t id, struct kafka_view *view,
+                           const char *names);
 /* Returns the time of the next metadata refresh or connection timeout. */
-uint64_t view_due(const struct world *world, const struct log_view *view);
+uint64_t view_due(const struct world *world, const struct kafka_view *view);
 
 /* Returns the topic's partition count, or 0 if it is not known yet. */
-static inline uint32_t view_partitions(const struct log_view *view)
+static inline uint32_t view_partitions(const struct kafka_view *view)
 {
     return view->leaders.count == 0 ? 0 : view->leaders.count - 1;
 }
-uint32_t view_connections(const struct world *world, const struct log_view *view);
-uint32_t view_socket_to(const struct world *world, const struct log_view *view, uint32_t component);
-uint32_t view_leader(const struct world *world, const struct log_view *view, uint32_t place);
+uint32_t view_connections(const struct world *world, const struct kafka_view *view);
+uint32_t view_socket_to(const struct world *world, const struct kafka_view *view,
+                        uint32_t component);
+uint32_t view_leader(const struct world *world, const struct kafka_view *view, uint32_t place);
 
 /* Sends a request to a broker, opening a connection if necessary. Returns false if the
  * connection is not open yet or its send buffer is full. */
-bool view_say(struct world *world, uint32_t id, struct log_view *view, uint32_t component,
-              const struct message *what, bool answered);
+bool view_send(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
+               const struct message *what, bool answered);
 
 /* The result of a socket event. view_socket sets *component to the broker at the other end. */
 enum view_news {
@@ -69,19 +71,19 @@ enum view_news {
     VIEW_DOWN, /* Outstanding requests will get no response. */
     VIEW_READS /* Messages are waiting for view_receive. */
 };
-enum view_news view_socket(struct world *world, uint32_t id, struct log_view *view, uint32_t socket,
-                           enum socket_event what, uint32_t *component);
+enum view_news view_socket(struct world *world, uint32_t id, struct kafka_view *view,
+                           uint32_t socket, enum socket_event what, uint32_t *component);
 /* Receives the broker's next message. Metadata responses are handled internally and not
  * returned. */
-bool view_hear(struct world *world, uint32_t id, struct log_view *view, uint32_t component,
-               struct message *what);
+bool view_receive(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
+                  struct message *what);
 /* Closes one connection whose request.timeout.ms or setup timeout has expired. Returns its
  * broker, or 0 if there is none. */
-uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view);
+uint32_t view_close_timed_out(struct world *world, uint32_t id, struct kafka_view *view);
 /* Closes the connection to a broker, after a request with a timeout of its own has expired. */
-void view_disconnect(struct world *world, uint32_t id, struct log_view *view, uint32_t component);
+void view_disconnect(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component);
 /* Returns the backoff after `tries` attempts: 100 ms doubling to 1 s, with 20% jitter either
  * way. */
-uint64_t view_pause(struct log_view *view, uint32_t tries);
+uint64_t view_backoff_ns(struct kafka_view *view, uint32_t tries);
 
 #endif

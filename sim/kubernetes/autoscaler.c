@@ -43,7 +43,7 @@ static struct fleet *fleet_of_target(struct world *world, uint32_t id)
     return server != 0 ? fleet_need(world, server) : NULL;
 }
 
-static void scale(struct world *world, uint32_t id, struct fleet *fleet, uint64_t replicas)
+static void rescale_fleet(struct world *world, uint32_t id, struct fleet *fleet, uint64_t replicas)
 {
     if (replicas != fleet->settings[FLEET_REPLICAS]) {
         log_printf(world, id, "SuccessfulRescale New size: %" PRIu64, replicas);
@@ -66,8 +66,8 @@ static void timer_set(struct world *world, uint32_t id)
     static const struct payload nothing;
     struct autoscaler *scaler = autoscaler_of(world, id);
     uint64_t read_ns = scaler->read_ns + parameter_get(world, id, AUTOSCALER_RESOLUTION);
-    uint64_t look_ns = scaler->looked_ns + parameter_get(world, id, AUTOSCALER_SYNC);
-    uint64_t next_ns = read_ns < look_ns ? read_ns : look_ns;
+    uint64_t evaluate_ns = scaler->looked_ns + parameter_get(world, id, AUTOSCALER_SYNC);
+    uint64_t next_ns = read_ns < evaluate_ns ? read_ns : evaluate_ns;
     timer_stop(world, id);
     scaler->timer =
         world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns, id, 1, &nothing);
@@ -80,12 +80,12 @@ static void autoscaler_due(struct world *world, uint32_t id)
     if (world->now_ns - scaler->read_ns >= parameter_get(world, id, AUTOSCALER_RESOLUTION)) {
         scaler->read_ns = world->now_ns;
         if (fleet != NULL)
-            scaler_read(world, fleet);
+            autoscaler_sample_metrics(world, fleet);
     }
     if (world->now_ns - scaler->looked_ns >= parameter_get(world, id, AUTOSCALER_SYNC)) {
         scaler->looked_ns = world->now_ns;
         if (fleet != NULL)
-            scale(world, id, fleet, autoscaler_look(world, id, fleet));
+            rescale_fleet(world, id, fleet, autoscaler_evaluate(world, id, fleet));
     }
     timer_set(world, id);
 }
@@ -109,18 +109,21 @@ static void autoscaler_changed(struct world *world, uint32_t id, unsigned parame
     if (fleet == NULL || parameter != AUTOSCALER_TARGET)
         return;
     autoscaler_of(world, id)->wishes.count = 0;
-    autoscaler_remember(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
+    autoscaler_record_recommendation(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
 }
 
 /* Applies the minimum and maximum immediately. */
 static void autoscaler_settled(struct world *world, uint32_t id)
 {
     struct fleet *fleet = autoscaler_fleet(world, id);
-    uint64_t least = parameter_get(world, id, AUTOSCALER_MIN),
-             most = parameter_get(world, id, AUTOSCALER_MAX);
+    uint64_t min_replicas = parameter_get(world, id, AUTOSCALER_MIN),
+             max_replicas = parameter_get(world, id, AUTOSCALER_MAX);
     if (fleet != NULL && !component_at(world, id)->paused) {
         uint64_t now = fleet->settings[FLEET_REPLICAS];
-        scale(world, id, fleet, now < least ? least : now > most ? most : now);
+        rescale_fleet(world, id, fleet,
+                      now < min_replicas   ? min_replicas
+                      : now > max_replicas ? max_replicas
+                                           : now);
     }
     timer_set(world, id);
 }
@@ -134,7 +137,7 @@ static void autoscaler_signal(struct world *world, uint32_t id, enum signal sign
         autoscaler_changed(world, id, AUTOSCALER_TARGET);
         autoscaler_settled(world, id);
         if (autoscaler_fleet(world, id) != NULL)
-            scaler_read(world, autoscaler_fleet(world, id));
+            autoscaler_sample_metrics(world, autoscaler_fleet(world, id));
     } else if (signal == SIGNAL_CONT && scaler->late) {
         autoscaler_due(world, id);
     } else if (signal != SIGNAL_CONT && signal != SIGNAL_STOP) {

@@ -55,10 +55,11 @@ struct fleet *autoscaler_fleet(const struct world *world,
                                uint32_t id); /* Returns NULL if its target no longer exists. */
 
 /* --- autoscaler_desired_replicas.c --- */
-void scaler_read(struct world *world, const struct fleet *fleet);
+void autoscaler_sample_metrics(struct world *world, const struct fleet *fleet);
 /* Evaluates the metrics and returns the new replica count. */
-uint32_t autoscaler_look(struct world *world, uint32_t id, const struct fleet *fleet);
-void autoscaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_t change);
+uint32_t autoscaler_evaluate(struct world *world, uint32_t id, const struct fleet *fleet);
+void autoscaler_record_recommendation(struct world *world, uint32_t id, uint32_t replicas,
+                                      int32_t change);
 
 /* --- autoscaler_parameters.c --- */
 extern const unsigned autoscaler_metric_count;

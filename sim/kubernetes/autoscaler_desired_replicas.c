@@ -11,7 +11,7 @@
 #define SCALE_UP_LIMIT_MIN    4
 #define ALL                   (100 * PERCENT_ONE)
 
-void scaler_read(struct world *world, const struct fleet *fleet)
+void autoscaler_sample_metrics(struct world *world, const struct fleet *fleet)
 {
     unsigned row = (unsigned)metric_find(catalog[KIND_SERVER], "requests");
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
@@ -45,14 +45,14 @@ struct groups {
 };
 
 /* CPU used during startup does not reflect the load, so such a sample is ignored. */
-static bool cpu_is_early(const struct world *world, const struct pod *pod)
+static bool cpu_sample_is_from_startup(const struct world *world, const struct pod *pod)
 {
     if (world->now_ns - pod->made_ns >= CPU_INITIALIZATION_NS)
         return !pod->was_ready;
     return pod->ready_ns > pod->read_ns - pod->window_ns;
 }
 
-static bool warms_up(const struct world *world, uint32_t id, const struct pod *pod)
+static bool pod_is_warming_up(const struct world *world, uint32_t id, const struct pod *pod)
 {
     return pod->due_ns != 0 &&
            world->now_ns < pod->due_ns + parameter_get(world, id, AUTOSCALER_WARMUP);
@@ -66,8 +66,9 @@ static struct groups groups_of(const struct world *world, uint32_t id, const str
         const struct pod *pod = pod_at(world, fleet, i);
         if (!pod_counts(pod))
             continue;
-        if (pod->state == POD_PENDING || warms_up(world, id, pod) ||
-            (pod->window_ns != 0 && metric == AUTOSCALER_CPU && cpu_is_early(world, pod))) {
+        if (pod->state == POD_PENDING || pod_is_warming_up(world, id, pod) ||
+            (pod->window_ns != 0 && metric == AUTOSCALER_CPU &&
+             cpu_sample_is_from_startup(world, pod))) {
             groups.unready++;
         } else if (pod->window_ns == 0) {
             groups.missing++;
@@ -86,8 +87,9 @@ static uint64_t mean_of(uint64_t sum, uint32_t count, enum autoscaler_metric met
     return sum / count / step * step;
 }
 
-static uint32_t wish_by(struct world *world, uint32_t id, const struct fleet *fleet,
-                        enum autoscaler_metric metric)
+static uint32_t desired_replicas_for_metric(struct world *world, uint32_t id,
+                                            const struct fleet *fleet,
+                                            enum autoscaler_metric metric)
 {
     struct groups groups = groups_of(world, id, fleet, metric);
     uint32_t now = (uint32_t)fleet->settings[FLEET_REPLICAS], count = groups.measured;
@@ -116,21 +118,22 @@ static uint32_t wish_by(struct world *world, uint32_t id, const struct fleet *fl
     return wish < UINT16_MAX ? (uint32_t)wish : UINT16_MAX;
 }
 
-static struct wish *wish_at(const struct world *world, uint32_t id, uint32_t i)
+static struct wish *recommendation_at(const struct world *world, uint32_t id, uint32_t i)
 {
     return vector_at(&world->region, &autoscaler_of(world, id)->wishes, i);
 }
 
-void autoscaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_t change)
+void autoscaler_record_recommendation(struct world *world, uint32_t id, uint32_t replicas,
+                                      int32_t change)
 {
     struct vector *wishes = &autoscaler_of(world, id)->wishes;
     uint64_t up_ns = parameter_get(world, id, AUTOSCALER_UP_WINDOW);
     uint64_t down_ns = parameter_get(world, id, AUTOSCALER_DOWN_WINDOW);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < wishes->count; i++) {
-        uint64_t age_ns = world->now_ns - wish_at(world, id, i)->time_ns;
+        uint64_t age_ns = world->now_ns - recommendation_at(world, id, i)->time_ns;
         if (age_ns < up_ns || age_ns < down_ns || age_ns < POLICY_PERIOD_NS)
-            *wish_at(world, id, kept++) = *wish_at(world, id, i);
+            *recommendation_at(world, id, kept++) = *recommendation_at(world, id, i);
     }
     wishes->count = kept;
     struct wish *wish = vector_push(&world->region, wishes, sizeof *wish);
@@ -148,12 +151,13 @@ static bool has_behavior(const struct world *world, uint32_t id)
 
 /* Applies the stabilization windows and the scale-up rate limit. It scales up to at most the
  * lowest recommendation in the up window, and down to at least the highest in the down window. */
-static uint32_t steadied(const struct world *world, uint32_t id, uint32_t now, uint32_t wish)
+static uint32_t stabilize_recommendation(const struct world *world, uint32_t id, uint32_t now,
+                                         uint32_t wish)
 {
     uint32_t lowest = wish, highest = wish;
     int64_t before = now;
     for (uint32_t i = 0; i < autoscaler_of(world, id)->wishes.count; i++) {
-        const struct wish *old = wish_at(world, id, i);
+        const struct wish *old = recommendation_at(world, id, i);
         uint64_t age_ns = world->now_ns - old->time_ns;
         if (age_ns < parameter_get(world, id, AUTOSCALER_UP_WINDOW) && old->replicas < lowest)
             lowest = old->replicas;
@@ -168,27 +172,29 @@ static uint32_t steadied(const struct world *world, uint32_t id, uint32_t now, u
     }
     if (lowest <= now)
         return highest < now ? highest : now;
-    int64_t most = before + (before > POLICY_PODS ? before : POLICY_PODS);
-    if (parameter_get(world, id, AUTOSCALER_ASG) || lowest <= most)
+    int64_t replica_limit = before + (before > POLICY_PODS ? before : POLICY_PODS);
+    if (parameter_get(world, id, AUTOSCALER_ASG) || lowest <= replica_limit)
         return lowest;
-    return most > now ? (uint32_t)most : now;
+    return replica_limit > now ? (uint32_t)replica_limit : now;
 }
 
-uint32_t autoscaler_look(struct world *world, uint32_t id, const struct fleet *fleet)
+uint32_t autoscaler_evaluate(struct world *world, uint32_t id, const struct fleet *fleet)
 {
     struct autoscaler *scaler = autoscaler_of(world, id);
     uint64_t metric = parameter_get(world, id, AUTOSCALER_METRIC);
     uint32_t now = (uint32_t)fleet->settings[FLEET_REPLICAS];
-    uint32_t least = (uint32_t)parameter_get(world, id, AUTOSCALER_MIN);
-    uint32_t most = (uint32_t)parameter_get(world, id, AUTOSCALER_MAX);
-    uint32_t by_cpu = wish_by(world, id, fleet, AUTOSCALER_CPU);
-    uint32_t wish = metric != AUTOSCALER_CPU ? wish_by(world, id, fleet, AUTOSCALER_REQUESTS) : 0;
+    uint32_t min_replicas = (uint32_t)parameter_get(world, id, AUTOSCALER_MIN);
+    uint32_t replica_limit = (uint32_t)parameter_get(world, id, AUTOSCALER_MAX);
+    uint32_t by_cpu = desired_replicas_for_metric(world, id, fleet, AUTOSCALER_CPU);
+    uint32_t wish = metric != AUTOSCALER_CPU
+                        ? desired_replicas_for_metric(world, id, fleet, AUTOSCALER_REQUESTS)
+                        : 0;
     wish = metric != AUTOSCALER_REQUESTS && by_cpu > wish ? by_cpu : wish;
     scaler->high = wish > now ? scaler->high + 1 : 0;
     if (wish > now && scaler->high < parameter_get(world, id, AUTOSCALER_PERIODS))
         wish = now;
-    uint32_t next = steadied(world, id, now, wish);
-    next = next < least ? least : next > most ? most : next;
-    autoscaler_remember(world, id, wish, (int32_t)next - (int32_t)now);
+    uint32_t next = stabilize_recommendation(world, id, now, wish);
+    next = next < min_replicas ? min_replicas : next > replica_limit ? replica_limit : next;
+    autoscaler_record_recommendation(world, id, wish, (int32_t)next - (int32_t)now);
     return next;
 }

@@ -196,7 +196,7 @@ bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *valu
     return true;
 }
 
-bool fleet_hides(const struct world *world, uint32_t id, const struct metric *row)
+bool fleet_hides_metric(const struct world *world, uint32_t id, const struct metric *row)
 {
     return (row->read == fleet_read_updated || row->read == fleet_read_old ||
             row->read == fleet_read_unavailable) &&

@@ -128,7 +128,7 @@ bool fleet_read_old(struct world *world, uint32_t id, struct value *value);
 bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *value);
 /* Returns whether the metric is one of these three and the server has no fleet, in which case it
  * is not exported. */
-bool fleet_hides(const struct world *world, uint32_t id, const struct metric *row);
+bool fleet_hides_metric(const struct world *world, uint32_t id, const struct metric *row);
 
 /* clang-format off */
 #define FLEET_METRIC_ROWS                                                                          \
@@ -170,7 +170,7 @@ void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas);
 void fleet_was_added(struct world *world, uint32_t id);
 void fleet_was_set(struct world *world, uint32_t id, const bool *given);
 /* Creates and terminates pods until the desired number runs the version `now`. */
-void fleet_settle(struct world *world, struct fleet *fleet);
+void fleet_reconcile(struct world *world, struct fleet *fleet);
 void fleet_due(struct world *world, const struct event *event);
 
 #endif

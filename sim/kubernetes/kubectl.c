@@ -20,7 +20,7 @@ struct table {
 };
 
 /* Formats an age like Kubernetes's duration.HumanDuration. */
-static void age_add(struct text *text, uint64_t age_ns)
+static void append_kubectl_age(struct text *text, uint64_t age_ns)
 {
     static const struct {
         uint64_t below_s, unit_s, rest_s;
@@ -39,7 +39,7 @@ static void age_add(struct text *text, uint64_t age_ns)
                     forms[i].rest);
 }
 
-static void use_add(struct text *text, uint64_t number, enum autoscaler_metric metric)
+static void append_hpa_quantity(struct text *text, uint64_t number, enum autoscaler_metric metric)
 {
     uint64_t thousandths = metric == AUTOSCALER_CPU ? number : number / (RATE_ONE / 1000);
     bool whole = metric == AUTOSCALER_CPU || thousandths % 1000 == 0;
@@ -47,19 +47,20 @@ static void use_add(struct text *text, uint64_t number, enum autoscaler_metric m
     text_add(text, metric == AUTOSCALER_CPU ? "%" : whole ? "" : "m");
 }
 
-static void target_add(const struct world *world, uint32_t id, enum autoscaler_metric metric,
-                       struct text *text)
+static void append_hpa_target(const struct world *world, uint32_t id, enum autoscaler_metric metric,
+                              struct text *text)
 {
     text_add(text, metric == AUTOSCALER_CPU ? "cpu: " : text->used != 0 ? ", " : "");
     if (autoscaler_of(world, id)->known[metric])
-        use_add(text, autoscaler_of(world, id)->use[metric], metric);
+        append_hpa_quantity(text, autoscaler_of(world, id)->use[metric], metric);
     else
         text_add(text, "<unknown>");
     text_add_char(text, '/');
-    use_add(text,
-            parameter_get(world, id,
-                          metric == AUTOSCALER_CPU ? AUTOSCALER_UTILIZATION : AUTOSCALER_VALUE),
-            metric);
+    append_hpa_quantity(
+        text,
+        parameter_get(world, id,
+                      metric == AUTOSCALER_CPU ? AUTOSCALER_UTILIZATION : AUTOSCALER_VALUE),
+        metric);
 }
 
 static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
@@ -70,13 +71,13 @@ static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet 
     text_add(&cells[0], component_at(world, id)->name);
     text_printf(&cells[1], "Deployment/%s", component_at(world, fleet->first)->name);
     if (parameter_get(world, id, AUTOSCALER_METRIC) != AUTOSCALER_REQUESTS)
-        target_add(world, id, AUTOSCALER_CPU, &cells[2]);
+        append_hpa_target(world, id, AUTOSCALER_CPU, &cells[2]);
     if (parameter_get(world, id, AUTOSCALER_METRIC) != AUTOSCALER_CPU)
-        target_add(world, id, AUTOSCALER_REQUESTS, &cells[2]);
+        append_hpa_target(world, id, AUTOSCALER_REQUESTS, &cells[2]);
     text_add_u64(&cells[3], parameter_get(world, id, AUTOSCALER_MIN));
     text_add_u64(&cells[4], parameter_get(world, id, AUTOSCALER_MAX));
     text_add_u64(&cells[5], fleet->settings[FLEET_REPLICAS]);
-    age_add(&cells[6], world->now_ns - component_at(world, id)->began_ns);
+    append_kubectl_age(&cells[6], world->now_ns - component_at(world, id)->began_ns);
     return true;
 }
 
@@ -86,19 +87,19 @@ static bool deployment_fill(const struct world *world, uint32_t id, const struct
     (void)id;
     if (pod != 0)
         return false;
-    const struct fleet_counts is = fleet_count(world, fleet);
+    const struct fleet_counts counts = fleet_count(world, fleet);
     text_add(&cells[0], component_at(world, fleet->first)->name);
-    text_printf(&cells[1], "%u/%" PRIu64, is.ready, fleet->settings[FLEET_REPLICAS]);
-    text_add_u64(&cells[2], is.updated);
-    text_add_u64(&cells[3], is.available);
-    age_add(&cells[4], world->now_ns - component_at(world, fleet->first)->began_ns);
+    text_printf(&cells[1], "%u/%" PRIu64, counts.ready, fleet->settings[FLEET_REPLICAS]);
+    text_add_u64(&cells[2], counts.updated);
+    text_add_u64(&cells[3], counts.available);
+    append_kubectl_age(&cells[4], world->now_ns - component_at(world, fleet->first)->began_ns);
     return true;
 }
 
 static bool pod_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
-                     uint32_t place, struct text *cells)
+                     uint32_t index, struct text *cells)
 {
-    const struct pod *pod = pod_at(world, fleet, place);
+    const struct pod *pod = pod_at(world, fleet, index);
     const struct component *server = component_at(world, pod->server);
     (void)id;
     if (pod->state == POD_VACANT || pod->state == POD_ENDED)
@@ -112,13 +113,13 @@ static bool pod_fill(const struct world *world, uint32_t id, const struct fleet 
                         : server->restart.exited == 1            ? "Completed"
                                                                  : "Error");
     text_add_u64(&cells[3], server->restart.count);
-    age_add(&cells[4], world->now_ns - pod->made_ns);
+    append_kubectl_age(&cells[4], world->now_ns - pod->made_ns);
     return true;
 }
 
 /* Row 0 is the header. */
-static bool row_of(const struct world *world, uint32_t id, const struct table *table, uint32_t i,
-                   struct row *row)
+static bool fill_kubectl_row(const struct world *world, uint32_t id, const struct table *table,
+                             uint32_t i, struct row *row)
 {
     struct text cells[COLUMNS];
     for (unsigned k = 0; k < COLUMNS; k++) {
@@ -128,17 +129,18 @@ static bool row_of(const struct world *world, uint32_t id, const struct table *t
     return i == 0 || table->fill(world, id, autoscaler_fleet(world, id), i - 1, cells);
 }
 
-static void table_add(const struct world *world, uint32_t id, const struct table *table,
-                      struct text *answer)
+static void append_kubectl_table(const struct world *world, uint32_t id, const struct table *table,
+                                 struct text *answer)
 {
     size_t widths[COLUMNS] = {0};
     struct row row;
     uint32_t rows = autoscaler_fleet(world, id)->pods.count + 1;
     for (uint32_t i = 0; i < rows; i++)
-        for (unsigned k = row_of(world, id, table, i, &row) ? 0 : COLUMNS; k < COLUMNS; k++)
+        for (unsigned k = fill_kubectl_row(world, id, table, i, &row) ? 0 : COLUMNS; k < COLUMNS;
+             k++)
             widths[k] = strlen(row.cells[k]) > widths[k] ? strlen(row.cells[k]) : widths[k];
     for (uint32_t i = 0; i < rows; i++) {
-        if (!row_of(world, id, table, i, &row))
+        if (!fill_kubectl_row(world, id, table, i, &row))
             continue;
         for (unsigned k = 0; k < COLUMNS && table->heads[k] != NULL; k++) {
             for (size_t at = k ? strlen(row.cells[k - 1]) : 0; k && at < widths[k - 1] + GAP; at++)
@@ -171,7 +173,7 @@ bool autoscaler_tell(struct world *world, uint32_t id, const struct command *wor
         char word[32];
         for (const char *list = tables[i].words; text_list_next(&list, word, sizeof word);)
             if (strcmp(word, command_word(words, 2)) == 0 && (!*named || strcmp(named, own) == 0)) {
-                table_add(world, id, &tables[i], answer);
+                append_kubectl_table(world, id, &tables[i], answer);
                 return true;
             }
     }

@@ -14,8 +14,8 @@
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/way.h"
 
-#define LINGER_NS      (2 * SECOND_NS) /* time for its last responses to leave the machine */
-#define GRACE_LEAST_NS (2 * SECOND_NS) /* the kubelet's minimumGracePeriodInSeconds */
+#define LINGER_NS           (2 * SECOND_NS) /* time for its last responses to leave the machine */
+#define GRACE_PERIOD_MIN_NS (2 * SECOND_NS) /* the kubelet's minimumGracePeriodInSeconds */
 /* kept of the first server's name, so that "-123-node" fits in 31 bytes */
 #define STEM_BYTES 20
 
@@ -28,7 +28,7 @@ bool pod_is_listening(const struct world *world, const struct pod *pod)
  * the load balancer's health check. */
 bool pod_is_ready(const struct world *world, const struct pod *pod)
 {
-    return pod->state == POD_RUNS && !pod->lost && part_is_ready(world, pod->server) &&
+    return pod->state == POD_RUNS && !pod->lost && component_is_ready(world, pod->server) &&
            (component_at(world, pod->server)->restart.in_deployment ||
             pod_is_listening(world, pod));
 }
@@ -96,7 +96,8 @@ static void node_watch(struct world *world, struct pod *pod)
 
 /* --- Creation --------------------------------------------------------------------------------- */
 
-static void name_of(char name[NAME_BYTES], const char *stem, uint32_t number, const char *end)
+static void format_pod_name(char name[NAME_BYTES], const char *stem, uint32_t number,
+                            const char *end)
 {
     struct text text = {name, NAME_BYTES, 0, false};
     text_clear(&text);
@@ -104,48 +105,49 @@ static void name_of(char name[NAME_BYTES], const char *stem, uint32_t number, co
     text_printf(&text, "-%u%s", number, end);
 }
 
-static void settings_give(struct world *world, uint32_t id, ref values, const uint64_t *written)
+static void apply_pod_settings(struct world *world, uint32_t id, ref values,
+                               const uint64_t *written)
 {
     struct component *component = component_at(world, id);
     fleet_copy_values(world, component_kind(world, id), component->file, values);
     memcpy(component->written, written, sizeof component->written);
 }
 
-static uint32_t part_make(struct world *world, enum kind_id kind, const char *name,
-                          uint32_t machine, ref values, const uint64_t *written)
+static uint32_t create_pod_component(struct world *world, enum kind_id kind, const char *name,
+                                     uint32_t machine, ref values, const uint64_t *written)
 {
     uint32_t id = component_new(world, kind, name, machine);
     if (id == 0)
         return 0;
-    settings_give(world, id, values, written);
+    apply_pod_settings(world, id, values, written);
     parameter_load_file(world, id);
     catalog[kind]->init(world, id);
     trace(world, id, TRACE_BUILD, component_at(world, id)->order, 0);
     return id;
 }
 
-static bool copy_make(struct world *world, const struct fleet *fleet, const struct version *version,
-                      struct pod *pod)
+static bool create_pod_instance(struct world *world, const struct fleet *fleet,
+                                const struct version *version, struct pod *pod)
 {
     const struct component *first = component_at(world, fleet->first);
     const struct component *like = component_at(world, first->machine);
     char name[NAME_BYTES], node[NAME_BYTES];
     uint32_t number = 1;
     do {
-        name_of(name, first->name, ++number, "");
-        name_of(node, first->name, number, "-node");
+        format_pod_name(name, first->name, ++number, "");
+        format_pod_name(node, first->name, number, "-node");
     } while (component_find(world, name) != 0 || component_find(world, node) != 0);
-    pod->machine = part_make(world, KIND_MACHINE, node, 0, like->running, like->written);
+    pod->machine = create_pod_component(world, KIND_MACHINE, node, 0, like->running, like->written);
     if (pod->machine != 0)
-        pod->server =
-            part_make(world, KIND_SERVER, name, pod->machine, version->values, version->written);
+        pod->server = create_pod_component(world, KIND_SERVER, name, pod->machine, version->values,
+                                           version->written);
     if (pod->server == 0)
         return false;
     /* A process's first generation starts instantly, so skip it to make this pod take the
      * startup= time. */
-    struct component *copy = component_at(world, pod->server);
-    copy->life = 1;
-    copy->began_ns = copy->stopped_ns = world->now_ns;
+    struct component *instance = component_at(world, pod->server);
+    instance->life = 1;
+    instance->began_ns = instance->stopped_ns = world->now_ns;
     return true;
 }
 
@@ -153,23 +155,23 @@ bool pod_make(struct world *world, struct fleet *fleet, const struct version *ve
 {
     const struct component *first = component_at(world, fleet->first);
     struct pod made = {.version = version->number, .state = POD_PENDING, .ready_ns = TIME_NEVER};
-    uint32_t place = node_is_silent(world, first->machine) ? 1 : 0;
-    while (place < fleet->pods.count && pod_at(world, fleet, place)->state != POD_VACANT)
-        place++;
+    uint32_t slot = node_is_silent(world, first->machine) ? 1 : 0;
+    while (slot < fleet->pods.count && pod_at(world, fleet, slot)->state != POD_VACANT)
+        slot++;
     made.made_ns = world->now_ns;
     made.due_ns =
         world->now_ns + fleet->settings[FLEET_POD_START] + fleet->settings[FLEET_IMAGE_PULL];
-    if (place == 0) {
+    if (slot == 0) {
         made.server = fleet->first;
-        restart_by_hand(world, made.server);
+        restart_note_manual_stop(world, made.server);
         component_signal(world, made.server, SIGNAL_KILL); /* It may have been started manually. */
-        settings_give(world, made.server, version->values, version->written);
-    } else if (!copy_make(world, fleet, version, &made)) {
+        apply_pod_settings(world, made.server, version->values, version->written);
+    } else if (!create_pod_instance(world, fleet, version, &made)) {
         return false;
     }
-    if (place == fleet->pods.count && !vector_push(&world->region, &fleet->pods, sizeof made))
+    if (slot == fleet->pods.count && !vector_push(&world->region, &fleet->pods, sizeof made))
         return false;
-    *pod_at(world, fleet, place) = made;
+    *pod_at(world, fleet, slot) = made;
     struct restart *restart = &component_at(world, made.server)->restart;
     restart->in_deployment = !fleet->is_group;
     restart->terminating = 0;
@@ -190,34 +192,34 @@ void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gen
     pod->due_ns = world->now_ns + wait_ns;
     pod->unlist_ns = world->now_ns + (gently ? 0 : fleet->settings[FLEET_ENDPOINT_DELAY]);
     pod->kill_ns = world->now_ns + grace_ns;
-    if (grace_ns != 0 && pod->kill_ns < pod->due_ns + GRACE_LEAST_NS)
-        pod->kill_ns = pod->due_ns + GRACE_LEAST_NS;
-    restart_by_hand(world, pod->server);
+    if (grace_ns != 0 && pod->kill_ns < pod->due_ns + GRACE_PERIOD_MIN_NS)
+        pod->kill_ns = pod->due_ns + GRACE_PERIOD_MIN_NS;
+    restart_note_manual_stop(world, pod->server);
     component_at(world, pod->server)->restart.terminating = 1;
     trace(world, pod->server, TRACE_POD_ENDS, 0, 0);
     pod_step(world, fleet, pod);
 }
 
-static void list(struct fleet *fleet, struct pod *pod, bool listed)
+static void set_pod_registered(struct fleet *fleet, struct pod *pod, bool listed)
 {
     if (pod->listed != listed)
         fleet->relists = 1;
     pod->listed = listed;
 }
 
-static void part_remove(struct world *world, uint32_t id)
+static void remove_pod_component(struct world *world, uint32_t id)
 {
     trace(world, id, TRACE_REMOVED, 0, 0);
     component_remove(world, id);
 }
 
 /* The machine is kept if another component has been placed on it. */
-static void copy_remove(struct world *world, const struct pod *pod)
+static void remove_pod_instance(struct world *world, const struct pod *pod)
 {
     if (component_at(world, pod->server)->kind != KIND_NONE) {
-        restart_by_hand(world, pod->server);
+        restart_note_manual_stop(world, pod->server);
         component_signal(world, pod->server, SIGNAL_KILL);
-        part_remove(world, pod->server);
+        remove_pod_component(world, pod->server);
     }
     if (component_at(world, pod->machine)->kind == KIND_NONE)
         return;
@@ -228,14 +230,14 @@ static void copy_remove(struct world *world, const struct pod *pod)
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;)
         if (link_find(world, pod->machine, other) != 0)
             component_remove(world, link_find(world, pod->machine, other));
-    part_remove(world, pod->machine);
+    remove_pod_component(world, pod->machine);
 }
 
 static void ending_step(struct world *world, struct fleet *fleet, struct pod *pod)
 {
     const struct component *server = component_at(world, pod->server);
     if (world->now_ns >= pod->unlist_ns)
-        list(fleet, pod, false);
+        set_pod_registered(fleet, pod, false);
     if (pod->silent)
         return; /* The pod stays Terminating until its kubelet can confirm the deletion. */
     if (server->up && !pod->termed && world->now_ns >= pod->due_ns) {
@@ -246,7 +248,7 @@ static void ending_step(struct world *world, struct fleet *fleet, struct pod *po
         component_signal(world, pod->server, SIGNAL_KILL);
     if (server->up || pod->listed)
         return;
-    restart_by_hand(world, pod->server);
+    restart_note_manual_stop(world, pod->server);
     fleet->machine_ns += world->now_ns - pod->made_ns;
     pod->state = pod->server == fleet->first ? POD_VACANT : POD_ENDED;
     pod->due_ns = world->now_ns + LINGER_NS;
@@ -265,7 +267,7 @@ static void running_step(struct world *world, struct fleet *fleet, struct pod *p
     pod->was_ready |= ready;
     /* A node reports that its process has exited, but a node without power reports nothing. */
     if (ready || pod->lost || (!server->up && !pod->silent))
-        list(fleet, pod, ready && !pod->returns);
+        set_pod_registered(fleet, pod, ready && !pod->returns);
 }
 
 void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
@@ -281,7 +283,7 @@ void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
         component_log(world, pod->server,
                       fleet->is_group ? "autoscaling: replacing the unhealthy instance"
                                       : "taint-eviction-controller: Marking for deletion Pod");
-        list(fleet, pod, false);
+        set_pod_registered(fleet, pod, false);
         pod_end(world, fleet, pod, false);
         return;
     }
@@ -295,7 +297,7 @@ void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
     } else if (pod->state == POD_ENDS) {
         ending_step(world, fleet, pod);
     } else if (pod->state == POD_ENDED && world->now_ns >= pod->due_ns) {
-        copy_remove(world, pod);
+        remove_pod_instance(world, pod);
         *pod = (struct pod){0};
     }
 }

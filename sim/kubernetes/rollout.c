@@ -6,10 +6,10 @@
 
 #include "sim/kubernetes/fleet.h"
 
-#define LOOK_NS      (100 * MS_NS) /* polling interval while a change is expected */
-#define LOOK_CALM_NS SECOND_NS
+#define RECONCILE_BUSY_NS (100 * MS_NS) /* polling interval while a change is expected */
+#define RECONCILE_IDLE_NS SECOND_NS
 
-static uint32_t share_of(const struct fleet *fleet, enum fleet_setting which)
+static uint32_t resolve_rollout_limit(const struct fleet *fleet, enum fleet_setting which)
 {
     uint64_t value = fleet->settings[which], up = which == FLEET_SURGE ? 99 : 0;
     if ((value & SURGE_PERCENT) != 0)
@@ -38,20 +38,22 @@ static struct pod *next_to_end(const struct world *world, const struct fleet *fl
 }
 
 /* Creates or terminates one pod. Returns false if nothing can be done now. */
-static bool roll(struct world *world, struct fleet *fleet)
+static bool rollout_step(struct world *world, struct fleet *fleet)
 {
-    const struct fleet_counts is = fleet_count(world, fleet);
+    const struct fleet_counts counts = fleet_count(world, fleet);
     uint32_t wanted = (uint32_t)fleet->settings[FLEET_REPLICAS];
-    uint32_t surge = share_of(fleet, FLEET_SURGE), spare = share_of(fleet, FLEET_UNAVAILABLE);
-    spare = surge == 0 && spare == 0 ? 1 : spare;
-    uint32_t least = spare < wanted ? wanted - spare : 0;
-    if (is.updated < wanted && is.all < wanted + surge)
+    uint32_t surge = resolve_rollout_limit(fleet, FLEET_SURGE),
+             max_unavailable = resolve_rollout_limit(fleet, FLEET_UNAVAILABLE);
+    max_unavailable = surge == 0 && max_unavailable == 0 ? 1 : max_unavailable;
+    uint32_t min_available = max_unavailable < wanted ? wanted - max_unavailable : 0;
+    if (counts.updated < wanted && counts.all < wanted + surge)
         return pod_make(world, fleet, &fleet->now);
-    struct pod *pod = next_to_end(world, fleet, is.updated > wanted);
+    struct pod *pod = next_to_end(world, fleet, counts.updated > wanted);
     if (pod == NULL)
         return false;
-    if (is.updated <= wanted && (is.all - is.updated + is.updated_available <= least ||
-                                 (pod_is_available(world, fleet, pod) && is.available <= least)))
+    if (counts.updated <= wanted &&
+        (counts.all - counts.updated + counts.updated_available <= min_available ||
+         (pod_is_available(world, fleet, pod) && counts.available <= min_available)))
         return false;
     pod_end(world, fleet, pod, false);
     return true;
@@ -60,27 +62,27 @@ static bool roll(struct world *world, struct fleet *fleet)
 /* Commands and clients refer to the fleet by its first server. If the fleet is stable and that
  * server is not running, it starts on the newest version and replaces another instance without
  * failing any request. */
-static void first_returns(struct world *world, struct fleet *fleet)
+static void restore_first_server(struct world *world, struct fleet *fleet)
 {
-    const struct fleet_counts is = fleet_count(world, fleet);
+    const struct fleet_counts counts = fleet_count(world, fleet);
     struct pod *first = pod_at(world, fleet, 0);
     if (first->returns && first->version != fleet->now.number) {
         pod_end(world, fleet, first, false);
     } else if (first->returns && pod_is_available(world, fleet, first) &&
                pod_is_listening(world, first)) {
-        struct pod *copy = next_to_end(world, fleet, true);
+        struct pod *instance = next_to_end(world, fleet, true);
         first->returns = 0;
         pod_step(world, fleet, first);
-        if (copy != NULL)
-            pod_end(world, fleet, copy, true);
-    } else if (first->state == POD_VACANT && is.updated_available == is.all &&
+        if (instance != NULL)
+            pod_end(world, fleet, instance, true);
+    } else if (first->state == POD_VACANT && counts.updated_available == counts.all &&
                !node_is_silent(world, component_at(world, fleet->first)->machine) &&
                pod_make(world, fleet, &fleet->now)) {
         pod_at(world, fleet, 0)->returns = 1;
     }
 }
 
-static void balancers_tell(struct world *world, struct fleet *fleet)
+static void notify_fleet_balancers(struct world *world, struct fleet *fleet)
 {
     if (!fleet->relists)
         return;
@@ -97,7 +99,7 @@ static uint64_t sooner(const struct world *world, uint64_t next_ns, uint64_t tim
     return time_ns > world->now_ns && time_ns < next_ns ? time_ns : next_ns;
 }
 
-static void look_again(struct world *world, struct fleet *fleet)
+static void schedule_next_reconcile(struct world *world, struct fleet *fleet)
 {
     const struct payload payload = {.u32 = {fleet->place}};
     uint64_t next_ns = TIME_NEVER;
@@ -105,8 +107,9 @@ static void look_again(struct world *world, struct fleet *fleet)
         const struct pod *pod = pod_at(world, fleet, i);
         if (pod->state == POD_VACANT)
             continue;
-        bool calm = pod->silent || (pod_is_available(world, fleet, pod) && !pod->returns);
-        next_ns = sooner(world, next_ns, world->now_ns + (calm ? LOOK_CALM_NS : LOOK_NS));
+        bool is_stable = pod->silent || (pod_is_available(world, fleet, pod) && !pod->returns);
+        next_ns = sooner(world, next_ns,
+                         world->now_ns + (is_stable ? RECONCILE_IDLE_NS : RECONCILE_BUSY_NS));
         next_ns = sooner(world, sooner(world, next_ns, pod->due_ns), pod->unlist_ns);
         next_ns =
             sooner(world, sooner(world, next_ns, pod->kill_ns), pod_node_deadline(fleet, pod));
@@ -116,7 +119,7 @@ static void look_again(struct world *world, struct fleet *fleet)
         next_ns != TIME_NEVER ? world_at(world, next_ns, world->self, FLEET_EVENT, &payload) : 0;
 }
 
-void fleet_settle(struct world *world, struct fleet *fleet)
+void fleet_reconcile(struct world *world, struct fleet *fleet)
 {
     bool removed = component_at(world, fleet->first)->kind == KIND_NONE;
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
@@ -125,33 +128,34 @@ void fleet_settle(struct world *world, struct fleet *fleet)
         if (removed && pod_counts(pod))
             pod_end(world, fleet, pod, false);
     }
-    balancers_tell(world, fleet); /* before a name is reused */
-    while (!removed && !world->region.full && roll(world, fleet))
+    notify_fleet_balancers(world, fleet); /* before a name is reused */
+    while (!removed && !world->region.full && rollout_step(world, fleet))
         ;
     if (!removed && !world->region.full)
-        first_returns(world, fleet);
-    balancers_tell(world, fleet);
-    const struct fleet_counts is = fleet_count(world, fleet);
-    if (fleet->rolls && !removed && is.updated_available == is.all) {
+        restore_first_server(world, fleet);
+    notify_fleet_balancers(world, fleet);
+    const struct fleet_counts counts = fleet_count(world, fleet);
+    if (fleet->rolls && !removed && counts.updated_available == counts.all) {
         fleet->rolls = 0;
         trace(world, fleet->first, TRACE_ROLLED_OUT, fleet->now.number, 0);
     }
-    look_again(world, fleet);
+    schedule_next_reconcile(world, fleet);
 }
 
 /* During a rollout, both versions grow in proportion to their size. */
 void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas)
 {
-    const struct fleet_counts is = fleet_count(world, fleet);
+    const struct fleet_counts counts = fleet_count(world, fleet);
     uint32_t was = (uint32_t)fleet->settings[FLEET_REPLICAS];
     fleet->settings[FLEET_REPLICAS] = replicas;
-    uint32_t most = replicas + share_of(fleet, FLEET_SURGE);
-    if (replicas > was && most > is.all && is.updated < is.all) {
-        uint32_t more = ((most - is.all) * (is.all - is.updated) + is.all / 2) / is.all;
+    uint32_t max_pods = replicas + resolve_rollout_limit(fleet, FLEET_SURGE);
+    if (replicas > was && max_pods > counts.all && counts.updated < counts.all) {
+        uint32_t more =
+            ((max_pods - counts.all) * (counts.all - counts.updated) + counts.all / 2) / counts.all;
         while (more-- > 0 && pod_make(world, fleet, &fleet->before))
             ;
     }
-    fleet_settle(world, fleet);
+    fleet_reconcile(world, fleet);
 }
 
 static int replicas_row(const struct world *world, uint32_t id)
@@ -175,7 +179,7 @@ void fleet_was_added(struct world *world, uint32_t id)
         pod_at(world, fleet, i)->due_ns = 0;
         component_at(world, pod_at(world, fleet, i)->server)->life = 0;
     }
-    fleet_settle(world, fleet);
+    fleet_reconcile(world, fleet);
 }
 
 void fleet_was_set(struct world *world, uint32_t id, const bool *given)
@@ -191,5 +195,5 @@ void fleet_due(struct world *world, const struct event *event)
 {
     struct fleet *fleet = vector_at(&world->region, &world->fleets, event->payload.u32[0]);
     fleet->timer = 0;
-    fleet_settle(world, fleet);
+    fleet_reconcile(world, fleet);
 }

@@ -192,10 +192,10 @@ uint64_t ledger_fault_ns(const struct world *world, uint32_t client)
     uint64_t last_ns = 0;
     for (uint32_t i = row == NULL ? 0 : row->account; i != 0; i = account_at(world, i)->next) {
         const struct ledger_account *account = account_at(world, i);
-        uint64_t took_ns = down_ns(world, account->member);
-        uint64_t has_ns = down_ns(world, ledger_authority(world, account));
-        last_ns = took_ns > last_ns ? took_ns : last_ns;
-        last_ns = has_ns > last_ns ? has_ns : last_ns;
+        uint64_t acceptor_down_ns = down_ns(world, account->member);
+        uint64_t authority_down_ns = down_ns(world, ledger_authority(world, account));
+        last_ns = acceptor_down_ns > last_ns ? acceptor_down_ns : last_ns;
+        last_ns = authority_down_ns > last_ns ? authority_down_ns : last_ns;
     }
     return last_ns;
 }

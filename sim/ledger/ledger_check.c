@@ -29,19 +29,19 @@ bool ledger_differs(struct text *why, const char *what, uint64_t counted, uint64
     return true;
 }
 
-static bool in_block(const struct block *block, uint32_t place)
+static bool in_block(const struct block *block, uint32_t index)
 {
-    return place - block->first < BLOCK_ROWS;
+    return index - block->first < BLOCK_ROWS;
 }
 
 /* --- Recomputing the sums --------------------------------------------------------------------- */
 
-static void add_client(struct block *block, uint32_t place, enum ledger_outcome outcome,
+static void add_client(struct block *block, uint32_t index, enum ledger_outcome outcome,
                        uint64_t count)
 {
-    if (!in_block(block, place))
+    if (!in_block(block, index))
         return;
-    struct ledger_client *sums = &block->clients[place - block->first];
+    struct ledger_client *sums = &block->clients[index - block->first];
     sums->writes += count;
     sums->acked += outcome == LEDGER_ACKED ? count : 0;
     sums->refused += outcome == LEDGER_REFUSED ? count : 0;
@@ -62,37 +62,37 @@ static void add_fate(struct ledger_sums *sums, enum ledger_outcome outcome, stru
 }
 
 /* The writes from .. to - 1, whose records are identical and so count toward the same rows. */
-struct alike {
+struct write_range {
     uint64_t from, to;
     uint32_t bits;
 };
 
 /* Returns false if a member has one of the writes but no sums for the account. */
-HOT bool add_account(const struct world *world, struct block *block, struct alike alike,
+HOT bool add_account(const struct world *world, struct block *block, struct write_range write_range,
                      uint32_t number)
 {
-    const struct ledger_account *own = account_at(world, RECORD_ACCOUNT(alike.bits));
-    enum ledger_outcome outcome = RECORD_OUTCOME(alike.bits);
+    const struct ledger_account *own = account_at(world, RECORD_ACCOUNT(write_range.bits));
+    enum ledger_outcome outcome = RECORD_OUTCOME(write_range.bits);
     if (outcome == LEDGER_OPEN)
         return true;
     if (outcome == LEDGER_ACKED && in_block(block, number - 1)) {
         struct ledger_account *sums = &block->accounts[number - 1 - block->first];
-        sums->acked += alike.to - alike.from;
-        sums->placed += RECORD_TIMES(alike.bits) > 0 ? alike.to - alike.from : 0;
+        sums->acked += write_range.to - write_range.from;
+        sums->placed += RECORD_TIMES(write_range.bits) > 0 ? write_range.to - write_range.from : 0;
     }
-    for (uint32_t member = first_knower(alike.bits, own); member != 0;
-         member = next_knower(world, alike.bits, own, member)) {
+    for (uint32_t member = first_knower(write_range.bits, own); member != 0;
+         member = next_knower(world, write_range.bits, own, member)) {
         const struct ledger_keeper *keeper = member_keeper(world, member);
-        uint32_t place = account_sums_place(world, account_at(world, number), member);
-        if (place != 0 && !in_block(block, place - 1))
+        uint32_t index = account_sums_place(world, account_at(world, number), member);
+        if (index != 0 && !in_block(block, index - 1))
             continue;
-        for (uint64_t write = alike.from; write < alike.to; write++) {
+        for (uint64_t write = write_range.from; write < write_range.to; write++) {
             struct ledger_fate fate = keeper->fate(world, member, write);
             if (fate.state == WRITE_UNKNOWN)
                 continue;
-            if (place == 0)
+            if (index == 0)
                 return false;
-            add_fate(&block->sums[place - 1 - block->first], outcome, fate);
+            add_fate(&block->sums[index - 1 - block->first], outcome, fate);
         }
     }
     return true;
@@ -101,16 +101,17 @@ HOT bool add_account(const struct world *world, struct block *block, struct alik
 static bool add_all(const struct world *world, struct block *block)
 {
     uint64_t end = (uint64_t)world->writes_of.count + 1;
-    for (struct alike alike = {.from = 1}; alike.from < end; alike.from = alike.to) {
-        const struct ledger_record *first = record_at(world, alike.from), *next = first + 1;
-        alike.bits = first->bits;
-        for (alike.to = alike.from + 1;
-             alike.to < end && next->bits == first->bits && next->user == first->user; next++)
-            alike.to++;
-        add_client(block, account_at(world, RECORD_ACCOUNT(alike.bits))->client,
-                   RECORD_OUTCOME(alike.bits), alike.to - alike.from);
-        if (!add_account(world, block, alike, RECORD_ACCOUNT(alike.bits)) ||
-            (first->user != 0 && !add_account(world, block, alike, first->user)))
+    for (struct write_range write_range = {.from = 1}; write_range.from < end;
+         write_range.from = write_range.to) {
+        const struct ledger_record *first = record_at(world, write_range.from), *next = first + 1;
+        write_range.bits = first->bits;
+        for (write_range.to = write_range.from + 1;
+             write_range.to < end && next->bits == first->bits && next->user == first->user; next++)
+            write_range.to++;
+        add_client(block, account_at(world, RECORD_ACCOUNT(write_range.bits))->client,
+                   RECORD_OUTCOME(write_range.bits), write_range.to - write_range.from);
+        if (!add_account(world, block, write_range, RECORD_ACCOUNT(write_range.bits)) ||
+            (first->user != 0 && !add_account(world, block, write_range, first->user)))
             return false;
     }
     return true;

@@ -94,8 +94,8 @@ struct search {
 
 /* If several members are reachable, prefers one that accepts writes, and then the one that
  * accepted these writes. */
-static void search_meet(const struct world *world, struct search *search, uint32_t id,
-                        uint32_t number)
+static void consider_reached_member(const struct world *world, struct search *search, uint32_t id,
+                                    uint32_t number)
 {
     const struct ledger_member *member = member_at(world, number);
     if (search->group != 0 && member->group != search->group)
@@ -116,7 +116,7 @@ static void search_from(const struct world *world, struct search *search, uint32
     if (kind == NULL || hops == HOPS_MAX)
         return;
     if (kind->keeps != NULL) {
-        search_meet(world, search, id, ledger_member(world, id));
+        consider_reached_member(world, search, id, ledger_member(world, id));
         return;
     }
     if (kind->leads_to == NULL)
@@ -147,8 +147,8 @@ void ledger_left(struct world *world, uint32_t id)
     const struct ledger_client *from = ledger_client(world, id);
     for (uint32_t i = 1; from != NULL && i <= root->accounts.count; i++) {
         struct ledger_account *account = account_at(world, i);
-        bool its = vector_at(&world->region, &root->clients, account->client) == from;
-        if (account->member == 0 || (!its && account->served == 0))
+        bool is_own = vector_at(&world->region, &root->clients, account->client) == from;
+        if (account->member == 0 || (!is_own && account->served == 0))
             continue;
         if (ledger_member_reached(world, account) == account->member)
             account->left = 0;
@@ -159,26 +159,27 @@ void ledger_left(struct world *world, uint32_t id)
 
 /* Handles a member that is down and has lost its disk or the tail of its log. Until it returns
  * or its client switches, the running replica with the most of these writes is authoritative. */
-static uint32_t member_or_heir(const struct world *world, const struct ledger_account *account)
+static uint32_t member_or_best_replica(const struct world *world,
+                                       const struct ledger_account *account)
 {
-    uint32_t from = account->member, heir = from;
+    uint32_t from = account->member, best = from;
     if (from == 0 || member_at(world, from)->answers != 0)
         return from;
     const struct ledger_sums own = account_sums(world, account, from);
-    bool burnt = own.there == 0 && own.lost[LOST_DISK] != 0;
+    bool lost_disk = own.there == 0 && own.lost[LOST_DISK] != 0;
     bool crashed = member_keeper(world, from)->loses_at_crash &&
                    own.lost[LOST_POWER] + own.lost[LOST_KILL] != 0;
-    if (!burnt && !crashed)
+    if (!lost_disk && !crashed)
         return from;
-    uint64_t most = own.there;
+    uint64_t best_count = own.there;
     for (uint32_t i = member_at(world, from)->next; i != from; i = member_at(world, i)->next) {
         uint64_t there = account_sums(world, account, i).there;
-        if (member_at(world, i)->answers != 0 && there > most) {
-            most = there;
-            heir = i;
+        if (member_at(world, i)->answers != 0 && there > best_count) {
+            best_count = there;
+            best = i;
         }
     }
-    return heir;
+    return best;
 }
 
 /* If a client was pointed from its old primary to a former replica, whichever has more of the
@@ -190,7 +191,7 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
         return from; /* It never had a replica, so no search is needed. */
     uint32_t reached = ledger_member_reached(world, account);
     if (reached == 0 || reached == from)
-        return member_or_heir(world, account);
+        return member_or_best_replica(world, account);
     bool kept =
         account->left != 0 && is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;

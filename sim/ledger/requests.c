@@ -239,7 +239,7 @@ static uint32_t *bucket_link(const struct world *world, const struct request_wri
 }
 
 /* Moves the effects after the link `list` into the hash table. */
-static void buckets_take(const struct world *world, uint32_t *list)
+static void move_effects_to_buckets(const struct world *world, uint32_t *list)
 {
     while (*list != 0) {
         const uint32_t write = *list;
@@ -267,10 +267,10 @@ static bool list_spill(struct world *world, uint32_t *tail)
             return false;
         all->buckets = grown;
         for (uint32_t i = 0; i < old.count; i++)
-            buckets_take(world, vector_at(&world->region, &old, i));
+            move_effects_to_buckets(world, vector_at(&world->region, &old, i));
         vector_clear(&world->region, &old);
     }
-    buckets_take(world, tail);
+    move_effects_to_buckets(world, tail);
     return true;
 }
 

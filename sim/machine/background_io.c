@@ -11,9 +11,9 @@
  */
 #include "sim/machine/inside.h"
 
-#define LEAST_BYTES (256 * 1024ull) /* Smaller amounts are not worth a write. */
-#define QUEUE_BYTES (1024 * 1024ull)
-#define DIRTY_RATIO 20 /* vm.dirty_ratio, as a percentage of free memory */
+#define BULK_WRITE_MIN_BYTES (256 * 1024ull) /* Smaller amounts are not worth a write. */
+#define QUEUE_BYTES          (1024 * 1024ull)
+#define DIRTY_RATIO          20 /* vm.dirty_ratio, as a percentage of free memory */
 
 static struct disk_others *others_at(const struct world *world, uint32_t machine)
 {
@@ -31,12 +31,12 @@ bool others_active(const struct world *world, uint32_t machine)
 /* --- The bulk write --------------------------------------------------------------------------- */
 
 /* Returns the maximum dirty data that the bulk write keeps in the page cache. */
-static uint64_t cached_most(const struct world *world, uint32_t machine)
+static uint64_t bulk_dirty_limit(const struct world *world, uint32_t machine)
 {
     const uint64_t set = parameter_get(world, machine, MACHINE_DIRTY_BYTES);
     const uint64_t limit = set != 0 ? set : memory_left(world, machine) / 100 * DIRTY_RATIO;
 
-    return limit / 2 < LEAST_BYTES ? LEAST_BYTES : limit / 2;
+    return limit / 2 < BULK_WRITE_MIN_BYTES ? BULK_WRITE_MIN_BYTES : limit / 2;
 }
 
 #define SECOND_US (SECOND_NS / US_NS)
@@ -46,14 +46,14 @@ static uint64_t cached_most(const struct world *world, uint32_t machine)
 static uint64_t bulk_waiting(const struct world *world, uint32_t machine)
 {
     const struct disk_others *others = others_at(world, machine);
-    const uint64_t most = cached_most(world, machine);
+    const uint64_t max_dirty = bulk_dirty_limit(world, machine);
     const uint64_t us = (world->now_ns - others->bulk_since_ns) / US_NS;
     uint64_t bytes;
 
     if (others->bulk_rate == UINT64_MAX)
-        return most;
+        return max_dirty;
     bytes = scale(others->bulk_rate, us < UINT32_MAX ? us : UINT32_MAX, SECOND_US);
-    return bytes < most ? bytes : most;
+    return bytes < max_dirty ? bytes : max_dirty;
 }
 
 static uint64_t bulk_time_ns(const struct disk_others *others, uint64_t bytes)
@@ -63,7 +63,7 @@ static uint64_t bulk_time_ns(const struct disk_others *others, uint64_t bytes)
                : scale(bytes, SECOND_US, others->bulk_rate) * US_NS + US_NS;
 }
 
-static void bulk_go_on(struct world *world, uint32_t machine)
+static void continue_bulk_write(struct world *world, uint32_t machine)
 {
     struct disk_others *others = others_at(world, machine);
     const uint64_t queue = parameter_get(world, machine, MACHINE_DISK_QUEUE) * QUEUE_BYTES;
@@ -73,9 +73,9 @@ static void bulk_go_on(struct world *world, uint32_t machine)
         commit_holds_inodes(world, machine))
         return;
     waiting = bulk_waiting(world, machine);
-    if (waiting < LEAST_BYTES) {
-        others->bulk = world_after(world, bulk_time_ns(others, LEAST_BYTES - waiting), machine,
-                                   MACHINE_BULK_DUE, NULL);
+    if (waiting < BULK_WRITE_MIN_BYTES) {
+        others->bulk = world_after(world, bulk_time_ns(others, BULK_WRITE_MIN_BYTES - waiting),
+                                   machine, MACHINE_BULK_DUE, NULL);
         return;
     }
     const struct disk_request request = {.type = DISK_BULK,
@@ -89,13 +89,13 @@ static void bulk_go_on(struct world *world, uint32_t machine)
 void others_bulk_due(struct world *world, uint32_t machine)
 {
     others_at(world, machine)->bulk = 0;
-    bulk_go_on(world, machine);
+    continue_bulk_write(world, machine);
 }
 
 void others_bulk_done(struct world *world, uint32_t machine)
 {
     others_at(world, machine)->bulk_runs = 0;
-    bulk_go_on(world, machine);
+    continue_bulk_write(world, machine);
 }
 
 void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
@@ -105,7 +105,7 @@ void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
     world_cancel_timer(world, &others->bulk);
     others->bulk_rate = rate;
     others->bulk_since_ns = world->now_ns;
-    bulk_go_on(world, machine);
+    continue_bulk_write(world, machine);
 }
 
 /* --- The process that calls fsync ------------------------------------------------------------- */
@@ -153,7 +153,7 @@ void disk_sync_every(struct world *world, uint32_t machine, uint64_t every_ns)
 
 void others_go_on(struct world *world, uint32_t machine)
 {
-    bulk_go_on(world, machine);
+    continue_bulk_write(world, machine);
 }
 
 void others_lost(struct world *world, uint32_t machine)

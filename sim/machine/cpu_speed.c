@@ -4,7 +4,7 @@
  */
 #include "sim/machine/inside.h"
 
-#define CPU_TIME_MOST_NS (UINT64_C(1) << 60) /* 36 years, so that sums do not overflow */
+#define CPU_TIME_MAX_NS (UINT64_C(1) << 60) /* 36 years, so that sums do not overflow */
 
 /* Converts a duration at speed `from` to the duration at speed `to`. It rounds up, so that no
  * work becomes free. */
@@ -12,8 +12,8 @@ static uint64_t at_speed(uint64_t ns, uint64_t from, uint64_t to)
 {
     if (ns <= UINT32_MAX)
         return (ns * from + to - 1) / to;
-    if (ns / to > CPU_TIME_MOST_NS / from)
-        return CPU_TIME_MOST_NS;
+    if (ns / to > CPU_TIME_MAX_NS / from)
+        return CPU_TIME_MAX_NS;
     return scale(ns, from, to) + (ns % to * from % to != 0);
 }
 

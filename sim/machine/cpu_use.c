@@ -8,12 +8,12 @@
 
 void load_reach(struct load_average *load, uint64_t tick)
 {
-    static const uint64_t keeps[3] = {1884, 2014, 2037}; /* decay factors, out of 2048 */
+    static const uint64_t decay[3] = {1884, 2014, 2037}; /* decay factors, out of 2048 */
     for (; load->tick < tick; load->tick++) {
         uint64_t change = 0;
         for (unsigned i = 0; i < 3; i++) {
             const uint64_t to = load->active * 2048, old = load->average[i];
-            const uint64_t sum = old * keeps[i] + to * (2048 - keeps[i]);
+            const uint64_t sum = old * decay[i] + to * (2048 - decay[i]);
             load->average[i] = (sum + (to >= old ? 2047 : 0)) / 2048;
             change |= load->average[i] ^ old;
         }
@@ -32,7 +32,7 @@ struct load_average machine_load(const struct world *world, uint32_t machine)
 
 /* Returns the part of `ns`, the CPU time since this work started running, that falls in the last
  * full second. */
-static uint64_t got_in_last_second(const struct world *world, const struct work *work, uint64_t ns)
+static uint64_t cpu_in_last_second(const struct world *world, const struct work *work, uint64_t ns)
 {
     const uint64_t end_ns = world->now_ns / SECOND_NS * SECOND_NS;
 
@@ -54,7 +54,7 @@ void process_got_across(struct world *world, const struct work *work, uint64_t n
     }
     process->cpu_ns += ns;
     if (work->since_ns < begin_ns) {
-        process->cpu_before_ns += got_in_last_second(world, work, ns);
+        process->cpu_before_ns += cpu_in_last_second(world, work, ns);
         ns = scale(ns, world->now_ns - begin_ns, world->now_ns - work->since_ns);
     }
     process->cpu_now_ns += ns;
@@ -75,13 +75,14 @@ uint64_t process_cpu(const struct world *world, uint32_t id)
         const struct work *work = work_at(world, at);
 
         if (work->component == id)
-            got_ns += got_in_last_second(world, work, work_got_ns(world, cpu, work));
+            got_ns += cpu_in_last_second(world, work, work_got_ns(world, cpu, work));
     }
     const uint64_t unit_ns = SECOND_NS / SHARE_ALL;
     return (got_ns + unit_ns / 2) / unit_ns;
 }
 
-static bool is_in(const struct world *world, const struct row_list *list, uint32_t id)
+static bool work_list_has_process(const struct world *world, const struct row_list *list,
+                                  uint32_t id)
 {
     for (uint32_t at = list->first; at != 0; at = work_at(world, at)->next)
         if (work_at(world, at)->component == id)
@@ -89,12 +90,13 @@ static bool is_in(const struct world *world, const struct row_list *list, uint32
     return false;
 }
 
-bool process_works(const struct world *world, uint32_t id)
+bool process_is_runnable(const struct world *world, uint32_t id)
 {
     const struct cpu *cpu = &machine_at(world, component_at(world, id)->machine)->cpu;
 
-    return is_in(world, &cpu->running, id) || is_in(world, &cpu->ready, id) ||
-           is_in(world, &cpu->throttled, id);
+    return work_list_has_process(world, &cpu->running, id) ||
+           work_list_has_process(world, &cpu->ready, id) ||
+           work_list_has_process(world, &cpu->throttled, id);
 }
 
 bool process_read_cpu(struct world *world, uint32_t id, struct value *value)

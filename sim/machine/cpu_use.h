@@ -10,6 +10,6 @@
  * percent of one core. */
 uint64_t process_cpu(const struct world *world, uint32_t id);
 /* Returns whether the process is running on a core or waiting for one. */
-bool process_works(const struct world *world, uint32_t id);
+bool process_is_runnable(const struct world *world, uint32_t id);
 
 #endif

@@ -85,7 +85,7 @@ static uint64_t next_begins_ns(const struct commits *commits)
     return at_ns > commits->ends_ns ? at_ns : commits->ends_ns;
 }
 
-static COLD void stages_pass(struct world *world, uint32_t machine)
+static COLD void advance_commit_stages(struct world *world, uint32_t machine)
 {
     struct commits *commits = commits_at(world, machine);
 
@@ -112,7 +112,7 @@ void commit_settle(struct world *world, uint32_t machine)
 
     if ((commits->stage != COMMIT_NONE ? commits->ends_ns : next_begins_ns(commits)) <=
         world->now_ns)
-        stages_pass(world, machine);
+        advance_commit_stages(world, machine);
 }
 
 bool commit_holds_inodes(struct world *world, uint32_t machine)
@@ -238,7 +238,8 @@ static void syncs_join(struct world *world, uint32_t machine)
 
 /* Removes the first waiter whose wait is over and copies out its request. Returns false if there
  * is none. */
-static bool ended_take(struct world *world, uint32_t machine, struct disk_request *request)
+static bool pop_finished_commit_waiter(struct world *world, uint32_t machine,
+                                       struct disk_request *request)
 {
     struct commits *commits = commits_at(world, machine);
 
@@ -271,7 +272,7 @@ void commit_due(struct world *world, uint32_t machine)
     commit_settle(world, machine);
     syncs_join(world, machine);
     others_go_on(world, machine);
-    while (ended_take(world, machine, &request))
+    while (pop_finished_commit_waiter(world, machine, &request))
         disk_request_done(world, machine, &request);
     commit_arm(world, machine);
 }

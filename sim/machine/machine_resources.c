@@ -4,7 +4,7 @@
 
 /* A write-ahead log with group commit keeps the disk busy long before it is saturated, because
  * it syncs larger batches as the load grows. */
-static bool hosts_log(const struct world *world, uint32_t machine)
+static bool machine_hosts_data_store(const struct world *world, uint32_t machine)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (component_at(world, id)->machine == machine && component_kind(world, id)->keeps)
@@ -20,7 +20,7 @@ void machine_resources(struct world *world, uint32_t id, struct resource_list *l
     resource_add_metric(list, world, id, RESOURCE_NETWORK, "network_receive_busy", NULL);
     resource_add_metric(list, world, id, RESOURCE_CPU, "cpu", NULL);
     resource_add_metric(list, world, id, RESOURCE_MEMORY, "ram_used", "ram");
-    if (!hosts_log(world, id))
+    if (!machine_hosts_data_store(world, id))
         resource_add_metric(list, world, id, RESOURCE_DISK_IO, "disk_busy", NULL);
     resource_add_metric(list, world, id, RESOURCE_DISK_SPACE, "disk_used", "disk-size");
 }

@@ -19,14 +19,15 @@ struct line {
     struct meter busy;
 };
 
-static struct line *line_at(const struct world *world, uint32_t machine,
-                            enum network_card_line line)
+static struct line *nic_link_at(const struct world *world, uint32_t machine,
+                                enum network_card_line nic_link)
 {
-    return (struct line *)arena_at(&world->region, machine_at(world, machine)->card.lines) + line;
+    return (struct line *)arena_at(&world->region, machine_at(world, machine)->card.lines) +
+           nic_link;
 }
 
 /* Returns the time needed to transmit `bits`. */
-static uint64_t move_ns(uint64_t bits, uint64_t bandwidth)
+static uint64_t nic_transmit_ns(uint64_t bits, uint64_t bandwidth)
 {
     return bandwidth == UINT64_MAX ? 0 : bits * SECOND_NS / bandwidth;
 }
@@ -34,58 +35,60 @@ static uint64_t move_ns(uint64_t bits, uint64_t bandwidth)
 /* --- Packets ---------------------------------------------------------------------------------- */
 
 /* Accounts for the link being idle from free_ns to `until_ns`. */
-static void rest(struct line *line, uint64_t until_ns)
+static void nic_link_idle_until(struct line *nic_link, uint64_t until_ns)
 {
-    if (until_ns <= line->free_ns)
+    if (until_ns <= nic_link->free_ns)
         return;
-    meter_set(&line->busy, line->free_ns, 0);
-    line->credit_ns = min_u64(line->full_ns, line->credit_ns + (until_ns - line->free_ns));
-    line->free_ns = until_ns;
+    meter_set(&nic_link->busy, nic_link->free_ns, 0);
+    nic_link->credit_ns =
+        min_u64(nic_link->full_ns, nic_link->credit_ns + (until_ns - nic_link->free_ns));
+    nic_link->free_ns = until_ns;
 }
 
 /* Returns the transmission time of a packet that arrives now. It goes at full bandwidth if there
  * is credit for all of it. *spent_ns is the credit used, less the credit earned meanwhile. */
-static uint64_t turn_ns(const struct line *line, uint64_t now_ns, uint64_t bits, uint64_t *spent_ns)
+static uint64_t nic_packet_time_ns(const struct line *nic_link, uint64_t now_ns, uint64_t bits,
+                                   uint64_t *spent_ns)
 {
-    uint64_t fast_ns = move_ns(bits, line->bandwidth);
-    uint64_t unused_ns = now_ns > line->free_ns ? now_ns - line->free_ns : 0;
+    uint64_t fast_ns = nic_transmit_ns(bits, nic_link->bandwidth);
+    uint64_t unused_ns = now_ns > nic_link->free_ns ? now_ns - nic_link->free_ns : 0;
     *spent_ns = 0;
-    if (line->baseline == 0)
+    if (nic_link->baseline == 0)
         return fast_ns;
-    uint64_t slow_ns = move_ns(bits, line->baseline);
-    if (min_u64(line->full_ns, line->credit_ns + unused_ns) < slow_ns)
+    uint64_t slow_ns = nic_transmit_ns(bits, nic_link->baseline);
+    if (min_u64(nic_link->full_ns, nic_link->credit_ns + unused_ns) < slow_ns)
         return slow_ns;
     *spent_ns = slow_ns - fast_ns;
     return fast_ns;
 }
 
-bool network_card_take(struct world *world, uint32_t machine, enum network_card_line which,
-                       uint32_t bytes, struct network_card_turn *turn)
+bool network_card_enqueue(struct world *world, uint32_t machine, enum network_card_line which,
+                          uint32_t bytes, struct network_card_slot *slot)
 {
-    struct line *line = line_at(world, machine, which);
+    struct line *nic_link = nic_link_at(world, machine, which);
     uint64_t now_ns = world->now_ns, spent_ns;
     /* One packet is being transmitted while up to `queue` others wait. */
-    if (transmit_queue_after(world, &line->waiting, now_ns) > line->queue) {
-        line->delayed++;
+    if (transmit_queue_after(world, &nic_link->waiting, now_ns) > nic_link->queue) {
+        nic_link->delayed++;
         machine_at(world, machine)->card.traffic[which].dropped++;
         return false;
     }
-    uint64_t took_ns = turn_ns(line, now_ns, (uint64_t)bytes * 8, &spent_ns);
+    uint64_t took_ns = nic_packet_time_ns(nic_link, now_ns, (uint64_t)bytes * 8, &spent_ns);
     uint64_t from_ns = which == NETWORK_CARD_OUT ? now_ns : now_ns - min_u64(now_ns, took_ns);
-    if (line->free_ns > from_ns)
-        line->delayed++;
-    rest(line, from_ns);
-    if (line->busy.level == 0)
-        meter_set(&line->busy, line->free_ns, SHARE_ALL);
-    turn->begin_ns = line->free_ns;
-    turn->end_ns = line->free_ns += took_ns;
-    line->credit_ns -= min_u64(line->credit_ns, spent_ns);
-    return transmit_queue_push(world, &line->waiting, turn->end_ns);
+    if (nic_link->free_ns > from_ns)
+        nic_link->delayed++;
+    nic_link_idle_until(nic_link, from_ns);
+    if (nic_link->busy.level == 0)
+        meter_set(&nic_link->busy, nic_link->free_ns, SHARE_ALL);
+    slot->begin_ns = nic_link->free_ns;
+    slot->end_ns = nic_link->free_ns += took_ns;
+    nic_link->credit_ns -= min_u64(nic_link->credit_ns, spent_ns);
+    return transmit_queue_push(world, &nic_link->waiting, slot->end_ns);
 }
 
 uint64_t network_card_done_ns(const struct world *world, uint32_t machine)
 {
-    return line_at(world, machine, NETWORK_CARD_IN)->free_ns;
+    return nic_link_at(world, machine, NETWORK_CARD_IN)->free_ns;
 }
 
 /* --- Statistics ------------------------------------------------------------------------------- */
@@ -95,7 +98,7 @@ uint64_t network_card_wait_ns(const struct world *world, uint32_t machine,
 {
     if (machine_at(world, machine)->card.lines == 0)
         return 0;
-    uint64_t free_ns = line_at(world, machine, which)->free_ns;
+    uint64_t free_ns = nic_link_at(world, machine, which)->free_ns;
     return free_ns > world->now_ns ? free_ns - world->now_ns : 0;
 }
 
@@ -104,34 +107,35 @@ struct network_card_use network_card_use(const struct world *world, uint32_t mac
 {
     if (machine_at(world, machine)->card.lines == 0)
         return (struct network_card_use){0};
-    struct line line = *line_at(world, machine, which);
-    rest(&line, world->now_ns);
+    struct line nic_link = *nic_link_at(world, machine, which);
+    nic_link_idle_until(&nic_link, world->now_ns);
     return (struct network_card_use){
-        .busy = meter_last_second(&line.busy, world->now_ns),
-        .credit = (uint64_t)((wide)line.credit_ns * line.baseline / 8 / SECOND_NS),
-        .delayed = line.delayed,
+        .busy = meter_last_second(&nic_link.busy, world->now_ns),
+        .credit = (uint64_t)((wide)nic_link.credit_ns * nic_link.baseline / 8 / SECOND_NS),
+        .delayed = nic_link.delayed,
     };
 }
 
 /* --- Configuration ---------------------------------------------------------------------------- */
 
 /* Remaining credit is preserved. A full bucket, such as that of a new machine, stays full. */
-static void line_set(struct line *line, uint64_t now_ns, const uint64_t *values)
+static void nic_link_configure(struct line *nic_link, uint64_t now_ns, const uint64_t *values)
 {
-    rest(line, now_ns);
-    uint64_t before = line->baseline;
-    bool full = line->credit_ns >= line->full_ns;
-    line->bandwidth = values[MACHINE_BANDWIDTH];
-    line->baseline = values[MACHINE_BASELINE_BANDWIDTH];
-    line->queue = values[MACHINE_NETWORK_QUEUE];
-    if (line->baseline >= line->bandwidth)
-        line->baseline = 0;
-    line->full_ns = 0;
-    if (line->baseline != 0) {
-        wide full_ns = (wide)values[MACHINE_NETWORK_CREDIT] * 8 * SECOND_NS / line->baseline;
-        wide left_ns = (wide)line->credit_ns * before / line->baseline;
-        line->full_ns = full_ns < TIME_NEVER / 2 ? (uint64_t)full_ns : TIME_NEVER / 2;
-        line->credit_ns = full || left_ns > line->full_ns ? line->full_ns : (uint64_t)left_ns;
+    nic_link_idle_until(nic_link, now_ns);
+    uint64_t before = nic_link->baseline;
+    bool full = nic_link->credit_ns >= nic_link->full_ns;
+    nic_link->bandwidth = values[MACHINE_BANDWIDTH];
+    nic_link->baseline = values[MACHINE_BASELINE_BANDWIDTH];
+    nic_link->queue = values[MACHINE_NETWORK_QUEUE];
+    if (nic_link->baseline >= nic_link->bandwidth)
+        nic_link->baseline = 0;
+    nic_link->full_ns = 0;
+    if (nic_link->baseline != 0) {
+        wide full_ns = (wide)values[MACHINE_NETWORK_CREDIT] * 8 * SECOND_NS / nic_link->baseline;
+        wide left_ns = (wide)nic_link->credit_ns * before / nic_link->baseline;
+        nic_link->full_ns = full_ns < TIME_NEVER / 2 ? (uint64_t)full_ns : TIME_NEVER / 2;
+        nic_link->credit_ns =
+            full || left_ns > nic_link->full_ns ? nic_link->full_ns : (uint64_t)left_ns;
     }
 }
 
@@ -144,13 +148,13 @@ void network_card_changed(struct world *world, uint32_t machine)
     if (card->lines == 0 && limited) {
         card->lines = arena_take(&world->region, NETWORK_CARD_LINES * sizeof(struct line));
         for (unsigned i = 0; card->lines != 0 && i < NETWORK_CARD_LINES; i++) {
-            line_at(world, machine, i)->free_ns = world->now_ns;
-            meter_start(&line_at(world, machine, i)->busy, world->now_ns);
+            nic_link_at(world, machine, i)->free_ns = world->now_ns;
+            meter_start(&nic_link_at(world, machine, i)->busy, world->now_ns);
         }
     }
     /* A card keeps its links once it has had a limit, so that queued packets stay in order. */
     for (unsigned i = 0; card->lines != 0 && i < NETWORK_CARD_LINES; i++)
-        line_set(line_at(world, machine, i), world->now_ns, values);
+        nic_link_configure(nic_link_at(world, machine, i), world->now_ns, values);
 }
 
 void network_card_removed(struct world *world, uint32_t machine)
@@ -159,7 +163,7 @@ void network_card_removed(struct world *world, uint32_t machine)
     if (card->lines == 0)
         return;
     for (unsigned i = 0; i < NETWORK_CARD_LINES; i++)
-        transmit_queue_give(world, &line_at(world, machine, i)->waiting);
+        transmit_queue_free(world, &nic_link_at(world, machine, i)->waiting);
     arena_give(&world->region, card->lines, NETWORK_CARD_LINES * sizeof(struct line));
     card->lines = 0;
 }

@@ -25,7 +25,7 @@ struct network_card {
 };
 
 /* The time that a packet occupies a link, from its first bit to its last. */
-struct network_card_turn {
+struct network_card_slot {
     uint64_t begin_ns, end_ns;
 };
 
@@ -33,8 +33,8 @@ struct network_card_turn {
  * now. For NETWORK_CARD_IN, its last bit has just arrived and the earlier bits were received as
  * they came, so an idle link that is no slower than the network path finishes immediately.
  * Returns false if the queue is full. */
-bool network_card_take(struct world *world, uint32_t machine, enum network_card_line which,
-                       uint32_t bytes, struct network_card_turn *turn);
+bool network_card_enqueue(struct world *world, uint32_t machine, enum network_card_line which,
+                          uint32_t bytes, struct network_card_slot *turn);
 /* Returns when the receive link will have delivered all queued packets to the kernel. */
 uint64_t network_card_done_ns(const struct world *world, uint32_t machine);
 

@@ -8,29 +8,29 @@
 #include "sim/engine/verb.h"
 
 /* Returns whether the argument, MACHINE or zone=ZONE, selects this machine. */
-static bool is_of_machine(const struct world *world, const char *word, uint32_t machine)
+static bool argument_selects_machine(const struct world *world, const char *word, uint32_t machine)
 {
     if (strncmp(word, "zone=", strlen("zone=")) == 0)
         return strcmp(word + strlen("zone="), parameter_text(world, machine, MACHINE_ZONE)) == 0;
     return strcmp(word, component_at(world, machine)->name) == 0;
 }
 
-static enum next_fault ends(const struct world *world, uint32_t id,
-                            const struct command_packed *command)
+static enum next_fault fault_of_scheduled_command(const struct world *world, uint32_t id,
+                                                  const struct command_packed *command)
 {
     const char *verb = command_packed_word(command, 0), *word = command_packed_word(command, 1);
     if (verb_has(verb, VERB_KILLS))
         return strcmp(word, component_at(world, id)->name) == 0 ? NEXT_FAULT_KILL
                                                                 : NEXT_FAULT_NOTHING;
     if (!verb_has(verb, VERB_CUTS_POWER) ||
-        !is_of_machine(world, word, component_at(world, id)->machine))
+        !argument_selects_machine(world, word, component_at(world, id)->machine))
         return NEXT_FAULT_NOTHING;
     return verb_has(verb, VERB_WIPES_DISK) ? NEXT_FAULT_DESTROY : NEXT_FAULT_POWER;
 }
 
 /* Returns whether the command is a network partition that names the machine: cut A B, cut A ->
  * B, cut A~B or isolate A. */
-static bool cuts(const struct command_packed *command, const char *machine)
+static bool command_partitions_machine(const struct command_packed *command, const char *machine)
 {
     const char *verb = command_packed_word(command, 0);
     size_t bytes = strlen(machine);
@@ -45,15 +45,16 @@ static bool cuts(const struct command_packed *command, const char *machine)
     return false;
 }
 
-enum next_fault next_fault_fault(const struct world *world, uint32_t id)
+enum next_fault next_fault_for_component(const struct world *world, uint32_t id)
 {
     const char *machine = component_at(world, component_at(world, id)->machine)->name;
     enum next_fault coming = NEXT_FAULT_NOTHING;
     uint64_t first_ns = TIME_NEVER, time_ns;
     for (uint32_t i = 0; i < world->schedule.count; i++) {
         const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
-        enum next_fault one =
-            command && time_ns < first_ns ? ends(world, id, command) : NEXT_FAULT_NOTHING;
+        enum next_fault one = command && time_ns < first_ns
+                                  ? fault_of_scheduled_command(world, id, command)
+                                  : NEXT_FAULT_NOTHING;
         if (one != NEXT_FAULT_NOTHING) {
             coming = one;
             first_ns = time_ns;
@@ -61,7 +62,7 @@ enum next_fault next_fault_fault(const struct world *world, uint32_t id)
     }
     for (uint32_t i = 0; i < world->schedule.count && coming == NEXT_FAULT_POWER; i++) {
         const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
-        if (command && time_ns == first_ns && cuts(command, machine))
+        if (command && time_ns == first_ns && command_partitions_machine(command, machine))
             coming = NEXT_FAULT_CUT;
     }
     return coming;

@@ -17,6 +17,6 @@ enum next_fault {
     NEXT_FAULT_DESTROY /* Power and disk are lost. */
 };
 
-enum next_fault next_fault_fault(const struct world *world, uint32_t id);
+enum next_fault next_fault_for_component(const struct world *world, uint32_t id);
 
 #endif

@@ -2,7 +2,7 @@
 #include "sim/machine/inside.h"
 
 /* Advances the per-second snapshots to the start of `second`. */
-static void tallies_turn(struct disk_tallies *tallies, uint64_t second)
+static void advance_disk_tallies(struct disk_tallies *tallies, uint64_t second)
 {
     if (second == tallies->second)
         return;
@@ -14,7 +14,7 @@ static void tallies_turn(struct disk_tallies *tallies, uint64_t second)
 struct disk_tally *disk_tally_now(struct world *world, uint32_t machine)
 {
     struct disk_tallies *tallies = &machine_at(world, machine)->disk.tallies;
-    tallies_turn(tallies, world->now_ns / SECOND_NS);
+    advance_disk_tallies(tallies, world->now_ns / SECOND_NS);
     return &tallies->all;
 }
 
@@ -27,7 +27,7 @@ static struct disk_moves moves_between(struct disk_moves from, struct disk_moves
 struct disk_tally disk_last_second(const struct world *world, uint32_t machine)
 {
     struct disk_tallies tallies = machine_at(world, machine)->disk.tallies;
-    tallies_turn(&tallies, world->now_ns / SECOND_NS);
+    advance_disk_tallies(&tallies, world->now_ns / SECOND_NS);
     const struct disk_tally *from = &tallies.at_second[1], *to = &tallies.at_second[0];
     return (struct disk_tally){moves_between(from->read, to->read),
                                moves_between(from->written, to->written),

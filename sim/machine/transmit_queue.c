@@ -30,7 +30,7 @@ bool transmit_queue_push(struct world *world, struct transmit_queue *departures,
     return true;
 }
 
-void transmit_queue_give(struct world *world, struct transmit_queue *departures)
+void transmit_queue_free(struct world *world, struct transmit_queue *departures)
 {
     arena_give(&world->region, departures->times, (uint64_t)departures->limit * sizeof(uint64_t));
     *departures = (struct transmit_queue){0};

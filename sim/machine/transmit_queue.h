@@ -33,6 +33,6 @@ static inline void transmit_queue_put(const struct world *world, struct transmit
 }
 /* Returns false if the region is full. */
 bool transmit_queue_push(struct world *world, struct transmit_queue *departures, uint64_t time_ns);
-void transmit_queue_give(struct world *world, struct transmit_queue *departures);
+void transmit_queue_free(struct world *world, struct transmit_queue *departures);
 
 #endif

@@ -17,7 +17,7 @@ static bool alert_check(struct world *world, uint32_t id, const uint64_t *values
 }
 
 /* A silence belongs to Alertmanager, so it outlives the removed rule. */
-static void silence_keep(struct world *world, uint32_t id)
+static void preserve_alert_silence(struct world *world, uint32_t id)
 {
     uint32_t monitor = component_next(world, 0, KIND_MONITOR);
     const struct vector *notices =
@@ -31,7 +31,7 @@ static void silence_keep(struct world *world, uint32_t id)
 
 static void alert_removed(struct world *world, uint32_t id)
 {
-    silence_keep(world, id);
+    preserve_alert_silence(world, id);
     rule_clear(world, &alert_of(world, id)->rule);
     vector_clear(&world->region, &alert_of(world, id)->before);
 }

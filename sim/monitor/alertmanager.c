@@ -21,9 +21,9 @@ static struct notice *notice_at(const struct world *world, uint32_t id, uint32_t
     return vector_at(&world->region, &manager_of(world, id)->notices, i);
 }
 
-static struct alert_group *group_at(const struct world *world, uint32_t id, uint32_t place)
+static struct alert_group *group_at(const struct world *world, uint32_t id, uint32_t index)
 {
-    return vector_at(&world->region, &manager_of(world, id)->groups, place);
+    return vector_at(&world->region, &manager_of(world, id)->groups, index);
 }
 
 /* --- Groups ----------------------------------------------------------------------------------- */
@@ -71,7 +71,8 @@ static bool is_cleared(const struct world *world, uint32_t id, const struct aler
 
 /* Returns the index of the group with this key, creating it if necessary. A removed group keeps
  * its notification log. */
-static uint32_t group_need(struct world *world, uint32_t id, const struct group_key *key)
+static uint32_t alert_group_find_or_create(struct world *world, uint32_t id,
+                                           const struct group_key *key)
 {
     struct vector *groups = &manager_of(world, id)->groups;
     for (uint32_t i = 0; i < groups->count; i++)
@@ -84,11 +85,11 @@ static uint32_t group_need(struct world *world, uint32_t id, const struct group_
     return groups->count - 1;
 }
 
-static void group_at_time(struct world *world, uint32_t id, uint32_t place, uint64_t time_ns)
+static void schedule_group_flush(struct world *world, uint32_t id, uint32_t index, uint64_t time_ns)
 {
-    struct alert_group *group = group_at(world, id, place);
+    struct alert_group *group = group_at(world, id, index);
     world_cancel(world, group->next);
-    group->next = monitor_at(world, id, time_ns, MONITOR_EVENT_GROUP, place);
+    group->next = monitor_at(world, id, time_ns, MONITOR_EVENT_GROUP, index);
 }
 
 static void group_leave(struct world *world, uint32_t id, struct notice *notice)
@@ -99,19 +100,20 @@ static void group_leave(struct world *world, uint32_t id, struct notice *notice)
         group->empty_ns = world->now_ns;
 }
 
-void manager_take(struct world *world, uint32_t id, uint32_t place)
+void manager_receive_alert(struct world *world, uint32_t id, uint32_t index)
 {
-    struct notice *notice = notice_at(world, id, place);
+    struct notice *notice = notice_at(world, id, index);
     const struct group_key key = key_of(world, id, notice);
     uint64_t wait_ns = parameter_get(world, id, MONITOR_GROUP_WAIT);
-    uint32_t at = manager_of(world, id)->up != 0 ? group_need(world, id, &key) : UINT32_MAX;
+    uint32_t at =
+        manager_of(world, id)->up != 0 ? alert_group_find_or_create(world, id, &key) : UINT32_MAX;
     if (at == UINT32_MAX)
         return;
     struct alert_group *group = group_at(world, id, at);
     if (group->lives == 0 || is_cleared(world, id, group)) {
         group->lives = 1;
         group->spoke = 0;
-        group_at_time(world, id, at, world->now_ns + wait_ns);
+        schedule_group_flush(world, id, at, world->now_ns + wait_ns);
     }
     if (notice->group != at + 1) {
         if (notice->group != 0)
@@ -120,38 +122,40 @@ void manager_take(struct world *world, uint32_t id, uint32_t place)
         group->count++;
     }
     if (group->spoke == 0 && notice->starts_ns + wait_ns < world->now_ns)
-        group_at_time(world, id, at, world->now_ns);
+        schedule_group_flush(world, id, at, world->now_ns);
 }
 
 /* --- Notification contents -------------------------------------------------------------------- */
 
 /* Returns whether the alert belongs to the group and is not silenced, so that a notification
  * would include it. */
-static bool is_in(const struct world *world, uint32_t group, const struct notice *notice)
+static bool notification_includes(const struct world *world, uint32_t group,
+                                  const struct notice *notice)
 {
     bool removed = component_at(world, notice->alert)->kind != KIND_ALERT;
     uint64_t silent_ns = removed ? notice->silent_ns : alert_of(world, notice->alert)->silent_ns;
     return notice->group == group + 1 && silent_ns <= world->now_ns;
 }
 
-static bool is_over(const struct world *world, const struct notice *notice)
+static bool alert_is_resolved(const struct world *world, const struct notice *notice)
 {
     return notice->ends_ns <= world->now_ns;
 }
 
-static bool was_told(const struct world *world, const struct alert_group *group,
-                     const struct notice *notice)
+static bool alert_was_notified(const struct world *world, const struct alert_group *group,
+                               const struct notice *notice)
 {
     for (uint32_t i = 0; i < group->told.count; i++) {
         const struct told *told = vector_at(&world->region, &group->told, i);
         if (told->alert == notice->alert && told->target == notice->target &&
-            told->bucket == notice->bucket && (told->resolved != 0) == is_over(world, notice))
+            told->bucket == notice->bucket &&
+            (told->resolved != 0) == alert_is_resolved(world, notice))
             return true;
     }
     return false;
 }
 
-static bool told_firing(const struct world *world, const struct alert_group *group)
+static bool last_notification_had_firing(const struct world *world, const struct alert_group *group)
 {
     for (uint32_t i = 0; i < group->told.count; i++)
         if (((const struct told *)vector_at(&world->region, &group->told, i))->resolved == 0)
@@ -160,45 +164,46 @@ static bool told_firing(const struct world *world, const struct alert_group *gro
 }
 
 /* Mirrors DedupStage.needsUpdate. */
-static bool has_news(struct world *world, uint32_t id, uint32_t place)
+static bool group_needs_update(struct world *world, uint32_t id, uint32_t index)
 {
-    const struct alert_group *group = group_at(world, id, place);
+    const struct alert_group *group = group_at(world, id, index);
     uint32_t present = 0, firing = 0, new_firing = 0, new_over = 0;
     for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
         const struct notice *notice = notice_at(world, id, i);
-        if (!is_in(world, place, notice))
+        if (!notification_includes(world, index, notice))
             continue;
-        bool over = is_over(world, notice), news = !was_told(world, group, notice);
+        bool over = alert_is_resolved(world, notice),
+             is_new = !alert_was_notified(world, group, notice);
         present++;
         firing += !over;
-        new_firing += !over && news;
-        new_over += over && news;
+        new_firing += !over && is_new;
+        new_over += over && is_new;
     }
     if (new_firing != 0)
         return true;
     if (firing == 0) /* Silenced alerts are never reported, even when they resolve. */
-        return present != 0 && told_firing(world, group);
-    uint64_t looks_ns = world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
+        return present != 0 && last_notification_had_firing(world, group);
+    uint64_t checked_ns = world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
     return new_over != 0 ||
-           group->told_ns + parameter_get(world, id, MONITOR_REPEAT_INTERVAL) < looks_ns;
+           group->told_ns + parameter_get(world, id, MONITOR_REPEAT_INTERVAL) < checked_ns;
 }
 
 /* --- Sending notifications -------------------------------------------------------------------- */
 
 /* Returns whether `first` is its rule's first series in the notification. If so, *firing is the
  * number of that rule's firing series. */
-static bool counts_alert(const struct world *world, uint32_t id, uint32_t place, uint32_t first,
-                         uint32_t *firing)
+static bool count_firing_if_first(const struct world *world, uint32_t id, uint32_t index,
+                                  uint32_t first, uint32_t *firing)
 {
     uint32_t alert = notice_at(world, id, first)->alert;
     *firing = 0;
     for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
         const struct notice *notice = notice_at(world, id, i);
-        if (notice->alert != alert || !is_in(world, place, notice))
+        if (notice->alert != alert || !notification_includes(world, index, notice))
             continue;
         if (i < first)
             return false;
-        *firing += !is_over(world, notice);
+        *firing += !alert_is_resolved(world, notice);
     }
     return true;
 }
@@ -216,13 +221,13 @@ static void alert_paged(struct world *world, uint32_t alert)
 }
 
 /* Sends the notification to a pager outside the simulated network, so delivery always succeeds. */
-static void send(struct world *world, uint32_t id, uint32_t place)
+static void send_group_notification(struct world *world, uint32_t id, uint32_t index)
 {
-    bool pages = group_at(world, id, place)->key.severity == SEVERITY_PAGE, fires = false;
+    bool pages = group_at(world, id, index)->key.severity == SEVERITY_PAGE, fires = false;
     for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
         uint32_t firing, alert = notice_at(world, id, i)->alert;
-        if (!is_in(world, place, notice_at(world, id, i)) ||
-            !counts_alert(world, id, place, i, &firing))
+        if (!notification_includes(world, index, notice_at(world, id, i)) ||
+            !count_firing_if_first(world, id, index, i, &firing))
             continue;
         if (firing != 0 && pages)
             alert_paged(world, alert);
@@ -237,41 +242,41 @@ static void send(struct world *world, uint32_t id, uint32_t place)
 }
 
 /* Updates the notification log, like SetNotifiesStage. */
-static void note(struct world *world, uint32_t id, uint32_t place)
+static void update_notification_log(struct world *world, uint32_t id, uint32_t index)
 {
-    vector_clear(&world->region, &group_at(world, id, place)->told);
+    vector_clear(&world->region, &group_at(world, id, index)->told);
     for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
         const struct notice *notice = notice_at(world, id, i);
-        if (!is_in(world, place, notice))
+        if (!notification_includes(world, index, notice))
             continue;
         struct told *told =
-            vector_push(&world->region, &group_at(world, id, place)->told, sizeof *told);
+            vector_push(&world->region, &group_at(world, id, index)->told, sizeof *told);
         if (told != NULL)
             *told = (struct told){notice->alert, notice->target, notice->bucket,
-                                  is_over(world, notice)};
+                                  alert_is_resolved(world, notice)};
     }
-    group_at(world, id, place)->told_ns =
+    group_at(world, id, index)->told_ns =
         world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
 }
 
-void manager_group_due(struct world *world, uint32_t id, uint32_t place)
+void manager_group_due(struct world *world, uint32_t id, uint32_t index)
 {
-    struct alert_group *group = group_at(world, id, place);
+    struct alert_group *group = group_at(world, id, index);
     group->next = 0;
     if (is_cleared(world, id, group)) {
         group->lives = 0;
         return;
     }
     group->spoke = 1;
-    group_at_time(world, id, place,
-                  world->now_ns + parameter_get(world, id, MONITOR_GROUP_INTERVAL));
-    if (has_news(world, id, place)) {
-        send(world, id, place);
-        note(world, id, place);
+    schedule_group_flush(world, id, index,
+                         world->now_ns + parameter_get(world, id, MONITOR_GROUP_INTERVAL));
+    if (group_needs_update(world, id, index)) {
+        send_group_notification(world, id, index);
+        update_notification_log(world, id, index);
     }
     for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
         struct notice *notice = notice_at(world, id, i);
-        if (notice->group == place + 1 && is_over(world, notice))
+        if (notice->group == index + 1 && alert_is_resolved(world, notice))
             group_leave(world, id, notice);
     }
 }
@@ -312,5 +317,5 @@ void manager_reload(struct world *world, uint32_t id)
     }
     for (uint32_t i = 0; i < manager->notices.count; i++)
         if (notice_at(world, id, i)->group != 0)
-            manager_take(world, id, i);
+            manager_receive_alert(world, id, i);
 }

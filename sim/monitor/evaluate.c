@@ -33,8 +33,8 @@ static struct rule_row *row_at(const struct world *world, const struct vector *r
 
 /* Returns the index of a series' notice, creating it if necessary, or UINT32_MAX if out of
  * memory. */
-static uint32_t notice_need(struct world *world, uint32_t id, uint32_t alert,
-                            const struct promql_row *row)
+static uint32_t alert_notice_find_or_create(struct world *world, uint32_t id, uint32_t alert,
+                                            const struct promql_row *row)
 {
     for (uint32_t i = 0; i < notices(world, id); i++) {
         const struct notice *notice = notice_at(world, id, i);
@@ -50,12 +50,12 @@ static uint32_t notice_need(struct world *world, uint32_t id, uint32_t alert,
     return notices(world, id) - 1;
 }
 
-static void tell(struct world *world, uint32_t id, uint32_t place, uint64_t ends_ns)
+static void send_to_alertmanager(struct world *world, uint32_t id, uint32_t index, uint64_t ends_ns)
 {
-    struct notice *notice = notice_at(world, id, place);
+    struct notice *notice = notice_at(world, id, index);
     notice->sent_ns = world->now_ns;
     notice->ends_ns = ends_ns;
-    manager_take(world, id, place);
+    manager_receive_alert(world, id, index);
 }
 
 static bool is_due(const struct world *world, const struct notice *notice)
@@ -63,55 +63,56 @@ static bool is_due(const struct world *world, const struct notice *notice)
     return notice->sent_ns + RESEND_NS < world->now_ns;
 }
 
-static void row_fires(struct world *world, uint32_t id, uint32_t alert, const struct rule_row *row)
+static void send_firing_series(struct world *world, uint32_t id, uint32_t alert,
+                               const struct rule_row *row)
 {
     uint64_t interval_ns = parameter_get(world, id, MONITOR_EVALUATION_INTERVAL);
     uint64_t valid_ns = VALID_RESENDS * (interval_ns > RESEND_NS ? interval_ns : RESEND_NS);
-    uint32_t place = notice_need(world, id, alert, &row->row);
-    if (place == UINT32_MAX)
+    uint32_t index = alert_notice_find_or_create(world, id, alert, &row->row);
+    if (index == UINT32_MAX)
         return;
-    struct notice *notice = notice_at(world, id, place);
+    struct notice *notice = notice_at(world, id, index);
     notice->fires = 1;
     if (notice->known == NOTICE_FIRES && !is_due(world, notice))
         return;
     if (notice->known != NOTICE_FIRES)
         notice->starts_ns = row->fired_ns;
     notice->known = NOTICE_FIRES;
-    tell(world, id, place, world->now_ns + valid_ns);
+    send_to_alertmanager(world, id, index, world->now_ns + valid_ns);
 }
 
 /* A resolved alert is resent every minute for a while, in case it was not received. */
-static void row_is_over(struct world *world, uint32_t id, uint32_t place)
+static void send_resolved_series(struct world *world, uint32_t id, uint32_t index)
 {
-    struct notice *notice = notice_at(world, id, place);
+    struct notice *notice = notice_at(world, id, index);
     if (notice->known == NOTICE_FIRES) {
-        notice->known = NOTICE_OVER;
-        tell(world, id, place, world->now_ns);
-    } else if (notice->known == NOTICE_OVER &&
+        notice->known = NOTICE_RESOLVED;
+        send_to_alertmanager(world, id, index, world->now_ns);
+    } else if (notice->known == NOTICE_RESOLVED &&
                notice->ends_ns + RESOLVED_RESENT_NS < world->now_ns) {
         notice->known = NOTICE_FORGOTTEN;
-    } else if (notice->known == NOTICE_OVER && is_due(world, notice)) {
-        tell(world, id, place, notice->ends_ns);
+    } else if (notice->known == NOTICE_RESOLVED && is_due(world, notice)) {
+        send_to_alertmanager(world, id, index, notice->ends_ns);
     }
 }
 
-static void alert_tell(struct world *world, uint32_t id, uint32_t alert)
+static void send_alert_state(struct world *world, uint32_t id, uint32_t alert)
 {
     for (uint32_t i = 0; i < alert_of(world, alert)->rule.rows.count; i++) {
         const struct rule_row row = *row_at(world, &alert_of(world, alert)->rule.rows, i);
         if (row.fired_ns != TIME_NEVER)
-            row_fires(world, id, alert, &row);
+            send_firing_series(world, id, alert, &row);
     }
     for (uint32_t i = 0; i < notices(world, id); i++) {
         struct notice *notice = notice_at(world, id, i);
         if (notice->alert == alert && notice->fires == 0)
-            row_is_over(world, id, i);
+            send_resolved_series(world, id, i);
         notice_at(world, id, i)->fires = 0;
     }
 }
 
 /* The alerts of a removed rule are never sent as resolved. They expire instead. */
-static void notices_settle(struct world *world, uint32_t id)
+static void prune_alert_notices(struct world *world, uint32_t id)
 {
     struct vector *all = &monitor_of(world, id)->manager.notices;
     for (uint32_t i = all->count; i-- > 0;) {
@@ -131,7 +132,7 @@ static void notices_settle(struct world *world, uint32_t id)
 
 /* Saves when each alert became pending. Prometheus does so only after it has restored the
  * previous state. */
-static void rows_keep(struct world *world, uint32_t id, uint32_t alert)
+static void save_pending_state(struct world *world, uint32_t id, uint32_t alert)
 {
     struct alert *state = alert_of(world, alert);
     if (monitor_of(world, id)->evaluations >= RESTORED_AFTER) {
@@ -160,8 +161,8 @@ static void rows_restore(struct world *world, uint32_t id, uint32_t alert)
     struct alert *state = alert_of(world, alert);
     uint64_t down_ns = monitor_of(world, id)->ended_ns;
     uint64_t for_ns = parameter_get(world, alert, ALERT_FOR);
-    bool remembers = world->now_ns - down_ns <= OUTAGE_NS && for_ns >= FOR_GRACE_NS;
-    for (uint32_t i = 0; remembers && i < state->rule.rows.count; i++)
+    bool can_restore = world->now_ns - down_ns <= OUTAGE_NS && for_ns >= FOR_GRACE_NS;
+    for (uint32_t i = 0; can_restore && i < state->rule.rows.count; i++)
         for (uint32_t k = 0; k < state->before.count; k++) {
             struct rule_row *row = row_at(world, &state->rule.rows, i);
             const struct rule_row *old = row_at(world, &state->before, k);
@@ -200,7 +201,7 @@ static void alert_evaluate(struct world *world, uint32_t id, uint32_t alert)
                   &times, world->now_ns, &alert_of(world, alert)->rule);
     if (monitor_of(world, id)->evaluations == RESTORED_AFTER)
         rows_restore(world, id, alert);
-    alert_tell(world, id, alert);
+    send_alert_state(world, id, alert);
 }
 
 void evaluate_due(struct world *world, uint32_t id)
@@ -213,7 +214,7 @@ void evaluate_due(struct world *world, uint32_t id)
     monitor->samples.keep_ns = keep_ns(world);
     for (uint32_t alert = 0; (alert = component_next(world, alert, KIND_ALERT)) != 0;)
         alert_evaluate(world, id, alert);
-    notices_settle(world, id);
+    prune_alert_notices(world, id);
     if (monitor->evaluations >= RESTORED_AFTER)
         monitor->ended_ns = world->now_ns;
 }
@@ -228,12 +229,12 @@ void evaluate_stop(struct world *world, uint32_t id)
 {
     world_cancel(world, monitor_of(world, id)->evaluation);
     for (uint32_t alert = 0; (alert = component_next(world, alert, KIND_ALERT)) != 0;)
-        rows_keep(world, id, alert);
+        save_pending_state(world, id, alert);
     for (uint32_t i = 0; i < notices(world, id); i++)
         notice_at(world, id, i)->known = NOTICE_FORGOTTEN;
 }
 
-void evaluate_anew(struct world *world, uint32_t id)
+void evaluate_reschedule(struct world *world, uint32_t id)
 {
     world_cancel(world, monitor_of(world, id)->evaluation);
     evaluate_next(world, id);

@@ -22,20 +22,22 @@
 
 #define GET_BYTES 296u /* Prometheus 2.42's request, with its Accept and timeout headers */
 
-struct message exporter_get(uint32_t part)
+struct message exporter_get(uint32_t component)
 {
-    return (struct message){.bytes = GET_BYTES, .type = EXPORTER_GET, .http = {.number = part}};
+    return (struct message){
+        .bytes = GET_BYTES, .type = EXPORTER_GET, .http = {.number = component}};
 }
 
 /* --- The response ----------------------------------------------------------------------------- */
 
-static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metric,
+static uint32_t export_buckets(struct world *world, uint32_t component, unsigned metric,
                                struct exported *values)
 {
     uint64_t counts[BUCKETS];
-    buckets_read(world, part, metric, counts);
+    buckets_read(world, component, metric, counts);
     for (unsigned bucket = 1; bucket <= BUCKETS; bucket++) {
-        int64_t count = (int64_t)counts[bucket - 1] - counted_before(world, part, metric, bucket);
+        int64_t count = (int64_t)counts[bucket - 1] -
+                        process_counter_at_restart(world, component, metric, bucket);
         values[bucket - 1] = (struct exported){
             .metric = (uint16_t)metric, .bucket = (uint16_t)bucket, .value = (double)count};
     }
@@ -44,65 +46,67 @@ static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metr
 
 /* An app without a database exports no pool metrics, and likewise no resilience metrics if it
  * has no such policy. */
-static bool is_of_no_pool(const struct world *world, uint32_t part, const struct metric *row)
+static bool is_unused_pool_or_policy_metric(const struct world *world, uint32_t component,
+                                            const struct metric *row)
 {
     if (row->read == mitigation_read_state || row->read == mitigation_read_open_time ||
         (row->read == NULL && row->offset < sizeof(struct mitigations) &&
-         pools_are_in(world, part)))
-        return !mitigations_are_on(world, part);
+         pools_exist_in(world, component)))
+        return !mitigations_are_on(world, component);
     bool of_pool = row->read == pools_read_active_mean ||
                    (row->read == NULL && row->offset < sizeof(struct pools));
-    return of_pool && pools_are_in(world, part) && pools_of(world, part)->named == 0 &&
-           pools_of(world, part)->required.count == 0;
+    return of_pool && pools_exist_in(world, component) && pools_of(world, component)->named == 0 &&
+           pools_of(world, component)->required.count == 0;
 }
 
-static bool is_of_restarts(const struct metric *row)
+static bool is_restart_metric(const struct metric *row)
 {
     return row->read == restart_read_count || row->read == restart_read_wait;
 }
 
-static bool is_of_probes(const struct metric *row)
+static bool is_probe_metric(const struct metric *row)
 {
     return row->read == restart_read_probe_failures || row->read == restart_read_readiness;
 }
 
 /* A component exports no metrics for a feature that it does not use. */
-static bool is_unused(const struct world *world, uint32_t part, const struct metric *row)
+static bool is_unused(const struct world *world, uint32_t component, const struct metric *row)
 {
-    const uint16_t kind = component_at(world, part)->kind;
-    if (is_of_restarts(row))
-        return !restart_is_set(world, part);
-    if (is_of_probes(row))
-        return !restart_is_probed(world, part);
+    const uint16_t kind = component_at(world, component)->kind;
+    if (is_restart_metric(row))
+        return !restart_is_set(world, component);
+    if (is_probe_metric(row))
+        return !restart_is_probed(world, component);
     if (kind == KIND_CLIENT && (row->read == client_read_recovered ||
                                 row->offset == offsetof(struct client, crowd.resends)))
         return world->history == 0;
     if (kind == KIND_CLIENT && row->offset == offsetof(struct client, logged_out))
-        return client_of(world, part)->people.count == 0;
+        return client_of(world, component)->people.count == 0;
     return (kind == KIND_CLIENT && client_hides_metric(row)) ||
-           (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
-           (kind == KIND_WORKER && worker_keeps_quiet(world, part, row)) ||
-           is_of_no_pool(world, part, row) || balancer_metric_is_off(world, part, row) ||
-           fleet_hides(world, part, row);
+           (kind == KIND_SERVER && server_keeps_quiet(world, component, row)) ||
+           (kind == KIND_WORKER && worker_hides_metric(world, component, row)) ||
+           is_unused_pool_or_policy_metric(world, component, row) ||
+           balancer_metric_is_off(world, component, row) ||
+           fleet_hides_metric(world, component, row);
 }
 
 /* Appends the current values of one metric and returns their number. */
-static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
+static uint32_t export_one(struct world *world, uint32_t component, unsigned metric,
                            struct exported *values)
 {
-    const struct kind *kind = component_kind(world, part);
+    const struct kind *kind = component_kind(world, component);
     const struct metric *row = &kind->metrics[metric];
     struct value value;
     double number;
     if (metric_is_histogram(row))
-        return export_buckets(world, part, metric, values);
-    if (is_unused(world, part, row) || !metric_read(world, part, metric, &value))
+        return export_buckets(world, component, metric, values);
+    if (is_unused(world, component, row) || !metric_read(world, component, metric, &value))
         return 0;
     if (row->read_monotonic != NULL)
-        value.number = (int64_t)row->read_monotonic(world, part);
+        value.number = (int64_t)row->read_monotonic(world, component);
     /* Restarts and probes are counted outside the process, so they outlive it. */
-    if (row->type == METRIC_COUNTER && !is_of_restarts(row) && !is_of_probes(row))
-        value.number -= counted_before(world, part, metric, 0);
+    if (row->type == METRIC_COUNTER && !is_restart_metric(row) && !is_probe_metric(row))
+        value.number -= process_counter_at_restart(world, component, metric, 0);
     if (!sample_value(kind, metric, &value, &number))
         return 0;
     *values = (struct exported){.metric = (uint16_t)metric, .value = number};
@@ -110,29 +114,32 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
 }
 
 /* The Redis exporter connects like any other client, so Redis may reject it. */
-static bool is_let_in(struct world *world, uint32_t part)
+static bool exporter_can_connect(struct world *world, uint32_t component)
 {
-    return component_at(world, part)->kind != KIND_STORE || !store_is_full(world, part);
+    return component_at(world, component)->kind != KIND_STORE || !store_is_full(world, component);
 }
 
-uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values)
+uint32_t exporter_values(struct world *world, uint32_t component, struct exported *values)
 {
-    const struct kind *kind = component_kind(world, part);
+    const struct kind *kind = component_kind(world, component);
     uint32_t count = 0;
-    if (kind == NULL || !is_let_in(world, part))
+    if (kind == NULL || !exporter_can_connect(world, component))
         return 0;
-    for (unsigned i = 0; i < component_metric_count(world, part) && count < SCRAPED_METRICS; i++)
-        count += export_one(world, part, i, &values[count]);
+    for (unsigned i = 0; i < component_metric_count(world, component) && count < SCRAPED_METRICS;
+         i++)
+        count += export_one(world, component, i, &values[count]);
     return count;
 }
 
-struct message exporter_page(struct world *world, uint32_t part)
+struct message exporter_page(struct world *world, uint32_t component)
 {
-    struct message answer = {.type = EXPORTER_METRICS, .http = {.number = part}};
-    struct exported values[EXPORTED_MOST];
-    uint32_t count = exporter_values(world, part, values);
+    struct message answer = {.type = EXPORTER_METRICS, .http = {.number = component}};
+    struct exported values[EXPORTED_VALUES_MAX];
+    uint32_t count = exporter_values(world, component, values);
     uint64_t body_bytes = count != 0 ? HTTP_METRICS_BYTES : 0;
-    answer.http.status = component_kind(world, part) != NULL && is_let_in(world, part) ? 200 : 503;
+    answer.http.status =
+        component_kind(world, component) != NULL && exporter_can_connect(world, component) ? 200
+                                                                                           : 503;
     void *payload = count == 0 ? NULL : payload_write(world, &answer, count * sizeof *values);
     if (payload != NULL)
         memcpy(payload, values, count * sizeof *values);
@@ -141,34 +148,37 @@ struct message exporter_page(struct world *world, uint32_t part)
     return answer;
 }
 
-void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum socket_event what)
+void exporter_socket(struct world *world, uint32_t component, uint32_t socket,
+                     enum socket_event what)
 {
-    struct message asked;
-    while (what == SOCKET_READABLE && tcp_receive(world, socket, part, &asked)) {
-        const struct message answer = exporter_page(world, (uint32_t)asked.http.number);
-        tcp_send(world, socket, part, &answer);
+    struct message request;
+    while (what == SOCKET_READABLE && tcp_receive(world, socket, component, &request)) {
+        const struct message answer = exporter_page(world, (uint32_t)request.http.number);
+        tcp_send(world, socket, component, &answer);
     }
     if (what == SOCKET_CLOSED)
-        tcp_close(world, socket, part);
+        tcp_close(world, socket, component);
 }
 
 /* --- Descriptions for display ----------------------------------------------------------------- */
 
-static void get_spell(struct spelling *to, const struct message *message, const char *wire)
+static void format_exporter_message(struct spelling *to, const struct message *message,
+                                    const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
-static void metrics_words(struct text *text, const struct message *message)
+static void append_scrape_status(struct text *text, const struct message *message)
 {
     text_printf(text, "%u %s B", message->http.status, GROUPED(message->bytes));
 }
 
 static const struct message_row rows[] = {
-    [EXPORTER_GET & 0xff] = {"GET /metrics", MESSAGE_ASKS, NULL, get_spell,
+    [EXPORTER_GET & 0xff] = {"GET /metrics", MESSAGE_IS_REQUEST, NULL, format_exporter_message,
                              "GET /metrics HTTP/1.1\r\nHost: x:9100\r\n"},
-    [EXPORTER_METRICS & 0xff] = {"", MESSAGE_ANSWERS, metrics_words, get_spell,
+    [EXPORTER_METRICS & 0xff] = {"", MESSAGE_IS_RESPONSE, append_scrape_status,
+                                 format_exporter_message,
                                  "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\n"},
 };
 

@@ -5,11 +5,11 @@
 #include "sim/net/process.h"
 
 event_id monitor_at(struct world *world, uint32_t id, uint64_t time_ns, enum monitor_event what,
-                    uint32_t place)
+                    uint32_t index)
 {
     uint32_t life = what == MONITOR_EVENT_GROUP ? monitor_of(world, id)->manager.life
                                                 : component_at(world, id)->life;
-    const struct payload payload = {.u32 = {place, life}};
+    const struct payload payload = {.u32 = {index, life}};
     return world_at(world, time_ns, id, (uint8_t)what, &payload);
 }
 
@@ -24,10 +24,10 @@ uint64_t phase_next(const struct world *world, const char *name, const char *pur
 
 static void monitor_event(struct world *world, uint32_t id, const struct event *event)
 {
-    uint32_t place = event->payload.u32[0], life = event->payload.u32[1];
+    uint32_t index = event->payload.u32[0], life = event->payload.u32[1];
     if (event_what(event) == MONITOR_EVENT_GROUP) {
         if (life == monitor_of(world, id)->manager.life)
-            manager_group_due(world, id, place);
+            manager_group_due(world, id, index);
         return;
     }
     if (component_at(world, id)->up == 0 || life != component_at(world, id)->life)
@@ -35,16 +35,16 @@ static void monitor_event(struct world *world, uint32_t id, const struct event *
     if (event_what(event) == MONITOR_EVENT_DISCOVER)
         scrape_discover(world, id);
     else if (event_what(event) == MONITOR_EVENT_SCRAPE)
-        scrape_due(world, id, place);
-    else if (event_what(event) == MONITOR_EVENT_PATIENCE)
-        scrape_times_out(world, id, place);
+        scrape_due(world, id, index);
+    else if (event_what(event) == MONITOR_EVENT_SCRAPE_TIMEOUT)
+        scrape_times_out(world, id, index);
     else
         evaluate_due(world, id);
 }
 
 /* --- Signals ---------------------------------------------------------------------------------- */
 
-static void starts(struct world *world, uint32_t id)
+static void monitor_start_process(struct world *world, uint32_t id)
 {
     if (monitor_of(world, id)->manager.up != 0) /* Its settings may have changed meanwhile. */
         monitor_file_reload(world, id, MONITOR_MANAGER);
@@ -66,7 +66,8 @@ static void gone(struct world *world, uint32_t id)
 
 static void monitor_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = starts, .gone = gone, .thaw = scrape_thaw};
+    static const struct process process = {
+        .start = monitor_start_process, .gone = gone, .thaw = scrape_thaw};
     process_signal(world, id, signal, &process);
     if (signal == SIGNAL_POWER)
         manager_stop(world, id);
@@ -113,9 +114,9 @@ static void monitor_settled(struct world *world, uint32_t id)
     if (monitor->changed[MONITOR_PROMETHEUS] != 0)
         monitor_file_reload(world, id, MONITOR_PROMETHEUS);
     if (monitor->taken[MONITOR_SCRAPE_INTERVAL] != scrape_ns)
-        scrape_anew(world, id);
+        scrape_reschedule(world, id);
     if (monitor->taken[MONITOR_EVALUATION_INTERVAL] != evaluation_ns)
-        evaluate_anew(world, id);
+        evaluate_reschedule(world, id);
     memset(monitor->changed, 0, sizeof monitor->changed);
 }
 

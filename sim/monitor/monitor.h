@@ -46,10 +46,10 @@ struct alert_view {
 uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t limit);
 
 /* Returns the most urgent alert, or false if there are no alerts. */
-bool monitor_foremost(struct world *world, struct alert_view *view);
+bool monitor_most_urgent_alert(struct world *world, struct alert_view *view);
 /* Returns when the component's current run of failed scrapes began, or TIME_NEVER if the last
  * scrape succeeded. */
-uint64_t monitor_down_since(const struct world *world, uint32_t part);
+uint64_t monitor_down_since(const struct world *world, uint32_t component);
 
 /* Suppresses the alert's notifications for this long. */
 void alert_silence(struct world *world, uint32_t alert, uint64_t for_ns);

@@ -114,7 +114,7 @@ static bool read_downtime_at_page(struct world *world, uint32_t id, struct value
 
 static bool read_compared(struct world *world, uint32_t id, struct value *value)
 {
-    return alert_compares(world, id, &value->number);
+    return alert_compared_value(world, id, &value->number);
 }
 
 const char *alert_metric_named(unsigned metric)

@@ -39,7 +39,7 @@ enum severity { SEVERITY_PAGE, SEVERITY_TICKET };
 #define SHOWN_NS (3600 * SECOND_NS) /* minimum sample retention, for graphs */
 
 /* A scrape target, which is a component or a machine. */
-struct scraped_part {
+struct scrape_target {
     uint32_t component; /* 0 marks a free slot. */
     uint32_t target;    /* its target number in the samples */
     uint32_t socket;    /* kept open for the next scrape, or 0 */
@@ -53,7 +53,7 @@ struct scraped_part {
 };
 
 /* Prometheus's record of the state that it last sent for an alert. */
-enum notice_known { NOTICE_FORGOTTEN, NOTICE_FIRES, NOTICE_OVER };
+enum notice_known { NOTICE_FORGOTTEN, NOTICE_FIRES, NOTICE_RESOLVED };
 
 /* One alert instance (a series of a rule) that Prometheus has sent, with its state in both
  * Prometheus and Alertmanager. */
@@ -132,12 +132,12 @@ static inline struct alert *alert_of(const struct world *world, uint32_t id)
 enum monitor_event {
     MONITOR_EVENT_DISCOVER = 1,
     MONITOR_EVENT_SCRAPE,
-    MONITOR_EVENT_PATIENCE,
+    MONITOR_EVENT_SCRAPE_TIMEOUT,
     MONITOR_EVENT_EVALUATE,
     MONITOR_EVENT_GROUP
 };
 event_id monitor_at(struct world *world, uint32_t id, uint64_t time_ns, enum monitor_event what,
-                    uint32_t place);
+                    uint32_t index);
 
 /* Returns the next time after now that matches the phase within the interval. Like Prometheus,
  * this hashes each target and rule group to its own phase. */
@@ -159,10 +159,11 @@ void scrape_start(struct world *world, uint32_t id);
 void scrape_stop(struct world *world,
                  uint32_t id); /* Called after the process has exited and its sockets are closed. */
 void scrape_discover(struct world *world, uint32_t id);
-void scrape_due(struct world *world, uint32_t id, uint32_t place);
-void scrape_times_out(struct world *world, uint32_t id, uint32_t place);
+void scrape_due(struct world *world, uint32_t id, uint32_t index);
+void scrape_times_out(struct world *world, uint32_t id, uint32_t index);
 void scrape_thaw(struct world *world, uint32_t id);
-void scrape_anew(struct world *world, uint32_t id); /* Called after scrape_interval changes. */
+void scrape_reschedule(struct world *world,
+                       uint32_t id); /* Called after scrape_interval changes. */
 void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 
 /* --- exporter.c: serving a component's metrics ------------------------------------------------ */
@@ -171,10 +172,11 @@ enum exporter_message {
     EXPORTER_GET = PROTOCOL_OF(KIND_MONITOR) << PROTOCOL_SHIFT,
     EXPORTER_METRICS /* payload: struct exported */
 };
-struct message exporter_get(uint32_t part);
+struct message exporter_get(uint32_t component_id);
 /* The response to that request.  Its payload is valid until the event is over. */
-struct message exporter_page(struct world *world, uint32_t part);
-void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum socket_event what);
+struct message exporter_page(struct world *world, uint32_t component_id);
+void exporter_socket(struct world *world, uint32_t component_id, uint32_t socket,
+                     enum socket_event what);
 extern const struct protocol exporter_protocol;
 
 /* --- evaluate.c: evaluating rules and sending alerts ------------------------------------------ */
@@ -182,7 +184,7 @@ extern const struct protocol exporter_protocol;
 void evaluate_start(struct world *world, uint32_t id);
 void evaluate_stop(struct world *world, uint32_t id);
 void evaluate_due(struct world *world, uint32_t id);
-void evaluate_anew(struct world *world, uint32_t id);
+void evaluate_reschedule(struct world *world, uint32_t id);
 
 /* --- alertmanager.c ----------------------------------------------------------------------------
  */
@@ -191,8 +193,8 @@ void manager_start(struct world *world, uint32_t id);
 void manager_stop(struct world *world, uint32_t id); /* A power cut discards all state. */
 void manager_reload(struct world *world, uint32_t id);
 /* Receives the notice with this index from Prometheus. */
-void manager_take(struct world *world, uint32_t id, uint32_t place);
-void manager_group_due(struct world *world, uint32_t id, uint32_t place);
+void manager_receive_alert(struct world *world, uint32_t id, uint32_t index);
+void manager_group_due(struct world *world, uint32_t id, uint32_t index);
 bool group_by_check(const char *labels, struct error *error);
 
 /* --- monitor_parameters.c --------------------------------------------------------------------- */
@@ -209,6 +211,6 @@ enum alert_state alert_state_of(const struct world *world, uint32_t alert);
 
 /* Reads the value that the alert compares with its threshold, in thousandths. Returns false if
  * there is none. */
-bool alert_compares(const struct world *world, uint32_t alert, int64_t *thousandths);
+bool alert_compared_value(const struct world *world, uint32_t alert, int64_t *thousandths);
 
 #endif

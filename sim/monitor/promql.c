@@ -9,15 +9,15 @@
 /* --- Operators -------------------------------------------------------------------------------- */
 
 /* Returns the value of the operand that matches a row with these labels. */
-static bool side_value(const struct question *question, uint16_t node, struct labels labels,
-                       double *value)
+static bool promql_operand_value(const struct question *question, uint16_t node,
+                                 struct labels labels, double *value)
 {
     unsigned type = question->expression->node[node].type;
     return type == TYPE_SCALAR || type == TYPE_ONE ? node_one(question, node, value)
                                                    : node_value(question, node, labels, value);
 }
 
-static bool compares(unsigned sign, double left, double right)
+static bool apply_comparison(unsigned sign, double left, double right)
 {
     switch ((enum operator)sign) {
     case OPERATOR_EQUAL:
@@ -35,7 +35,7 @@ static bool compares(unsigned sign, double left, double right)
     }
 }
 
-static double calculated(unsigned sign, double left, double right)
+static double apply_arithmetic(unsigned sign, double left, double right)
 {
     switch ((enum operator)sign) {
     case OPERATOR_ADD:
@@ -56,8 +56,8 @@ static bool has_rows(const struct question *question, uint16_t node)
     return node_rows_next(question, node, &walk, &row);
 }
 
-static bool set_value(const struct question *question, const struct node *node,
-                      struct labels labels, double *value)
+static bool set_operator_value(const struct question *question, const struct node *node,
+                               struct labels labels, double *value)
 {
     const struct node *all = question->expression->node;
     if (node->what == OPERATOR_OR) {
@@ -67,11 +67,11 @@ static bool set_value(const struct question *question, const struct node *node,
                node_value(question, node->right, labels, value);
     }
     double ignored;
-    if (!side_value(question, node->left, labels, value))
+    if (!promql_operand_value(question, node->left, labels, value))
         return false;
     bool one = all[node->left].type == TYPE_ONE && all[node->right].type == TYPE_MANY;
-    bool other =
-        one ? has_rows(question, node->right) : side_value(question, node->right, labels, &ignored);
+    bool other = one ? has_rows(question, node->right)
+                     : promql_operand_value(question, node->right, labels, &ignored);
     return other == (node->what == OPERATOR_AND);
 }
 
@@ -80,15 +80,15 @@ static bool operator_value(const struct question *question, const struct node *n
 {
     double left, right;
     if (operator_is_set(node->what))
-        return set_value(question, node, labels, value);
-    if (!side_value(question, node->left, labels, &left) ||
-        !side_value(question, node->right, labels, &right))
+        return set_operator_value(question, node, labels, value);
+    if (!promql_operand_value(question, node->left, labels, &left) ||
+        !promql_operand_value(question, node->right, labels, &right))
         return false;
     if (!operator_compares(node->what)) {
-        *value = calculated(node->what, left, right);
+        *value = apply_arithmetic(node->what, left, right);
         return true;
     }
-    bool holds = compares(node->what, left, right);
+    bool holds = apply_comparison(node->what, left, right);
     /* A comparison keeps the vector's value, on whichever side it is. */
     *value = question->expression->node[node->left].type == TYPE_SCALAR ? right : left;
     if (node->boolean)
@@ -231,7 +231,7 @@ static bool value_of(const struct question *question, const struct node *node, s
     case NODE_OPERATOR:
         return operator_value(question, node, labels, value);
     case NODE_NEGATIVE:
-        if (!side_value(question, node->left, labels, value))
+        if (!promql_operand_value(question, node->left, labels, value))
             return false;
         *value = -*value;
         return true;
@@ -273,7 +273,7 @@ bool node_value(const struct question *question, uint16_t node, struct labels la
 
 /* Computes the first and last value that a label can take. The value 0 means that the label is
  * absent. */
-static void range_set(unsigned shapes, unsigned label, uint32_t only, uint32_t most,
+static void range_set(unsigned shapes, unsigned label, uint32_t only, uint32_t max_value,
                       uint32_t *first, uint32_t *last)
 {
     bool with = false, without = false;
@@ -281,7 +281,7 @@ static void range_set(unsigned shapes, unsigned label, uint32_t only, uint32_t m
         if (shapes & 1u << shape)
             *((shape & label) ? &with : &without) = true;
     *first = without ? 0 : only ? only : 1;
-    *last = !with ? 0 : only ? only : most;
+    *last = !with ? 0 : only ? only : max_value;
 }
 
 struct row_walk rows_begin(const struct question *question, uint16_t node, unsigned fixed,
@@ -342,8 +342,8 @@ static bool question_begin(struct question *question, struct expression *express
            expression_resolve(question->world, question->samples, expression, &ignored);
 }
 
-uint32_t promql_ask(const struct world *world, const struct samples *samples, const char *words,
-                    uint64_t at_ns, promql_found *found, void *user)
+uint32_t promql_evaluate(const struct world *world, const struct samples *samples,
+                         const char *words, uint64_t at_ns, promql_found *found, void *user)
 {
     struct expression expression;
     struct question question = {world, samples, NULL, at_ns};
@@ -391,12 +391,12 @@ bool promql_compared(const struct world *world, const struct samples *samples, c
         if (expression.node[of].type == TYPE_SCALAR)
             of = expression.node[node].right;
     }
-    bool least = sign == OPERATOR_LESS || sign == OPERATOR_LESS_EQUAL;
+    bool prefers_lowest = sign == OPERATOR_LESS || sign == OPERATOR_LESS_EQUAL;
     struct row_walk walk = rows_begin(&question, of, 0, (struct labels){0});
     while (node_rows_next(&question, of, &walk, &row)) {
         if (row.value != row.value) /* NaN, as from 0 / 0 */
             continue;
-        bool better = !any || (least ? row.value < limit : row.value > limit);
+        bool better = !any || (prefers_lowest ? row.value < limit : row.value > limit);
         limit = better ? row.value : limit;
         any = true;
     }
@@ -408,14 +408,14 @@ uint64_t promql_reach_ns(const char *words)
 {
     struct expression expression;
     struct error ignored;
-    uint64_t most_ns = LOOK_BACK_NS;
+    uint64_t max_ns = LOOK_BACK_NS;
     if (!expression_read(&expression, words, &ignored))
-        return most_ns;
+        return max_ns;
     for (uint16_t i = 1; i <= expression.selectors; i++) {
         const struct selector *selector = &expression.selector[i];
         uint64_t reach_ns =
             selector->offset_ns + (selector->window_ns ? selector->window_ns : LOOK_BACK_NS);
-        most_ns = reach_ns > most_ns ? reach_ns : most_ns;
+        max_ns = reach_ns > max_ns ? reach_ns : max_ns;
     }
-    return most_ns;
+    return max_ns;
 }

@@ -30,8 +30,8 @@ bool promql_check(const struct world *world, const char *words, struct error *er
 
 /* Evaluates an instant query and returns the number of rows. `found`, which may be NULL, is
  * called for each row. A scalar is one row without labels, and a removed component has no rows. */
-uint32_t promql_ask(const struct world *world, const struct samples *samples, const char *words,
-                    uint64_t at_ns, promql_found *found, void *user);
+uint32_t promql_evaluate(const struct world *world, const struct samples *samples,
+                         const char *words, uint64_t at_ns, promql_found *found, void *user);
 
 /* Reads the value that an alert compares, for display. This is the left side of its first
  * comparison, or the right side if the left is a scalar. Of several rows, it picks the one most

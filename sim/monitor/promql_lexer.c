@@ -68,7 +68,7 @@ uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, co
     return reader_fail(reader, id, reader_piece(reader), second);
 }
 
-bool reader_knows(struct reader *reader)
+bool reader_at_unsupported_syntax(struct reader *reader)
 {
     static const char *const words[] = {"without", "atan2"};
     const char *at = reader_here(reader);
@@ -84,9 +84,9 @@ bool reader_need_sign(struct reader *reader, char sign)
         return true;
     const char wanted[] = {sign, 0};
     reader_fail_here(reader,
-                     reader_knows(reader)   ? ERROR_PROMQL_NOT_BUILT
-                     : *reader_here(reader) ? ERROR_PROMQL_SIGN
-                                            : ERROR_PROMQL_OPEN,
+                     reader_at_unsupported_syntax(reader) ? ERROR_PROMQL_NOT_BUILT
+                     : *reader_here(reader)               ? ERROR_PROMQL_SIGN
+                                                          : ERROR_PROMQL_OPEN,
                      wanted);
     return false;
 }

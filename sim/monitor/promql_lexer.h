@@ -31,7 +31,7 @@ bool reader_take_word(struct reader *reader, const char *word);
 bool reader_need_sign(struct reader *reader, char sign);
 
 /* Returns whether the next token is valid PromQL that is not supported here. */
-bool reader_knows(struct reader *reader);
+bool reader_at_unsupported_syntax(struct reader *reader);
 /* These set the error and return 0, which means no node. */
 uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct piece piece,
                      const char *second);

@@ -207,11 +207,11 @@ static uint16_t read_aggregation(struct reader *reader, unsigned what, uint32_t 
     bool before = reader_take_word(reader, "by");
     if ((before && !read_by(reader, &by)) || !reader_need_sign(reader, '('))
         return 0;
-    uint16_t of = read_binary(reader, RANK_LEAST);
-    if (!of || !reader_need_sign(reader, ')') ||
+    uint16_t operand = read_binary(reader, RANK_LOWEST);
+    if (!operand || !reader_need_sign(reader, ')') ||
         (!before && reader_take_word(reader, "by") && !read_by(reader, &by)))
         return 0;
-    uint16_t node = node_make(reader, NODE_AGGREGATION, what, of, 0, start);
+    uint16_t node = node_make(reader, NODE_AGGREGATION, what, operand, 0, start);
     reader->to->node[node].by = by;
     return node;
 }
@@ -225,7 +225,7 @@ static uint16_t read_call(struct reader *reader, unsigned what, uint32_t start)
     for (unsigned i = 0; i < wanted; i++) {
         if (i > 0 && !reader_need_sign(reader, ','))
             return 0;
-        arguments[i] = read_binary(reader, RANK_LEAST);
+        arguments[i] = read_binary(reader, RANK_LOWEST);
         if (!arguments[i])
             return 0;
     }
@@ -278,10 +278,10 @@ static uint16_t read_number(struct reader *reader)
     return node;
 }
 
-static uint16_t read_inside(struct reader *reader)
+static uint16_t read_parenthesized(struct reader *reader)
 {
     reader->at++;
-    uint16_t inside = read_binary(reader, RANK_LEAST);
+    uint16_t inside = read_binary(reader, RANK_LOWEST);
     if (!inside || !reader_need_sign(reader, ')'))
         return 0;
     if (*reader_here(reader) == '[') /* a subquery */
@@ -290,7 +290,7 @@ static uint16_t read_inside(struct reader *reader)
 }
 
 /* Returns the length of a component or link name, which may contain a hyphen. */
-static size_t part_length(const char *at)
+static size_t component_name_length(const char *at)
 {
     size_t n = 0;
     while (is_letter(at[n]) || (n > 0 && (ascii_is_digit(at[n]) || at[n] == '-' || at[n] == '~')))
@@ -302,7 +302,7 @@ static uint16_t read_operand(struct reader *reader)
 {
     const char *at = reader_here(reader);
     uint32_t start = reader->at;
-    size_t part = at[0] == '*' ? 1 : part_length(at);
+    size_t part = at[0] == '*' ? 1 : component_name_length(at);
     if (part && at[part] == '.' && is_letter(at[part + 1]))
         return read_selector(reader, part);
     if (is_letter(at[0]))
@@ -310,14 +310,15 @@ static uint16_t read_operand(struct reader *reader)
     if (ascii_is_digit(at[0]) || (at[0] == '.' && ascii_is_digit(at[1])))
         return read_number(reader);
     if (at[0] == '(')
-        return read_inside(reader);
+        return read_parenthesized(reader);
     if (at[0] == '-' || at[0] == '+') {
         reader->at++;
         if (++reader->depth > PROMQL_DEPTH)
             return too_long(reader);
-        uint16_t of = read_operand(reader);
+        uint16_t operand = read_operand(reader);
         reader->depth--;
-        return of && at[0] == '-' ? node_make(reader, NODE_NEGATIVE, 0, of, 0, start) : of;
+        return operand && at[0] == '-' ? node_make(reader, NODE_NEGATIVE, 0, operand, 0, start)
+                                       : operand;
     }
     return reader_fail_here(reader, at[0] ? ERROR_PROMQL_OPERAND : ERROR_PROMQL_ENDS, NULL);
 }
@@ -343,7 +344,7 @@ static unsigned operator_here(struct reader *reader, size_t *bytes)
 
 /* Rejects on, ignoring, group_left and group_right, which are meant for the many labels of real
  * targets. */
-static bool no_matching(struct reader *reader)
+static bool reject_vector_matching(struct reader *reader)
 {
     static const char *const words[] = {"on", "ignoring", "group_left", "group_right"};
     struct piece piece = reader_piece(reader);
@@ -371,7 +372,7 @@ static uint16_t read_binary(struct reader *reader, unsigned rank)
             break;
         reader->at += (uint32_t)bytes;
         bool boolean = operator_compares(sign) && reader_take_word(reader, "bool");
-        if (!no_matching(reader))
+        if (!reject_vector_matching(reader))
             return 0;
         uint16_t right = read_binary(reader, operator_ranks[sign] + 1u);
         left = right ? node_make(reader, NODE_OPERATOR, sign, left, right, start) : 0;
@@ -388,9 +389,11 @@ bool expression_read(struct expression *expression, const char *words, struct er
     expression->root = expression->nodes = expression->selectors = 0;
     if (strlen(words) > PROMQL_BYTES)
         return too_long(&reader);
-    expression->root = read_binary(&reader, RANK_LEAST);
+    expression->root = read_binary(&reader, RANK_LOWEST);
     if (expression->root && *reader_here(&reader))
         expression->root = reader_fail_here(
-            &reader, reader_knows(&reader) ? ERROR_PROMQL_NOT_BUILT : ERROR_PROMQL_AFTER, NULL);
+            &reader,
+            reader_at_unsupported_syntax(&reader) ? ERROR_PROMQL_NOT_BUILT : ERROR_PROMQL_AFTER,
+            NULL);
     return expression->root != 0;
 }

@@ -85,7 +85,7 @@ static void word_write(const struct writer *writer, const struct node *node)
 }
 
 /* Writes an operand, in parentheses if it binds less tightly than the enclosing operator. */
-static void side_write(const struct writer *writer, uint16_t id, unsigned rank)
+static void operand_write(const struct writer *writer, uint16_t id, unsigned rank)
 {
     const struct node *node = &writer->from->node[id];
     bool loose = node->kind == NODE_OPERATOR && operator_ranks[node->what] < rank;
@@ -116,12 +116,12 @@ static void operator_write(const struct writer *writer, const struct node *node)
      * result is one value. */
     bool bare = node->what == OPERATOR_OR && node->type == TYPE_ONE && !node->alike;
     text_add(writer->to, bare && left->shapes != 1 ? "sum(" : "");
-    side_write(writer, node->left, bare && left->shapes != 1 ? 0 : rank);
+    operand_write(writer, node->left, bare && left->shapes != 1 ? 0 : rank);
     text_add(writer->to, bare && left->shapes != 1 ? ") " : " ");
     text_printf(writer->to, "%s%s %s", operator_signs[node->what], node->boolean ? " bool" : "",
                 matching_of(node, left, right));
     text_add(writer->to, bare && right->shapes != 1 ? "sum(" : "");
-    side_write(writer, node->right, bare && right->shapes != 1 ? 0 : rank + 1);
+    operand_write(writer, node->right, bare && right->shapes != 1 ? 0 : rank + 1);
     text_add(writer->to, bare && right->shapes != 1 ? ")" : "");
 }
 
@@ -157,7 +157,7 @@ static void node_write(const struct writer *writer, uint16_t id)
         break;
     case NODE_NEGATIVE:
         text_add(writer->to, "-");
-        side_write(writer, node->left, RANK_MOST + 1);
+        operand_write(writer, node->left, RANK_HIGHEST + 1);
         break;
     default:
         if (node->selector)

@@ -27,8 +27,8 @@ bool expression_fail(const struct expression *expression, const struct error_cod
 
 /* --- Names ------------------------------------------------------------------------------------ */
 
-static bool no_part(const struct world *world, const struct expression *expression,
-                    struct piece part, struct error *error)
+static bool fail_unknown_component(const struct world *world, const struct expression *expression,
+                                   struct piece part, struct error *error)
 {
     const char *name = PIECE_COPY(expression, part), *best = NULL;
     unsigned distance = 99;
@@ -40,8 +40,9 @@ static bool no_part(const struct world *world, const struct expression *expressi
                            error);
 }
 
-static bool no_metric(const struct expression *expression, const struct selector *selector,
-                      const struct kind *of, struct error *error)
+static bool fail_unknown_metric(const struct expression *expression,
+                                const struct selector *selector, const struct kind *of,
+                                struct error *error)
 {
     const char *name = PIECE_COPY(expression, selector->metric), *best = NULL;
     unsigned distance = 99;
@@ -71,8 +72,8 @@ static bool no_metric(const struct expression *expression, const struct selector
 
 /* Returns the kind of the named component. If it was removed, returns the kind that it was
  * scraped as. */
-static unsigned part_kind(const struct world *world, const struct samples *samples,
-                          const char *name)
+static unsigned kind_of_named_component(const struct world *world, const struct samples *samples,
+                                        const char *name)
 {
     uint32_t id = component_find(world, name);
     if (id)
@@ -120,9 +121,9 @@ static bool selector_resolve(const struct world *world, const struct samples *sa
     unsigned kind = KIND_NONE;
     if (selector->part.bytes) {
         const char *name = PIECE_COPY(expression, selector->part);
-        kind = part_kind(world, samples, name);
+        kind = kind_of_named_component(world, samples, name);
         if (kind == KIND_NONE && !samples)
-            return no_part(world, expression, selector->part, error);
+            return fail_unknown_component(world, expression, selector->part, error);
         if (kind != KIND_NONE && !kind_is_scraped(catalog[kind]))
             return expression_fail(expression, ERROR_PROMQL_NOT_SCRAPED, selector->part, NULL,
                                    error);
@@ -130,7 +131,7 @@ static bool selector_resolve(const struct world *world, const struct samples *sa
     }
     if (rows_find(world, expression, selector, kind) || selector->bare || samples)
         return true;
-    return no_metric(expression, selector, kind ? catalog[kind] : NULL, error);
+    return fail_unknown_metric(expression, selector, kind ? catalog[kind] : NULL, error);
 }
 
 /* Returns the definition of the selector's metric, or NULL for `up` or an unknown metric. */
@@ -160,14 +161,14 @@ static bool word_resolve(struct expression *expression, uint16_t of, uint16_t wo
     const char *named;
     if (!selector_metric(&expression->selector[metric->selector], &named) || !named)
         return true;
-    uint64_t place;
+    uint64_t index;
     struct piece piece = expression->selector[node->selector].metric;
-    if (!value_parse(PIECE_COPY(expression, piece), UNIT_CHOICE, named, &place, error)) {
+    if (!value_parse(PIECE_COPY(expression, piece), UNIT_CHOICE, named, &index, error)) {
         error->byte = piece.at;
         return false;
     }
     node->kind = NODE_NUMBER;
-    node->number = (double)(int64_t)place;
+    node->number = (double)(int64_t)index;
     node->selector = metric->selector; /* the metric that the value belongs to */
     return true;
 }
@@ -210,15 +211,15 @@ static void scalar_set(struct node *node)
     node->type = TYPE_SCALAR;
 }
 
-static bool selector_type(struct expression *expression, struct node *node, bool asked,
+static bool selector_type(struct expression *expression, struct node *node, bool is_evaluating,
                           struct error *error)
 {
     const struct selector *selector = &expression->selector[node->selector];
     const char *named;
     const struct metric *metric = selector_metric(selector, &named);
-    if (!asked && !metric && selector->bare &&
+    if (!is_evaluating && !metric && selector->bare &&
         strcmp(PIECE_COPY(expression, selector->metric), "up") != 0)
-        return no_metric(expression, selector, NULL, error);
+        return fail_unknown_metric(expression, selector, NULL, error);
     if (metric && metric->unit == UNIT_TEXT)
         return expression_fail(expression, ERROR_PROMQL_TEXT, node->words, NULL, error);
     if (selector->bucket && !selector->histogram)
@@ -230,8 +231,8 @@ static bool selector_type(struct expression *expression, struct node *node, bool
     return true;
 }
 
-static bool wrong_call(const struct expression *expression, const struct node *node,
-                       struct error *error)
+static bool fail_invalid_call(const struct expression *expression, const struct node *node,
+                              struct error *error)
 {
     static const char *const examples[CALLS] = {
         "rate(users.failed[1m])",
@@ -256,13 +257,13 @@ static bool call_type(struct expression *expression, struct node *node, struct e
     switch ((enum call)node->what) {
     case CALL_VECTOR:
         vector_set(node, 1, 0, 0);
-        return left->type == TYPE_SCALAR || wrong_call(expression, node, error);
+        return left->type == TYPE_SCALAR || fail_invalid_call(expression, node, error);
     case CALL_ABSENT:
         /* The result has the labels that the selector matches on. */
         if (left->kind == NODE_SELECTOR)
             shapes = (left->named ? LABEL_NAME : 0) | (left->bucket ? LABEL_LE : 0);
         vector_set(node, 1u << shapes, shapes & LABEL_NAME ? left->named : 0, left->bucket);
-        return vector || wrong_call(expression, node, error);
+        return vector || fail_invalid_call(expression, node, error);
     case CALL_HISTOGRAM_QUANTILE:
         for (unsigned shape = LABEL_LE; shape < SHAPES; shape++)
             if (right->shapes & 1u << shape)
@@ -270,14 +271,15 @@ static bool call_type(struct expression *expression, struct node *node, struct e
         vector_set(node, shapes, right->named, 0);
         return (left->type == TYPE_SCALAR && right->type != TYPE_SCALAR &&
                 right->type != TYPE_WINDOW && shapes) ||
-               wrong_call(expression, node, error);
+               fail_invalid_call(expression, node, error);
     default:
         vector_set(node, left->shapes, left->named, left->bucket);
-        return left->type == TYPE_WINDOW || wrong_call(expression, node, error);
+        return left->type == TYPE_WINDOW || fail_invalid_call(expression, node, error);
     }
 }
 
-static bool same_part(const struct expression *expression, uint16_t a, uint16_t b)
+static bool selectors_name_same_component(const struct expression *expression, uint16_t a,
+                                          uint16_t b)
 {
     struct piece one = expression->selector[a].part, other = expression->selector[b].part;
     return a == b ||
@@ -291,7 +293,7 @@ static void operator_rows(const struct expression *expression, struct node *node
 {
     bool both_one = left->type == TYPE_ONE && right->type == TYPE_ONE;
     node->alike = both_one && left->shapes == right->shapes && left->bucket == right->bucket &&
-                  same_part(expression, left->named, right->named);
+                  selectors_name_same_component(expression, left->named, right->named);
     bool bare = both_one && (left->shapes == 1 || right->shapes == 1);
     bool of_left = node->alike || node->what == OPERATOR_AND || node->what == OPERATOR_UNLESS ||
                    (node->what != OPERATOR_OR && !both_one && right->type == TYPE_ONE);
@@ -349,13 +351,13 @@ static bool aggregation_type(struct expression *expression, struct node *node, s
 }
 
 /* Infers a node's type. Its operands precede it in the array, so their types are already known. */
-static bool node_type(struct expression *expression, struct node *node, bool asked,
+static bool node_type(struct expression *expression, struct node *node, bool is_evaluating,
                       struct error *error)
 {
     const struct node *left = &expression->node[node->left];
     switch ((enum node_kind)node->kind) {
     case NODE_SELECTOR:
-        return selector_type(expression, node, asked, error);
+        return selector_type(expression, node, is_evaluating, error);
     case NODE_CALL:
         return call_type(expression, node, error);
     case NODE_AGGREGATION:

@@ -39,16 +39,16 @@ static double seconds(uint64_t from_ns, uint64_t to_ns)
 }
 
 /* Returns a counter's increase. A drop counts as a reset to 0. */
-static double grown_of(struct window window, double first, double last)
+static double counter_increase(struct window window, double first, double last)
 {
     struct sample sample;
-    double grown = last - first, before = first;
+    double increase = last - first, before = first;
     while (window_next(&window, &sample)) {
         if (sample.value < before)
-            grown += before;
+            increase += before;
         before = sample.value;
     }
-    return grown;
+    return increase;
 }
 
 /* Mirrors extrapolatedRate. */
@@ -65,13 +65,13 @@ static bool rate_value(struct window window, const struct selector *selector, ui
     }
     if (count < 2)
         return false;
-    double grown = grown_of(window, first.value, last.value);
+    double increase = counter_increase(window, first.value, last.value);
     double to_start = early ? seconds(0, first.at_ns + start_ns) : seconds(start_ns, first.at_ns);
     double to_end = seconds(last.at_ns, window.end_ns);
     double covered = seconds(first.at_ns, last.at_ns);
     double between = covered / (double)(count - 1);
-    if (grown > 0 && first.value >= 0) {
-        double to_zero = covered * (first.value / grown);
+    if (increase > 0 && first.value >= 0) {
+        double to_zero = covered * (first.value / increase);
         if (to_zero < to_start)
             to_start = to_zero;
     }
@@ -83,7 +83,7 @@ static bool rate_value(struct window window, const struct selector *selector, ui
         uint64_t whole = selector->window_ns / SECOND_NS, rest_ns = selector->window_ns % SECOND_NS;
         factor /= (double)whole + (double)rest_ns / 1e9;
     }
-    *value = grown * factor;
+    *value = increase * factor;
     return true;
 }
 
@@ -113,7 +113,7 @@ static bool mean_value(struct window window, double *value)
     return count > 0;
 }
 
-static bool most_value(struct window window, double *value)
+static bool window_max_value(struct window window, double *value)
 {
     struct sample sample;
     bool any = false;
@@ -142,7 +142,7 @@ bool window_value(const struct question *question, enum call call, const struct 
     case CALL_AVG_OVER_TIME:
         return mean_value(window, value);
     default:
-        return most_value(window, value);
+        return window_max_value(window, value);
     }
 }
 
@@ -157,7 +157,7 @@ static double bound_of(unsigned bucket)
 double bucket_quantile(double quantile, const double counts[BUCKETS], const bool has[BUCKETS])
 {
     const double zero = 0, none = zero / zero;
-    double up_to[BUCKETS], bounds[BUCKETS], most = 0;
+    double up_to[BUCKETS], bounds[BUCKETS], running_max = 0;
     unsigned n = 0;
     if (quantile < 0)
         return -1 / zero;
@@ -167,9 +167,9 @@ double bucket_quantile(double quantile, const double counts[BUCKETS], const bool
         if (!has[i])
             continue;
         /* A bucket with a lower count than the previous one was scraped during an update. */
-        if (n == 0 || counts[i] > most)
-            most = counts[i];
-        up_to[n] = counts[i] < most ? most : counts[i];
+        if (n == 0 || counts[i] > running_max)
+            running_max = counts[i];
+        up_to[n] = counts[i] < running_max ? running_max : counts[i];
         bounds[n++] = bound_of(i);
     }
     if (!has[BUCKETS - 1] || n < 2 || up_to[n - 1] == 0 || quantile != quantile)

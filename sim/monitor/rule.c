@@ -29,22 +29,23 @@ static void row_found(void *user, const struct promql_row *row)
     while (evaluation->next < rule->rows.count &&
            row_order(&row_at(world, rule, evaluation->next)->row, row) < 0)
         evaluation->next++;
-    uint32_t place = evaluation->next++;
-    if (place == rule->rows.count || row_order(&row_at(world, rule, place)->row, row) != 0) {
+    uint32_t index = evaluation->next++;
+    if (index == rule->rows.count || row_order(&row_at(world, rule, index)->row, row) != 0) {
         if (!vector_push(&world->region, &rule->rows, sizeof(struct rule_row)))
             return;
-        struct rule_row *at = row_at(world, rule, place);
-        memmove(at + 1, at, (rule->rows.count - 1 - place) * sizeof *at);
+        struct rule_row *at = row_at(world, rule, index);
+        memmove(at + 1, at, (rule->rows.count - 1 - index) * sizeof *at);
         *at = (struct rule_row){.since_ns = evaluation->at_ns, .fired_ns = TIME_NEVER};
     }
-    struct rule_row *known = row_at(world, rule, place);
+    struct rule_row *known = row_at(world, rule, index);
     known->row = *row;
     known->gone_ns = TIME_NEVER;
     known->answered = 1;
 }
 
 /* Updates a row's state after an evaluation. Returns whether it remains pending or firing. */
-static bool row_settle(struct rule_row *row, const struct rule_times *times, uint64_t at_ns)
+static bool update_rule_row_state(struct rule_row *row, const struct rule_times *times,
+                                  uint64_t at_ns)
 {
     if (!row->answered) {
         if (row->fired_ns == TIME_NEVER || times->keep_firing_ns == 0)
@@ -63,12 +64,12 @@ void rule_evaluate(struct world *world, const struct samples *samples, const cha
                    const struct rule_times *times, uint64_t at_ns, struct rule *rule)
 {
     struct evaluation evaluation = {world, rule, at_ns, 0};
-    promql_ask(world, samples, expression, at_ns, row_found, &evaluation);
+    promql_evaluate(world, samples, expression, at_ns, row_found, &evaluation);
     uint32_t kept = 0, all = rule->rows.count;
     rule->firing = 0;
     for (uint32_t i = 0; i < all; i++) {
         struct rule_row *row = row_at(world, rule, i);
-        if (!row_settle(row, times, at_ns))
+        if (!update_rule_row_state(row, times, at_ns))
             continue;
         rule->firing += row->fired_ns != TIME_NEVER;
         if (kept != i)

@@ -49,8 +49,8 @@ enum kind_id samples_target_kind(const struct world *world, const struct samples
 
 /* Returns the name's position in the sorted index, or the position at which it would be
  * inserted. */
-static uint32_t name_place(const struct world *world, const struct samples *samples,
-                           const char *name, enum kind_id kind, uint32_t *target)
+static uint32_t search_target_name(const struct world *world, const struct samples *samples,
+                                   const char *name, enum kind_id kind, uint32_t *target)
 {
     uint32_t low = 0, high = samples->by_name.count;
     *target = 0;
@@ -77,14 +77,14 @@ uint32_t samples_find(const struct world *world, const struct samples *samples, 
                       enum kind_id kind)
 {
     uint32_t target;
-    name_place(world, samples, name, kind, &target);
+    search_target_name(world, samples, name, kind, &target);
     return target;
 }
 
 uint32_t samples_target(struct world *world, struct samples *samples, const char *name,
                         enum kind_id kind)
 {
-    uint32_t id, place = name_place(world, samples, name, kind, &id);
+    uint32_t id, place = search_target_name(world, samples, name, kind, &id);
     if (id)
         return id;
     struct target *target = vector_push(&world->region, &samples->targets, sizeof *target);
@@ -101,8 +101,8 @@ uint32_t samples_target(struct world *world, struct samples *samples, const char
     return *at;
 }
 
-static struct series *series_place(const struct world *world, const struct samples *samples,
-                                   struct series_name name, uint32_t *place)
+static struct series *search_target_series(const struct world *world, const struct samples *samples,
+                                           struct series_name name, uint32_t *place)
 {
     const struct vector *all = &target_at(world, samples, name.target)->series;
     uint32_t key = (uint32_t)name.metric << 16 | name.bucket, low = 0, high = all->count;
@@ -125,7 +125,7 @@ static struct series *series_make(struct world *world, struct samples *samples,
                                   struct series_name name)
 {
     uint32_t place;
-    struct series *series = series_place(world, samples, name, &place);
+    struct series *series = search_target_series(world, samples, name, &place);
     if (series)
         return series;
     struct vector *all = &target_at(world, samples, name.target)->series;
@@ -163,8 +163,8 @@ static void series_trim(struct world *world, const struct samples *samples, stru
     series->first = 0;
 }
 
-static void bits_add(struct world *world, struct samples *samples, struct series *series,
-                     uint64_t at_ms, uint64_t bits)
+static void append_sample_bits(struct world *world, struct samples *samples, struct series *series,
+                               uint64_t at_ms, uint64_t bits)
 {
     if (series->runs.count) {
         struct sample_run *last = vector_at(&world->region, &series->runs, series->runs.count - 1);
@@ -192,7 +192,7 @@ void samples_add(struct world *world, struct samples *samples, struct series_nam
     uint64_t bits;
     memcpy(&bits, &value, sizeof bits);
     if (series)
-        bits_add(world, samples, series, at_ns / MS_NS, bits);
+        append_sample_bits(world, samples, series, at_ns / MS_NS, bits);
 }
 
 /* A series that has ended needs no second marker. */
@@ -205,14 +205,14 @@ static void stale_add(struct world *world, struct samples *samples, struct serie
         vector_at(&world->region, &series->runs, series->runs.count - 1);
     uint64_t at_ms = at_ns / MS_NS, after_ms = last_ms(last) + 1;
     if (last->value != STALE)
-        bits_add(world, samples, series, at_ms > after_ms ? at_ms : after_ms, STALE);
+        append_sample_bits(world, samples, series, at_ms > after_ms ? at_ms : after_ms, STALE);
 }
 
 void samples_add_stale(struct world *world, struct samples *samples, struct series_name name,
                        uint64_t at_ns)
 {
     uint32_t place;
-    struct series *series = name.target ? series_place(world, samples, name, &place) : NULL;
+    struct series *series = name.target ? search_target_series(world, samples, name, &place) : NULL;
     if (series)
         stale_add(world, samples, series, at_ns);
 }
@@ -249,7 +249,8 @@ struct sample_cursor samples_from(const struct world *world, const struct sample
 {
     uint32_t place;
     struct sample_cursor cursor = {0};
-    const struct series *series = name.target ? series_place(world, samples, name, &place) : NULL;
+    const struct series *series =
+        name.target ? search_target_series(world, samples, name, &place) : NULL;
     if (!series || !series->runs.count)
         return cursor;
     const struct sample_run *runs = vector_at(&world->region, &series->runs, 0);
@@ -291,7 +292,8 @@ bool samples_last(const struct world *world, const struct samples *samples, stru
                   uint64_t at_ns, struct sample *sample)
 {
     uint32_t place;
-    const struct series *series = name.target ? series_place(world, samples, name, &place) : NULL;
+    const struct series *series =
+        name.target ? search_target_series(world, samples, name, &place) : NULL;
     uint64_t at_ms = at_ns / MS_NS;
     if (!series)
         return false;

@@ -81,14 +81,14 @@ static bool is_refused(const struct world *world, uint32_t id, enum monitor_prog
                                          : manager_refuses(world, id, &text);
 }
 
-static void refusal_say(struct world *world, uint32_t id, enum monitor_program program, bool starts,
-                        const char *why)
+static void log_monitor_config_error(struct world *world, uint32_t id, enum monitor_program program,
+                                     bool at_startup, const char *why)
 {
     char words[WHY_BYTES + 160];
     struct text line = TEXT_CLEARED(words);
     if (program == MONITOR_MANAGER)
         text_add(&line, "msg=\"Loading configuration file failed\" file=alertmanager.yml err=\"");
-    else if (starts)
+    else if (at_startup)
         text_add(&line, "msg=\"Error loading config (--config.file=prometheus.yml)\" err=\"parsing "
                         "YAML file prometheus.yml: ");
     else
@@ -111,7 +111,7 @@ static unsigned end_of(enum monitor_program program)
     return program == MONITOR_PROMETHEUS ? MONITOR_GROUP_WAIT : MONITOR_PARAMETERS;
 }
 
-static uint64_t copied(struct world *world, unsigned parameter, uint64_t value)
+static uint64_t copy_monitor_setting(struct world *world, unsigned parameter, uint64_t value)
 {
     return monitor_parameters[parameter].unit == UNIT_TEXT
                ? string_take(world, string_at(world, (ref)value))
@@ -119,23 +119,24 @@ static uint64_t copied(struct world *world, unsigned parameter, uint64_t value)
 }
 
 /* Makes the file's settings the running ones, and saves them as the last valid settings. */
-static void take(struct world *world, uint32_t id, enum monitor_program program)
+static void apply_monitor_config(struct world *world, uint32_t id, enum monitor_program program)
 {
     for (unsigned i = first_of(program); i < end_of(program); i++) {
-        uint64_t running = copied(world, i, file_value(world, id, i));
-        uint64_t again = copied(world, i, running);
+        uint64_t running = copy_monitor_setting(world, i, file_value(world, id, i));
+        uint64_t saved = copy_monitor_setting(world, i, running);
         parameter_put(world, id, i, running);
         if (monitor_parameters[i].unit == UNIT_TEXT)
             string_give(world, (ref)monitor_of(world, id)->taken[i]);
-        monitor_of(world, id)->taken[i] = again;
+        monitor_of(world, id)->taken[i] = saved;
     }
 }
 
 /* Restores the last valid settings. */
-static void keep(struct world *world, uint32_t id, enum monitor_program program)
+static void restore_monitor_config(struct world *world, uint32_t id, enum monitor_program program)
 {
     for (unsigned i = first_of(program); i < end_of(program); i++)
-        parameter_put(world, id, i, copied(world, i, monitor_of(world, id)->taken[i]));
+        parameter_put(world, id, i,
+                      copy_monitor_setting(world, i, monitor_of(world, id)->taken[i]));
 }
 
 /* --- Startup and reload ----------------------------------------------------------------------- */
@@ -145,9 +146,9 @@ bool monitor_file_start(struct world *world, uint32_t id, enum monitor_program p
     char why[WHY_BYTES];
     bool good = !is_refused(world, id, program, why);
     if (good)
-        take(world, id, program);
+        apply_monitor_config(world, id, program);
     else
-        refusal_say(world, id, program, true, why);
+        log_monitor_config_error(world, id, program, true, why);
     return good;
 }
 
@@ -156,10 +157,10 @@ bool monitor_file_reload(struct world *world, uint32_t id, enum monitor_program 
     char why[WHY_BYTES];
     bool good = !is_refused(world, id, program, why);
     if (good) {
-        take(world, id, program);
+        apply_monitor_config(world, id, program);
     } else {
-        keep(world, id, program);
-        refusal_say(world, id, program, false, why);
+        restore_monitor_config(world, id, program);
+        log_monitor_config_error(world, id, program, false, why);
     }
     return good;
 }

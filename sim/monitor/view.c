@@ -130,53 +130,54 @@ uint32_t monitor_graph(struct world *world, const char *metric, uint64_t from_ns
 
 /* --- Alerts ----------------------------------------------------------------------------------- */
 
-static uint64_t since(const struct world *world, uint32_t alert, enum alert_state state)
+static uint64_t alert_state_since_ns(const struct world *world, uint32_t alert,
+                                     enum alert_state state)
 {
     const struct vector *rows = &alert_of(world, alert)->rule.rows;
     uint64_t since_ns = TIME_NEVER;
     for (uint32_t i = 0; i < rows->count; i++) {
         const struct rule_row *row = vector_at(&world->region, rows, i);
-        uint64_t its_ns = state == ALERT_FIRING ? row->fired_ns : row->since_ns;
-        since_ns = its_ns < since_ns ? its_ns : since_ns;
+        uint64_t row_ns = state == ALERT_FIRING ? row->fired_ns : row->since_ns;
+        since_ns = row_ns < since_ns ? row_ns : since_ns;
     }
     return since_ns;
 }
 
 /* A division by 0 gives infinity, so the value is clamped. */
-bool alert_compares(const struct world *world, uint32_t alert, int64_t *thousandths)
+bool alert_compared_value(const struct world *world, uint32_t alert, int64_t *thousandths)
 {
-    const double most = 1e18;
+    const double max_value = 1e18;
     double value = 0;
     if (monitor_samples(world) == NULL ||
         !promql_compared(world, monitor_samples(world), parameter_text(world, alert, ALERT_EXPR),
                          world->now_ns, &value))
         return false;
     value *= 1000;
-    *thousandths = rounded(value > most ? most : value < -most ? -most : value);
+    *thousandths = rounded(value > max_value ? max_value : value < -max_value ? -max_value : value);
     return true;
 }
 
-static void view_take(const struct world *world, uint32_t id, struct alert_view *view)
+static void fill_alert_view(const struct world *world, uint32_t id, struct alert_view *view)
 {
     const struct alert *alert = alert_of(world, id);
     enum alert_state state = alert_state_of(world, id);
     *view = (struct alert_view){
         .alert = id,
         .state = state,
-        .since_ns = since(world, id, state),
-        .holds_ns = since(world, id, ALERT_PENDING),
+        .since_ns = alert_state_since_ns(world, id, state),
+        .holds_ns = alert_state_since_ns(world, id, ALERT_PENDING),
         .pages = alert->pages,
         .first_page_ns = alert->pages == 0 ? TIME_NEVER : alert->first_page_ns,
         .last_page_ns = alert->pages == 0 ? TIME_NEVER : alert->last_page_ns,
         .pages_people = parameter_get(world, id, ALERT_SEVERITY) == SEVERITY_PAGE};
-    view->known = alert_compares(world, id, &view->thousandths);
+    view->known = alert_compared_value(world, id, &view->thousandths);
 }
 
 uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t limit)
 {
     uint32_t count = 0;
     for (uint32_t id = 0; count < limit && (id = component_next(world, id, KIND_ALERT)) != 0;)
-        view_take(world, id, &alerts[count++]);
+        fill_alert_view(world, id, &alerts[count++]);
     return count;
 }
 
@@ -186,24 +187,24 @@ static unsigned urgency(const struct world *world, uint32_t id)
     return 2 * (unsigned)alert_state_of(world, id) + (alert_of(world, id)->pages != 0);
 }
 
-bool monitor_foremost(struct world *world, struct alert_view *view)
+bool monitor_most_urgent_alert(struct world *world, struct alert_view *view)
 {
-    uint32_t foremost = 0;
+    uint32_t most_urgent = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ALERT)) != 0;)
-        if (foremost == 0 || urgency(world, id) > urgency(world, foremost))
-            foremost = id;
-    if (foremost != 0)
-        view_take(world, foremost, view);
-    return foremost != 0;
+        if (most_urgent == 0 || urgency(world, id) > urgency(world, most_urgent))
+            most_urgent = id;
+    if (most_urgent != 0)
+        fill_alert_view(world, most_urgent, view);
+    return most_urgent != 0;
 }
 
-uint64_t monitor_down_since(const struct world *world, uint32_t part)
+uint64_t monitor_down_since(const struct world *world, uint32_t component_id)
 {
     uint32_t id = component_next(world, 0, KIND_MONITOR);
     for (uint32_t i = 0; id != 0 && i < monitor_of(world, id)->parts.count; i++) {
-        const struct scraped_part *scraped =
+        const struct scrape_target *scraped =
             vector_at(&world->region, &monitor_of(world, id)->parts, i);
-        if (scraped->component == part && scraped->down_ns != 0)
+        if (scraped->component == component_id && scraped->down_ns != 0)
             return scraped->down_ns;
     }
     return TIME_NEVER;

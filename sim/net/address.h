@@ -10,7 +10,7 @@
 #include "sim/net/socket.h"
 
 /* User addresses start at 100.64.0.0, like those of phones behind carrier-grade NAT (RFC 6598). */
-#define ADDRESS_OF_PERSONS (100u << 24 | 64u << 16)
+#define USER_ADDRESS_BASE (100u << 24 | 64u << 16)
 
 /* Like tcp_connect, but from a user's address. Address 0 means the machine's own. */
 uint32_t tcp_connect_from(struct world *world, uint32_t from, uint32_t to,

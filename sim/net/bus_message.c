@@ -6,12 +6,12 @@ static uint64_t bus_message_bytes(uint32_t words)
     return sizeof(struct bus_message) + (uint64_t)words * sizeof(uint64_t);
 }
 
-static uint64_t *reached(const struct world *world, ref post)
+static uint64_t *delivered_bits(const struct world *world, ref post)
 {
     return (uint64_t *)(void *)(bus_message_at(world, post) + 1);
 }
 
-static ref bus_message_take(struct world *world, const struct bus_message *post, uint32_t words)
+static ref bus_message_alloc(struct world *world, const struct bus_message *post, uint32_t words)
 {
     ref at = arena_take(&world->region, bus_message_bytes(words));
     if (at == 0)
@@ -30,21 +30,21 @@ static ref bus_message_take(struct world *world, const struct bus_message *post,
 
 ref bus_message_new(struct world *world, const struct bus_message *post)
 {
-    return bus_message_take(world, post, (post->room.count + 63) / 64);
+    return bus_message_alloc(world, post, (post->room.count + 63) / 64);
 }
 
-ref bus_message_new_said(struct world *world, struct string channel, struct string words)
+ref bus_message_new_published(struct world *world, struct string channel, struct string words)
 {
     const struct string both[] = {channel, words};
     uint32_t bytes = strings_packed_bytes(both, 2);
-    ref post = bus_message_take(world, &(struct bus_message){.said = bytes}, (bytes + 7) / 8);
+    ref post = bus_message_alloc(world, &(struct bus_message){.said = bytes}, (bytes + 7) / 8);
     if (post != 0)
         strings_pack((char *)(bus_message_at(world, post) + 1), both, 2);
     return post;
 }
 
-bool bus_message_said(const struct world *world, ref post, struct string *channel,
-                      struct string *words)
+bool bus_message_published_text(const struct world *world, ref post, struct string *channel,
+                                struct string *words)
 {
     const struct bus_message *p = post == 0 ? NULL : bus_message_at(world, post);
     if (p == NULL || p->said == 0)
@@ -60,17 +60,18 @@ bool bus_message_said(const struct world *world, ref post, struct string *channe
 static void bus_message_close(struct world *world, ref post)
 {
     struct bus_message *p = bus_message_at(world, post);
-    const uint64_t *bits = reached(world, post);
+    const uint64_t *bits = delivered_bits(world, post);
     uint32_t client = ws_client_of(world, p->audience);
     p->away = p->others = 0;
     p->other = p->why != 0 ? p->why - 1 : MISSED_ELSEWHERE;
     for (uint32_t i = 0; p->left != 0 && i < p->room.count; i++) {
         if ((bits[i / 64] >> i % 64 & 1) != 0)
             continue;
-        bool there = client != 0 &&
-                     component_kind(world, client)->is_connected(world, client, p->room.first + i);
-        p->others += there;
-        p->away += !there;
+        bool connected =
+            client != 0 &&
+            component_kind(world, client)->is_connected(world, client, p->room.first + i);
+        p->others += connected;
+        p->away += !connected;
     }
     /* A recipient may have connected between the fan-out and now. */
     for (; p->away < p->absent && p->others != 0; p->others--)
@@ -118,17 +119,17 @@ void bus_message_keep(struct world *world, ref post)
     bus_message_at(world, post)->kept++;
 }
 
-void bus_message_leave(struct world *world, ref post)
+void bus_message_release(struct world *world, ref post)
 {
     bus_message_at(world, post)->kept--;
     bus_message_free(world, post);
 }
 
-bool bus_message_reaches(struct world *world, ref post, uint32_t number)
+bool bus_message_mark_delivered(struct world *world, ref post, uint32_t number)
 {
     struct bus_message *p = bus_message_at(world, post);
     uint32_t i = number - p->room.first;
-    uint64_t *word = reached(world, post) + i / 64, bit = (uint64_t)1 << i % 64;
+    uint64_t *word = delivered_bits(world, post) + i / 64, bit = (uint64_t)1 << i % 64;
     if ((*word & bit) != 0)
         return false;
     *word |= bit;

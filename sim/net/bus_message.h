@@ -52,17 +52,17 @@ static inline struct bus_message *bus_message_at(const struct world *world, ref 
  * region is full. */
 ref bus_message_new(struct world *world, const struct bus_message *post);
 /* Creates a record for a message that an app publishes to a channel. */
-ref bus_message_new_said(struct world *world, struct string channel, struct string words);
+ref bus_message_new_published(struct world *world, struct string channel, struct string words);
 /* Returns an app's channel and text, or false if this is a room message from a simulated server. */
-bool bus_message_said(const struct world *world, ref post, struct string *channel,
-                      struct string *words);
+bool bus_message_published_text(const struct world *world, ref post, struct string *channel,
+                                struct string *words);
 /* These add and drop a copy. */
 void bus_message_hold(struct world *world, ref post);
 void bus_message_drop(struct world *world, ref post);
 
 /* These retain and release the record for later use, without counting it as in transit. */
 void bus_message_keep(struct world *world, ref post);
-void bus_message_leave(struct world *world, ref post);
+void bus_message_release(struct world *world, ref post);
 
 /* Attaches the post to a message. Each send of that message adds a copy. */
 static inline void bus_message_carry(struct message *message, ref post)
@@ -84,7 +84,7 @@ static inline bool bus_message_has_reached(const struct world *world, ref post, 
 }
 /* Records that the post is written to the room member with this number. Returns true the first
  * time, which is the delivery that counts. */
-bool bus_message_reaches(struct world *world, ref post, uint32_t number);
+bool bus_message_mark_delivered(struct world *world, ref post, uint32_t number);
 /* Records why a copy failed. The first recorded cause is used for members who miss the message. */
 static inline void bus_message_fails(struct world *world, ref post, enum missed why)
 {

@@ -16,8 +16,8 @@ uint32_t connector_connect(struct world *world, uint32_t component, uint32_t to)
     return connector_connect_with(world, component, to, &options);
 }
 
-static void connector_go(struct world *world, const struct connecting *by, struct connector *c,
-                         uint32_t to)
+static void connector_open_socket(struct world *world, const struct connecting *by,
+                                  struct connector *c, uint32_t to)
 {
     c->to = component_is_process(world, to) ? to : 0; /* It may have been removed. */
     c->socket = c->to != 0 ? by->open(world, by->component, to) : 0;
@@ -52,19 +52,21 @@ static uint32_t component_at_turn(const struct world *world, const char *names, 
     return count == 0 ? 0 : component_named(world, names, turn % count);
 }
 
-static void connector_ask(struct world *world, const struct connecting *by, struct connector *c)
+static void connector_start_discovery(struct world *world, const struct connecting *by,
+                                      struct connector *c)
 {
     c->turn = by->route->turn;
-    connector_go(world, by, c, component_at_turn(world, by->via, c->turn));
+    connector_open_socket(world, by, c, component_at_turn(world, by->via, c->turn));
 }
 
 /* If several connections find the same node unresponsive, the position advances only once. */
-void connector_silent(const struct connector *c, struct discovery *route)
+void connector_skip_discovery_node(const struct connector *c, struct discovery *route)
 {
     route->turn += c->asks != 0 && route->turn == c->turn;
 }
 
-static void connector_told(struct world *world, const struct connecting *by, struct connector *c)
+static void connector_read_discovery_reply(struct world *world, const struct connecting *by,
+                                           struct connector *c)
 {
     struct message answer;
     if (!socket_receive(world, c->socket, by->component, &answer))
@@ -74,15 +76,15 @@ static void connector_told(struct world *world, const struct connecting *by, str
     connector_redirect(world, by, c, by->route->told);
 }
 
-bool connector_asking(struct world *world, const struct connecting *by, struct connector *c,
-                      enum socket_event what)
+bool connector_handle_discovery(struct world *world, const struct connecting *by,
+                                struct connector *c, enum socket_event what)
 {
     switch (what) {
     case SOCKET_CONNECTED:
         by->guide->ask(world, c->socket, by->component);
         return true;
     case SOCKET_READABLE:
-        connector_told(world, by, c);
+        connector_read_discovery_reply(world, by, c);
         return true;
     case SOCKET_CLOSED:
         socket_close(world, c->socket, by->component);
@@ -94,10 +96,10 @@ bool connector_asking(struct world *world, const struct connecting *by, struct c
         return true;
     }
     c->socket = 0;
-    connector_silent(c, by->route);
+    connector_skip_discovery_node(c, by->route);
     if (++c->tried >= names_count(by->via))
         return false;
-    connector_ask(world, by, c);
+    connector_start_discovery(world, by, c);
     return true;
 }
 
@@ -107,9 +109,9 @@ void connector_open(struct world *world, const struct connecting *by, struct con
 {
     *c = (struct connector){.asks = by->via[0] != 0};
     if (c->asks != 0)
-        connector_ask(world, by, c);
+        connector_start_discovery(world, by, c);
     else
-        connector_go(world, by, c, component_at_turn(world, by->to, by->route->turn));
+        connector_open_socket(world, by, c, component_at_turn(world, by->to, by->route->turn));
 }
 
 void connector_redirect(struct world *world, const struct connecting *by, struct connector *c,
@@ -117,5 +119,5 @@ void connector_redirect(struct world *world, const struct connecting *by, struct
 {
     if (c->socket != 0)
         socket_close(world, c->socket, by->component);
-    connector_go(world, by, c, to);
+    connector_open_socket(world, by, c, to);
 }

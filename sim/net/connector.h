@@ -57,11 +57,11 @@ void connector_redirect(struct world *world, const struct connecting *by, struct
 
 /* Handles a socket event during discovery. Returns false if every discovery node has failed, in
  * which case the connector has no socket. */
-bool connector_asking(struct world *world, const struct connecting *by, struct connector *c,
-                      enum socket_event what);
+bool connector_handle_discovery(struct world *world, const struct connecting *by,
+                                struct connector *c, enum socket_event what);
 /* Call this when the owner gives up, so that the unresponsive discovery node is not tried first
  * next time. */
-void connector_silent(const struct connector *c, struct discovery *route);
+void connector_skip_discovery_node(const struct connector *c, struct discovery *route);
 
 /* connect(2) with TCP_NODELAY or with the given options. These return 0 if the target does not
  * exist. */

@@ -57,7 +57,7 @@ void external_ports_put(struct world *world, uint32_t component, uint16_t port)
         *row = (struct external_ports){.component = component, .port = port};
 }
 
-void external_ports_miss(struct world *world, uint32_t component, const char *name)
+void external_ports_note_unsupported(struct world *world, uint32_t component, const char *name)
 {
     struct external_ports *row = row_of(world, component);
     size_t bytes = strlen(name), used = row == NULL ? 0 : strlen(row->missed);
@@ -74,7 +74,7 @@ void external_ports_miss(struct world *world, uint32_t component, const char *na
     text_printf(&text, "%s%s", used > 0 ? ", " : "", name);
 }
 
-const char *external_ports_missed(const struct world *world, uint32_t component)
+const char *external_ports_unsupported_commands(const struct world *world, uint32_t component)
 {
     const struct external_ports *row = row_of(world, component);
     return row == NULL ? "" : row->missed;

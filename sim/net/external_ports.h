@@ -18,9 +18,9 @@ void external_ports_put(struct world *world, uint32_t component, uint16_t port);
 uint32_t external_ports_component(const struct world *world, uint16_t port);
 
 /* Records that an app sent this component a Redis command that the simulator does not implement. */
-void external_ports_miss(struct world *world, uint32_t component, const char *name);
+void external_ports_note_unsupported(struct world *world, uint32_t component, const char *name);
 /* Returns the first few such commands without duplicates, as in "FUNCTION, ACL", or "" if there
  * are none. */
-const char *external_ports_missed(const struct world *world, uint32_t component);
+const char *external_ports_unsupported_commands(const struct world *world, uint32_t component);
 
 #endif

@@ -4,7 +4,7 @@
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 
-static void host_add(const struct world *world, uint32_t to, struct text *text)
+static void append_host_and_port(const struct world *world, uint32_t to, struct text *text)
 {
     /* Every failed request gets here, so this avoids the cost of a format string. */
     text_add(text, component_at(world, component_at(world, to)->machine)->name);
@@ -12,7 +12,8 @@ static void host_add(const struct world *world, uint32_t to, struct text *text)
     text_add_u64(text, component_port(world, to));
 }
 
-static void connect_add(const struct world *world, const struct connector *on, struct text *text)
+static void append_connect_error(const struct world *world, const struct connector *on,
+                                 struct text *text)
 {
     static const struct {
         uint32_t number;
@@ -28,11 +29,11 @@ static void connect_add(const struct world *world, const struct connector *on, s
         on->socket == 0 || quic_is(on->socket) ? TCP_FINE : tcp_failure(world, on->socket);
     if (errors[why].words == NULL) {
         text_add(text, "Timeout connecting to ");
-        host_add(world, on->to, text);
+        append_host_and_port(world, on->to, text);
         return;
     }
     text_printf(text, "Error %u connecting to ", errors[why].number);
-    host_add(world, on->to, text);
+    append_host_and_port(world, on->to, text);
     text_printf(text, ". %s.", errors[why].words);
 }
 
@@ -54,8 +55,8 @@ static const char *reason_of(uint32_t status)
     }
 }
 
-static void answer_add(const struct world *world, uint32_t to, const struct message *answer,
-                       struct text *text)
+static void append_error_response(const struct world *world, uint32_t to,
+                                  const struct message *answer, struct text *text)
 {
     const struct message_row *row = message_row_of(answer);
     if (message_protocol(answer) == PROTOCOL_RESP) {
@@ -64,12 +65,12 @@ static void answer_add(const struct world *world, uint32_t to, const struct mess
     }
     if (answer->type != HTTP_RESPONSE) {
         text_printf(text, "%s from ", row->name);
-        host_add(world, to, text);
+        append_host_and_port(world, to, text);
         return;
     }
     text_printf(text, "%u %s Error: %s for url: http://", answer->http.status,
                 answer->http.status < 500 ? "Client" : "Server", reason_of(answer->http.status));
-    host_add(world, to, text);
+    append_host_and_port(world, to, text);
     text_add_char(text, '/');
 }
 
@@ -83,13 +84,13 @@ void failure_log(struct world *world, uint32_t id, const struct connector *on, e
     } else if (on->to == 0 || component_kind(world, on->to) == NULL) {
         text_add(&text, "Error -2 connecting. Name or service not known.");
     } else if (answer != NULL) {
-        answer_add(world, on->to, answer, &text);
+        append_error_response(world, on->to, answer, &text);
     } else if (why == REFUSED_CONNECT) {
-        connect_add(world, on, &text);
+        append_connect_error(world, on, &text);
     } else {
         text_add(&text, why == REFUSED_TIMED_OUT ? "Timeout reading from "
                                                  : "Connection closed by server ");
-        host_add(world, on->to, &text);
+        append_host_and_port(world, on->to, &text);
     }
     component_log_often(world, id, words);
 }

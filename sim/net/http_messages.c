@@ -4,18 +4,18 @@
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 
-static void size_words(struct text *text, const struct message *message)
+static void append_http_size(struct text *text, const struct message *message)
 {
     text_printf(text, "%s B", GROUPED(message->bytes));
 }
 
-static void response_words(struct text *text, const struct message *message)
+static void append_http_status(struct text *text, const struct message *message)
 {
     text_printf(text, "%u ", message->http.status);
-    size_words(text, message);
+    append_http_size(text, message);
 }
 
-static const char *connection_words(const struct message *message)
+static const char *connection_header_line(const struct message *message)
 {
     return message->flags & HTTP_FLAG_CLOSE  ? "Connection: close\r\n"
            : message->flags & HTTP_FLAG_KEEP ? "Connection: keep-alive\r\n"
@@ -35,7 +35,8 @@ uint16_t http_path_flags(const char *path)
 }
 
 /* The path is padded to give the request its size. */
-static void request_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_http_request(struct spelling *to, const struct message *message,
+                                   const char *wire)
 {
     struct text *head = &to->head;
     const char *version = http_version_of(message) == HTTP_1_0 ? "1.0" : "1.1";
@@ -45,12 +46,12 @@ static void request_spell(struct spelling *to, const struct message *message, co
         wire = "GET /actuator/prometheus";
     if ((message->flags & HTTP_FLAG_POST) != 0)
         wire = "POST /small";
-    const char *connection = connection_words(message);
-    size_t least = strlen(wire) + strlen(" HTTP/1.1\r\nHost: x\r\n\r\n") + strlen(connection);
+    const char *connection = connection_header_line(message);
+    size_t base_bytes = strlen(wire) + strlen(" HTTP/1.1\r\nHost: x\r\n\r\n") + strlen(connection);
     if (http_version_of(message) == HTTP_2)
         return;
     text_add(head, wire);
-    for (size_t i = least; i < message->bytes && !head->cut; i++)
+    for (size_t i = base_bytes; i < message->bytes && !head->cut; i++)
         text_add_char(head, 'l');
     text_add(head, " HTTP/");
     text_add(head, version);
@@ -59,7 +60,7 @@ static void request_spell(struct spelling *to, const struct message *message, co
     text_add(head, "\r\n");
 }
 
-static const char *reason_words(uint64_t status)
+static const char *http_reason_phrase(uint64_t status)
 {
     switch (status) {
     case 400:
@@ -76,7 +77,8 @@ static const char *reason_words(uint64_t status)
 }
 
 /* The last header is padded to give the headers the size that the server sent. */
-static void response_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_http_response(struct spelling *to, const struct message *message,
+                                    const char *wire)
 {
     struct text *head = &to->head;
     bool closes = (message->flags & HTTP_FLAG_CLOSE) != 0;
@@ -88,7 +90,7 @@ static void response_spell(struct spelling *to, const struct message *message, c
     text_add(head, version == HTTP_1_0 ? "HTTP/1.0 " : "HTTP/1.1 ");
     text_add_u64(head, status);
     text_add_char(head, ' ');
-    text_add(head, reason_words(status));
+    text_add(head, http_reason_phrase(status));
     text_add(head, "\r\nContent-Type: text/plain\r\nContent-Length: ");
     text_add_u64(head, body);
     text_add(head, closes ? "\r\nConnection: close" : "\r\nConnection: keep-alive");
@@ -99,17 +101,19 @@ static void response_spell(struct spelling *to, const struct message *message, c
     spelling_fill(to, 'x');
 }
 
-static void body_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_http_body(struct spelling *to, const struct message *message,
+                                const char *wire)
 {
     if (http_version_of(message) != HTTP_2)
         spelling_fill(to, wire[0]);
 }
 
 static const struct message_row http_rows[] = {
-    [HTTP_REQUEST & 0xff] = {"GET /", MESSAGE_ASKS, NULL, request_spell, "GET /small"},
-    [HTTP_RESPONSE & 0xff] = {"", MESSAGE_ANSWERS, response_words, response_spell,
+    [HTTP_REQUEST & 0xff] = {"GET /", MESSAGE_IS_REQUEST, NULL, serialize_http_request,
+                             "GET /small"},
+    [HTTP_RESPONSE & 0xff] = {"", MESSAGE_IS_RESPONSE, append_http_status, serialize_http_response,
                               "\r\nServer: outage/"},
-    [HTTP_BODY & 0xff] = {"", MESSAGE_ANSWERS, size_words, body_spell, "x"},
+    [HTTP_BODY & 0xff] = {"", MESSAGE_IS_RESPONSE, append_http_size, serialize_http_body, "x"},
     [HTTP_PREFACE & 0xff] = {"SETTINGS", MESSAGE_EITHER, NULL, NULL, NULL},
     [HTTP_SETTINGS_ACK & 0xff] = {"SETTINGS ACK", MESSAGE_EITHER, NULL, NULL, NULL},
 };

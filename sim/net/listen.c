@@ -20,7 +20,7 @@ uint32_t subscription_find(const struct region *region, const struct vector *lis
     return UINT32_MAX;
 }
 
-static void name_add(struct region *region, struct vector *list, struct string name)
+static void subscription_add(struct region *region, struct vector *list, struct string name)
 {
     if (subscription_find(region, list, name) != UINT32_MAX)
         return;
@@ -32,7 +32,7 @@ static void name_add(struct region *region, struct vector *list, struct string n
     *row = (struct subscription){.name = at, .bytes = name.bytes};
 }
 
-static void name_remove(struct region *region, struct vector *list, uint32_t i)
+static void subscription_remove(struct region *region, struct vector *list, uint32_t i)
 {
     struct subscription *row = vector_at(region, list, i);
     arena_give(region, row->name, (uint64_t)row->bytes + 1);
@@ -45,16 +45,16 @@ static void name_remove(struct region *region, struct vector *list, uint32_t i)
 void listening_end(struct region *region, struct listening *to)
 {
     while (to->channels.count != 0)
-        name_remove(region, &to->channels, to->channels.count - 1);
+        subscription_remove(region, &to->channels, to->channels.count - 1);
     while (to->patterns.count != 0)
-        name_remove(region, &to->patterns, to->patterns.count - 1);
+        subscription_remove(region, &to->patterns, to->patterns.count - 1);
 }
 
 /* --- SUBSCRIBE and related commands ----------------------------------------------------------- */
 
 /* Replies with the action, the name and the number of remaining subscriptions. */
-static void tell_change(struct reply *reply, const struct listening *to, const char *what,
-                        const struct string *name)
+static void reply_subscription_change(struct reply *reply, const struct listening *to,
+                                      const char *what, const struct string *name)
 {
     reply_push(reply, 3);
     reply_words(reply, what);
@@ -66,18 +66,18 @@ static void tell_change(struct reply *reply, const struct listening *to, const c
 }
 
 /* Unsubscribes from everything. Each name is copied into the reply before it is freed. */
-static void end_all(struct reply *reply, struct listening *to, struct vector *list,
-                    const char *what)
+static void unsubscribe_from_all(struct reply *reply, struct listening *to, struct vector *list,
+                                 const char *what)
 {
     struct region *region = &reply->world->region;
     if (list->count == 0)
-        tell_change(reply, to, what, NULL);
+        reply_subscription_change(reply, to, what, NULL);
     while (list->count != 0) {
         struct string name = subscription_name(region, list, 0);
         reply_push(reply, 3);
         reply_words(reply, what);
         reply_word(reply, name);
-        name_remove(region, list, 0);
+        subscription_remove(region, list, 0);
         reply_integer(reply, listening_count(to));
     }
 }
@@ -87,30 +87,30 @@ void listening_change(struct reply *reply, struct listening *to, const struct st
 {
     struct region *region = &reply->world->region;
     bool patterns = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "PUNSUBSCRIBE");
-    bool begins = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "SUBSCRIBE") ||
-                  string_is(words[0], "SSUBSCRIBE");
+    bool subscribes = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "SUBSCRIBE") ||
+                      string_is(words[0], "SSUBSCRIBE");
     bool shards = string_is(words[0], "SSUBSCRIBE") || string_is(words[0], "SUNSUBSCRIBE");
     struct vector *list = patterns ? &to->patterns : &to->channels;
-    const char *what = begins ? (patterns ? "psubscribe" : "subscribe")
-                              : (patterns ? "punsubscribe" : "unsubscribe");
+    const char *what = subscribes ? (patterns ? "psubscribe" : "subscribe")
+                                  : (patterns ? "punsubscribe" : "unsubscribe");
     if (shards)
-        what = begins ? "ssubscribe" : "sunsubscribe";
+        what = subscribes ? "ssubscribe" : "sunsubscribe";
     if (count == 1)
-        end_all(reply, to, list, what);
+        unsubscribe_from_all(reply, to, list, what);
     for (uint32_t i = 1; i < count; i++) {
-        uint32_t place = begins ? UINT32_MAX : subscription_find(region, list, words[i]);
-        if (begins)
-            name_add(region, list, words[i]);
-        else if (place != UINT32_MAX)
-            name_remove(region, list, place);
-        tell_change(reply, to, what, &words[i]);
+        uint32_t index = subscribes ? UINT32_MAX : subscription_find(region, list, words[i]);
+        if (subscribes)
+            subscription_add(region, list, words[i]);
+        else if (index != UINT32_MAX)
+            subscription_remove(region, list, index);
+        reply_subscription_change(reply, to, what, &words[i]);
     }
 }
 
 /* --- Message delivery ------------------------------------------------------------------------- */
 
-bool listening_hears(struct reply *reply, const struct listening *to, uint32_t by,
-                     struct string channel, struct string words)
+bool listening_build_message(struct reply *reply, const struct listening *to, uint32_t by,
+                             struct string channel, struct string words)
 {
     const struct region *region = &reply->world->region;
     if (by == 0 && subscription_find(region, &to->channels, channel) == UINT32_MAX)

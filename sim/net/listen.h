@@ -36,7 +36,7 @@ uint32_t subscription_find(const struct region *region, const struct vector *lis
 /* Builds the message that a subscriber receives for a publish to `channel`. `by` is 0 for the
  * channel subscription, and higher values select its patterns. Returns false if that
  * subscription does not match. */
-bool listening_hears(struct reply *reply, const struct listening *to, uint32_t by,
-                     struct string channel, struct string words);
+bool listening_build_message(struct reply *reply, const struct listening *to, uint32_t by,
+                             struct string channel, struct string words);
 
 #endif

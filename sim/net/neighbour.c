@@ -11,16 +11,17 @@
 
 #include "sim/machine/machine.h"
 
-#define ASK_NS       (3 * SECOND_NS)     /* mcast_solicit times retrans_time_ms */
-#define SUSPECT_NS   (5 * SECOND_NS)     /* delay_first_probe_time */
-#define PROBE_NS     (3 * SECOND_NS)     /* ucast_solicit times retrans_time_ms */
-#define REACHABLE_NS (30ull * SECOND_NS) /* base_reachable_time_ms */
+#define ARP_RESOLVE_NS (3 * SECOND_NS)     /* mcast_solicit times retrans_time_ms */
+#define SUSPECT_NS     (5 * SECOND_NS)     /* delay_first_probe_time */
+#define PROBE_NS       (3 * SECOND_NS)     /* ucast_solicit times retrans_time_ms */
+#define REACHABLE_NS   (30ull * SECOND_NS) /* base_reachable_time_ms */
 
 /* The values of `neighbour` in struct way. */
 enum neighbour_state {
-    NEIGHBOUR_HEARD, /* Confirmed or never contacted, depending on came_ns of the reverse path. */
-    NEIGHBOUR_SUSPECTED, /* DELAY and PROBE: packets are sent while it is probed. */
-    NEIGHBOUR_ASKED      /* INCOMPLETE: packets wait. */
+    NEIGHBOUR_REACHABLE, /* Confirmed or never contacted, depending on came_ns of the reverse path.
+                          */
+    NEIGHBOUR_PROBING,   /* DELAY and PROBE: packets are sent while it is probed. */
+    NEIGHBOUR_INCOMPLETE /* INCOMPLETE: packets wait. */
 };
 
 /* If neither machine names a subnet, machines of one zone share one. */
@@ -39,9 +40,9 @@ static bool same_subnet(const struct world *world, uint32_t from, uint32_t to, b
 /* A cut between machines that name no subnet models a firewall, which lets ARP through. */
 bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut)
 {
-    bool dark = !component_at(world, to)->up;
+    bool powered_off = !component_at(world, to)->up;
     bool named;
-    return (dark || cut) && same_subnet(world, from, to, &named) && (dark || named);
+    return (powered_off || cut) && same_subnet(world, from, to, &named) && (powered_off || named);
 }
 
 bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t back)
@@ -62,26 +63,26 @@ static uint64_t reachable_ns(const struct world *world, uint32_t machine)
 uint64_t neighbour_sent(struct world *world, uint32_t index, uint32_t back)
 {
     struct way *way = way_at(world, index);
-    uint64_t heard_ns = way_at(world, back)->came_ns;
+    uint64_t confirmed_ns = way_at(world, back)->came_ns;
     if (!neighbour_is_silent(world, index, back))
         return 0;
-    if (way->neighbour != NEIGHBOUR_HEARD && heard_ns > way->asked_ns)
-        way->neighbour = NEIGHBOUR_HEARD;
-    uint64_t asked_for = world->now_ns - way->asked_ns;
-    if (way->neighbour == NEIGHBOUR_HEARD && heard_ns != 0) {
-        if (world->now_ns - heard_ns < reachable_ns(world, way->from))
+    if (way->neighbour != NEIGHBOUR_REACHABLE && confirmed_ns > way->asked_ns)
+        way->neighbour = NEIGHBOUR_REACHABLE;
+    uint64_t probing_ns = world->now_ns - way->asked_ns;
+    if (way->neighbour == NEIGHBOUR_REACHABLE && confirmed_ns != 0) {
+        if (world->now_ns - confirmed_ns < reachable_ns(world, way->from))
             return 0;
-        way->neighbour = NEIGHBOUR_SUSPECTED;
+        way->neighbour = NEIGHBOUR_PROBING;
         way->asked_ns = world->now_ns;
         return 0;
     }
-    if (way->neighbour == NEIGHBOUR_SUSPECTED && asked_for < SUSPECT_NS + PROBE_NS)
+    if (way->neighbour == NEIGHBOUR_PROBING && probing_ns < SUSPECT_NS + PROBE_NS)
         return 0;
-    if (way->neighbour != NEIGHBOUR_ASKED || asked_for >= ASK_NS) {
-        way->neighbour = NEIGHBOUR_ASKED;
+    if (way->neighbour != NEIGHBOUR_INCOMPLETE || probing_ns >= ARP_RESOLVE_NS) {
+        way->neighbour = NEIGHBOUR_INCOMPLETE;
         way->asked_ns = world->now_ns;
     }
-    return way->asked_ns + ASK_NS;
+    return way->asked_ns + ARP_RESOLVE_NS;
 }
 
 void neighbour_forget(struct world *world, uint32_t machine)
@@ -89,7 +90,7 @@ void neighbour_forget(struct world *world, uint32_t machine)
     for (uint32_t i = 1; i < world->links.count; i++) {
         struct way *way = way_at(world, i);
         if (way->from == machine)
-            way->neighbour = NEIGHBOUR_HEARD;
+            way->neighbour = NEIGHBOUR_REACHABLE;
         if (way->to == machine)
             way->came_ns = 0;
     }

@@ -23,7 +23,7 @@ static void payload_free(struct world *world, ref at, uint32_t bytes)
     world->payloads--;
 }
 
-static ref payload_take(struct world *world, uint32_t bytes)
+static ref payload_alloc(struct world *world, uint32_t bytes)
 {
     ref at = arena_take(&world->region, bytes);
     world->payloads += at != 0;
@@ -32,7 +32,7 @@ static ref payload_take(struct world *world, uint32_t bytes)
 
 void *payload_write_kept(struct world *world, struct message *message, uint32_t bytes)
 {
-    message->payload = payload_take(world, bytes);
+    message->payload = payload_alloc(world, bytes);
     message->payload_bytes = bytes;
     return message->payload == 0 ? NULL : arena_at(&world->region, message->payload);
 }
@@ -46,15 +46,15 @@ void *payload_write(struct world *world, struct message *message, uint32_t bytes
 
 void payload_keep(struct world *world, const struct message *message)
 {
-    struct vector *hand = &world->in_hand;
-    for (uint32_t i = hand->count; message->payload != 0 && i-- > 0;) {
-        struct in_hand *row = vector_at(&world->region, hand, i);
+    struct vector *temporary = &world->in_hand;
+    for (uint32_t i = temporary->count; message->payload != 0 && i-- > 0;) {
+        struct in_hand *row = vector_at(&world->region, temporary, i);
         if (row->at != message->payload)
             continue;
-        struct in_hand *last = vector_at(&world->region, hand, hand->count - 1);
+        struct in_hand *last = vector_at(&world->region, temporary, temporary->count - 1);
         *row = *last;
         *last = (struct in_hand){0};
-        hand->count--;
+        temporary->count--;
         return;
     }
 }
@@ -77,7 +77,7 @@ void payload_copy(struct world *world, struct message *sent)
     const void *from = payload_of(world, sent);
     if (from == NULL)
         return;
-    sent->payload = payload_take(world, sent->payload_bytes);
+    sent->payload = payload_alloc(world, sent->payload_bytes);
     if (sent->payload != 0)
         memcpy(arena_at(&world->region, sent->payload), from, sent->payload_bytes);
 }
@@ -89,7 +89,7 @@ void payload_lost(struct world *world, struct message *message)
     message->payload = 0;
 }
 
-void payloads_settle(struct world *world)
+void payloads_free_temporary(struct world *world)
 {
     for (uint32_t i = 0; i < world->in_hand.count; i++) {
         struct in_hand *row = vector_at(&world->region, &world->in_hand, i);
@@ -101,7 +101,7 @@ void payloads_settle(struct world *world)
 
 /* --- The leak check --------------------------------------------------------------------------- */
 
-static uint64_t payloads_on_the_way(const struct world *world)
+static uint64_t count_payloads_in_transit(const struct world *world)
 {
     uint64_t count = 0;
     for (uint32_t i = 1; i < world->region.slabs[SLAB_MESSAGE].used; i++)
@@ -113,7 +113,7 @@ static uint64_t payloads_on_the_way(const struct world *world)
 
 bool payloads_check(const struct world *world, struct text *why)
 {
-    uint64_t found = world->in_hand.count + payloads_on_the_way(world);
+    uint64_t found = world->in_hand.count + count_payloads_in_transit(world);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (component_kind(world, id)->payloads != NULL)
             found += component_kind(world, id)->payloads(world, id);

@@ -31,14 +31,14 @@ void payload_drop(struct world *world, const struct message *message);
 
 /* Gives `sent`, which is a copy of a message, its own copy of the payload. */
 void payload_copy(struct world *world, struct message *sent);
-static inline void payload_came(struct world *world, const struct message *message)
+static inline void payload_received(struct world *world, const struct message *message)
 {
     payload_drop(world, message);
 }
 /* Frees the payload of a message that was never read. */
 void payload_lost(struct world *world, struct message *message);
 /* Frees all temporary payloads at the end of an event. */
-void payloads_settle(struct world *world);
+void payloads_free_temporary(struct world *world);
 
 /* Checks that every allocated payload is temporary, in transit or kept. Describes any mismatch
  * in `why`. */

@@ -23,7 +23,7 @@ const struct message_row *message_row_of(const struct message *message)
                : NULL;
 }
 
-static void size_words(struct text *text, const struct message *message)
+static void append_message_size(struct text *text, const struct message *message)
 {
     text_printf(text, "%s B", GROUPED(message->bytes));
 }
@@ -32,16 +32,16 @@ void message_words(struct text *text, const struct message *message)
 {
     const struct message_row *row = message_row_of(message);
     if (row == NULL) {
-        size_words(text, message);
+        append_message_size(text, message);
         return;
     }
     text_add(text, row->name);
     if (row->more != NULL)
         row->more(text, message);
-    if (row->way != MESSAGE_ANSWERS || !protocol_find(message_protocol(message))->sized)
+    if (row->way != MESSAGE_IS_RESPONSE || !protocol_find(message_protocol(message))->sized)
         return;
     text_add(text, "  ");
-    size_words(text, message);
+    append_message_size(text, message);
 }
 
 void spelling_fill(struct spelling *to, char letter)
@@ -49,7 +49,7 @@ void spelling_fill(struct spelling *to, char letter)
     memset(to->fill, letter, sizeof to->fill);
 }
 
-void message_spell(struct spelling *to, const struct message *message)
+void message_serialize(struct spelling *to, const struct message *message)
 {
     const struct message_row *row = message_row_of(message);
     to->tail = "";

@@ -19,11 +19,11 @@ struct spelling {
 };
 
 /* Which side sends the message: the side that opened the connection, the other side, or either. */
-enum message_way { MESSAGE_ASKS, MESSAGE_ANSWERS, MESSAGE_EITHER };
+enum message_direction { MESSAGE_IS_REQUEST, MESSAGE_IS_RESPONSE, MESSAGE_EITHER };
 
 struct message_row {
     const char *name; /* "SET", "101 Switching Protocols" */
-    enum message_way way;
+    enum message_direction way;
     /* appends details such as " k:17"; may be NULL */
     void (*more)(struct text *text, const struct message *message);
     void (*spell)(struct spelling *to, const struct message *message, const char *wire);
@@ -45,7 +45,7 @@ const struct message_row *message_row_of(const struct message *message);
 void message_words(struct text *text, const struct message *message);
 /* Produces the message's bytes on the wire. `to` must have an empty head. Binary content is
  * filled with dots. */
-void message_spell(struct spelling *to, const struct message *message);
+void message_serialize(struct spelling *to, const struct message *message);
 void spelling_fill(struct spelling *to, char letter);
 
 extern const struct protocol resp_protocol, replication_protocol, sentinel_protocol;

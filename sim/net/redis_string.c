@@ -112,12 +112,12 @@ bool string_number(struct string word, int64_t *number)
 {
     bool negative = word.bytes > 0 && word.at[0] == '-';
     const char *c = word.at + negative, *end = word.at + word.bytes;
-    uint64_t sum = 0, most = (uint64_t)INT64_MAX + negative;
+    uint64_t sum = 0, limit = (uint64_t)INT64_MAX + negative;
     if (c == end || (*c == '0' && (end - c > 1 || negative)))
         return false;
     for (; c < end; c++) {
         uint64_t digit = (uint64_t)(*c - '0');
-        if (*c < '0' || *c > '9' || sum > (most - digit) / 10)
+        if (*c < '0' || *c > '9' || sum > (limit - digit) / 10)
             return false;
         sum = sum * 10 + digit;
     }
@@ -149,39 +149,39 @@ static bool class_has(const char **pattern, const char *end, char c)
 }
 
 /* stringmatchlen gives up on patterns that are crafted to be slow. */
-#define STARS_MOST 1000u
+#define GLOB_STARS_MAX 1000u
 
 /* The text between two stars is matched at its earliest position, so only the last star needs
  * backtracking. */
 bool string_matches(struct string pattern, struct string word)
 {
     const char *p = pattern.at, *p_end = p + pattern.bytes, *w = word.at, *w_end = w + word.bytes;
-    const char *star = NULL, *again = NULL;
+    const char *star = NULL, *backtrack = NULL;
     uint32_t stars = 0;
     while (w < w_end) {
         const char *next = p;
-        bool fits = false;
+        bool matches = false;
         if (p < p_end && *p == '*') {
             star = ++p;
-            again = w;
-            if (p < p_end && *p != '*' && ++stars > STARS_MOST)
+            backtrack = w;
+            if (p < p_end && *p != '*' && ++stars > GLOB_STARS_MAX)
                 return false;
             continue;
         }
         if (p < p_end && *p == '?')
-            fits = true;
+            matches = true;
         else if (p < p_end && *p == '[')
-            fits = class_has(&next, p_end, *w);
+            matches = class_has(&next, p_end, *w);
         else if (p + 1 < p_end && *p == '\\')
-            fits = *++next == *w;
+            matches = *++next == *w;
         else if (p < p_end)
-            fits = *p == *w;
-        if (fits) {
+            matches = *p == *w;
+        if (matches) {
             p = next < p_end ? next + 1 : p_end;
             w++;
         } else if (star != NULL) {
             p = star;
-            w = ++again;
+            w = ++backtrack;
         } else {
             return false;
         }

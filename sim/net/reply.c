@@ -7,7 +7,7 @@
 #define NUMBER_BYTES 24u
 
 /* Extends the reply by `bytes` and returns the new space, or NULL if the region is full. */
-static char *room(struct reply *reply, uint32_t bytes)
+static char *reply_extend(struct reply *reply, uint32_t bytes)
 {
     struct region *region = &reply->world->region;
     if (reply->used + bytes > reply->limit) {
@@ -35,7 +35,7 @@ void reply_release(struct reply *reply)
 
 void reply_raw(struct reply *reply, const char *at, uint32_t bytes)
 {
-    char *to = bytes == 0 ? NULL : room(reply, bytes);
+    char *to = bytes == 0 ? NULL : reply_extend(reply, bytes);
     if (to != NULL)
         memcpy(to, at, bytes);
 }
@@ -66,7 +66,7 @@ static uint32_t head_write(char *to, char sign, int64_t number)
     return bytes;
 }
 
-static void head(struct reply *reply, char sign, int64_t number)
+static void reply_append_header(struct reply *reply, char sign, int64_t number)
 {
     char line[NUMBER_BYTES + 4];
     reply_raw(reply, line, head_write(line, sign, number));
@@ -74,7 +74,7 @@ static void head(struct reply *reply, char sign, int64_t number)
 
 static void line_add(struct reply *reply, char sign, const char *words, uint32_t bytes)
 {
-    char *to = room(reply, bytes + 3);
+    char *to = reply_extend(reply, bytes + 3);
     if (to == NULL)
         return;
     *to++ = sign;
@@ -117,27 +117,27 @@ void reply_error_of(struct reply *reply, const char *template, struct string a, 
 }
 
 /* Appends at most `max_bytes` of a string, stopping at a NUL. */
-static void shown_add(struct text *text, struct string word, size_t most)
+static void append_truncated_argument(struct text *text, struct string word, size_t max_bytes)
 {
-    for (uint32_t i = 0; i < word.bytes && i < most && word.at[i] != '\0'; i++)
+    for (uint32_t i = 0; i < word.bytes && i < max_bytes && word.at[i] != '\0'; i++)
         text_add_char(text, word.at[i]);
 }
 
 void reply_unknown(struct reply *reply, const struct string *words, uint32_t count)
 {
-    char said[400];
-    struct text text = TEXT(said);
+    char message[400];
+    struct text text = TEXT(message);
     text_add(&text, "ERR unknown command '");
-    shown_add(&text, words[0], 128);
+    append_truncated_argument(&text, words[0], 128);
     text_add(&text, "', with args beginning with: ");
     size_t begun = text.used;
     for (uint32_t i = 1; i < count && text.used - begun < 128; i++) {
         size_t left = 128 - (text.used - begun);
         text_add_char(&text, '\'');
-        shown_add(&text, words[i], left);
+        append_truncated_argument(&text, words[i], left);
         text_add(&text, "' ");
     }
-    reply_error(reply, said);
+    reply_error(reply, message);
 }
 
 bool reply_version(struct reply *reply, struct string word, int64_t *version)
@@ -153,14 +153,14 @@ bool reply_version(struct reply *reply, struct string word, int64_t *version)
 
 void reply_integer(struct reply *reply, int64_t number)
 {
-    head(reply, ':', number);
+    reply_append_header(reply, ':', number);
 }
 
 void reply_word(struct reply *reply, struct string word)
 {
     char line[NUMBER_BYTES + 4];
     uint32_t bytes = head_write(line, '$', word.bytes);
-    char *to = room(reply, bytes + word.bytes + 2);
+    char *to = reply_extend(reply, bytes + word.bytes + 2);
     if (to == NULL)
         return;
     memcpy(to, line, bytes);
@@ -203,7 +203,7 @@ void reply_verbatim(struct reply *reply, struct string words)
         reply_word(reply, words);
         return;
     }
-    head(reply, '=', (int64_t)words.bytes + 4);
+    reply_append_header(reply, '=', (int64_t)words.bytes + 4);
     reply_raw(reply, "txt:", 4);
     reply_raw(reply, words.at, words.bytes);
     reply_raw(reply, "\r\n", 2);
@@ -213,23 +213,23 @@ void reply_verbatim(struct reply *reply, struct string words)
 
 void reply_array(struct reply *reply, uint32_t count)
 {
-    head(reply, '*', count);
+    reply_append_header(reply, '*', count);
 }
 
 void reply_map(struct reply *reply, uint32_t pairs)
 {
-    head(reply, reply->protocol == 3 ? '%' : '*',
-         reply->protocol == 3 ? pairs : 2 * (int64_t)pairs);
+    reply_append_header(reply, reply->protocol == 3 ? '%' : '*',
+                        reply->protocol == 3 ? pairs : 2 * (int64_t)pairs);
 }
 
 void reply_set(struct reply *reply, uint32_t count)
 {
-    head(reply, reply->protocol == 3 ? '~' : '*', count);
+    reply_append_header(reply, reply->protocol == 3 ? '~' : '*', count);
 }
 
 void reply_push(struct reply *reply, uint32_t count)
 {
-    head(reply, reply->protocol == 3 ? '>' : '*', count);
+    reply_append_header(reply, reply->protocol == 3 ? '>' : '*', count);
 }
 
 uint32_t reply_array_begin(struct reply *reply)
@@ -241,7 +241,7 @@ uint32_t reply_array_begin(struct reply *reply)
 static void head_insert(struct reply *reply, uint32_t begun, const char *line, uint32_t bytes)
 {
     uint32_t moved = reply->used - begun;
-    if (room(reply, bytes) == NULL)
+    if (reply_extend(reply, bytes) == NULL)
         return;
     char *at = (char *)arena_at(&reply->world->region, reply->at) + begun;
     memmove(at + bytes, at, moved);

@@ -5,28 +5,28 @@
 
 #include <string.h>
 
-#define DEPTH_MOST 8u
+#define REPLY_DEPTH_MAX 8u
 
-struct showing {
+struct reply_printer {
     struct text *text;
     const char *at, *end;
     bool plain;
 };
 
 /* Consumes the rest of a line and returns it without the CRLF. */
-static struct string line_next(struct showing *showing)
+static struct string line_next(struct reply_printer *reply_printer)
 {
-    const char *from = showing->at, *c = from;
-    while (c + 1 < showing->end && !(c[0] == '\r' && c[1] == '\n'))
+    const char *from = reply_printer->at, *c = from;
+    while (c + 1 < reply_printer->end && !(c[0] == '\r' && c[1] == '\n'))
         c++;
-    showing->at = c + 2 < showing->end ? c + 2 : showing->end;
+    reply_printer->at = c + 2 < reply_printer->end ? c + 2 : reply_printer->end;
     return (struct string){from, (uint32_t)(c - from)};
 }
 
-static int64_t number_next(struct showing *showing)
+static int64_t number_next(struct reply_printer *reply_printer)
 {
     int64_t number = 0;
-    string_number(line_next(showing), &number);
+    string_number(line_next(reply_printer), &number);
     return number;
 }
 
@@ -62,78 +62,79 @@ static void lines_add(struct text *text, struct string word)
             text_add_char(text, word.at[i]);
 }
 
-static void word_show(struct showing *showing, uint32_t bytes)
+static void print_bulk_string(struct reply_printer *reply_printer, uint32_t bytes)
 {
-    uint32_t left = (uint32_t)(showing->end - showing->at);
-    const struct string word = {showing->at, bytes < left ? bytes : left};
-    showing->at = bytes + 2 < left ? showing->at + bytes + 2 : showing->end;
-    if (showing->plain)
-        lines_add(showing->text, word);
+    uint32_t left = (uint32_t)(reply_printer->end - reply_printer->at);
+    const struct string word = {reply_printer->at, bytes < left ? bytes : left};
+    reply_printer->at = bytes + 2 < left ? reply_printer->at + bytes + 2 : reply_printer->end;
+    if (reply_printer->plain)
+        lines_add(reply_printer->text, word);
     else
-        quoted_add(showing->text, word);
+        quoted_add(reply_printer->text, word);
 }
 
-static void value_show(struct showing *showing, unsigned indent, unsigned depth);
+static void print_reply_value(struct reply_printer *reply_printer, unsigned indent, unsigned depth);
 
 /* Prints each element after its number. The elements of a nested array are aligned with each
  * other. */
-static void array_show(struct showing *showing, int64_t count, unsigned indent, unsigned depth)
+static void print_reply_array(struct reply_printer *reply_printer, int64_t count, unsigned indent,
+                              unsigned depth)
 {
     unsigned width = 1;
-    if (count <= 0 || depth == DEPTH_MOST) {
-        text_add(showing->text, count < 0 ? "(nil)" : "(empty array)");
+    if (count <= 0 || depth == REPLY_DEPTH_MAX) {
+        text_add(reply_printer->text, count < 0 ? "(nil)" : "(empty array)");
         return;
     }
     for (int64_t rest = count; rest >= 10; rest /= 10)
         width++;
-    for (int64_t i = 1; i <= count && showing->at < showing->end; i++) {
-        text_add_repeated(showing->text, ' ', i == 1 ? 0 : indent);
-        text_printf(showing->text, "%*" PRId64 ") ", (int)width, i);
-        value_show(showing, indent + width + 2, depth + 1);
-        text_add(showing->text, i < count ? "\n" : "");
+    for (int64_t i = 1; i <= count && reply_printer->at < reply_printer->end; i++) {
+        text_add_repeated(reply_printer->text, ' ', i == 1 ? 0 : indent);
+        text_printf(reply_printer->text, "%*" PRId64 ") ", (int)width, i);
+        print_reply_value(reply_printer, indent + width + 2, depth + 1);
+        text_add(reply_printer->text, i < count ? "\n" : "");
     }
 }
 
-static void value_show(struct showing *showing, unsigned indent, unsigned depth)
+static void print_reply_value(struct reply_printer *reply_printer, unsigned indent, unsigned depth)
 {
-    if (showing->at >= showing->end)
+    if (reply_printer->at >= reply_printer->end)
         return;
-    switch (*showing->at++) {
+    switch (*reply_printer->at++) {
     case '+': {
-        struct string line = line_next(showing);
-        text_add_bytes(showing->text, line.at, line.bytes);
+        struct string line = line_next(reply_printer);
+        text_add_bytes(reply_printer->text, line.at, line.bytes);
         break;
     }
     case '-': {
-        struct string line = line_next(showing);
-        text_add(showing->text, showing->plain ? "" : "(error) ");
-        text_add_bytes(showing->text, line.at, line.bytes);
+        struct string line = line_next(reply_printer);
+        text_add(reply_printer->text, reply_printer->plain ? "" : "(error) ");
+        text_add_bytes(reply_printer->text, line.at, line.bytes);
         break;
     }
     case ':':
-        text_add(showing->text, showing->plain ? "" : "(integer) ");
-        text_add_i64(showing->text, number_next(showing));
+        text_add(reply_printer->text, reply_printer->plain ? "" : "(integer) ");
+        text_add_i64(reply_printer->text, number_next(reply_printer));
         break;
     case '$': {
-        int64_t bytes = number_next(showing);
+        int64_t bytes = number_next(reply_printer);
         if (bytes < 0)
-            text_add(showing->text, showing->plain ? "" : "(nil)");
+            text_add(reply_printer->text, reply_printer->plain ? "" : "(nil)");
         else
-            word_show(showing, (uint32_t)bytes);
+            print_bulk_string(reply_printer, (uint32_t)bytes);
         break;
     }
     default: /* An array (*), because `tell` uses RESP2. */
-        array_show(showing, number_next(showing), indent, depth);
+        print_reply_array(reply_printer, number_next(reply_printer), indent, depth);
         break;
     }
 }
 
 void reply_show(struct text *text, const char *at, uint32_t bytes, bool plain)
 {
-    struct showing showing = {text, at, at + bytes, plain};
-    value_show(&showing, 0, 0);
-    while (showing.at < showing.end) { /* SUBSCRIBE replies once for each channel. */
+    struct reply_printer reply_printer = {text, at, at + bytes, plain};
+    print_reply_value(&reply_printer, 0, 0);
+    while (reply_printer.at < reply_printer.end) { /* SUBSCRIBE replies once for each channel. */
         text_add_char(text, '\n');
-        value_show(&showing, 0, 0);
+        print_reply_value(&reply_printer, 0, 0);
     }
 }

@@ -20,7 +20,7 @@ static void bulk_add(struct text *text, const char *words, size_t bytes)
 
 /* Writes a bulk string header such as "$100" for a value that takes `bytes` in total, including
  * the header and the final CRLF. */
-static void value_spell(struct spelling *to, uint32_t bytes)
+static void serialize_bulk_value(struct spelling *to, uint32_t bytes)
 {
     uint32_t value = bytes;
     while (value != 0 && 5 + resp_digits(value) + value > bytes)
@@ -34,7 +34,8 @@ static void value_spell(struct spelling *to, uint32_t bytes)
 
 /* Writes the words of `wire` as an array. Any remaining bytes of the message become one more
  * argument. */
-static void array_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_resp_array(struct spelling *to, const struct message *message,
+                                 const char *wire)
 {
     char word[64], inner[256];
     struct text words = TEXT_CLEARED(inner);
@@ -47,11 +48,12 @@ static void array_spell(struct spelling *to, const struct message *message, cons
     text_add(&to->head, "\r\n");
     text_add_bytes(&to->head, inner, words.used);
     if (more)
-        value_spell(to, message->bytes - (uint32_t)to->head.used);
+        serialize_bulk_value(to, message->bytes - (uint32_t)to->head.used);
 }
 
 /* Writes a single line, padded with spaces. */
-static void line_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_resp_line(struct spelling *to, const struct message *message,
+                                const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
@@ -61,17 +63,18 @@ static void line_spell(struct spelling *to, const struct message *message, const
 
 /* --- Clients ---------------------------------------------------------------------------------- */
 
-static void key_words(struct text *text, const struct message *message)
+static void append_command_key(struct text *text, const struct message *message)
 {
     text_printf(text, " k:%" PRIu64, message->command.key);
 }
 
-static void wait_words(struct text *text, const struct message *message)
+static void append_wait_replicas(struct text *text, const struct message *message)
 {
     text_printf(text, " %" PRIu64, message->wait.replicas);
 }
 
-static void command_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_key_command(struct spelling *to, const struct message *message,
+                                  const char *wire)
 {
     char name[32];
     struct text key = TEXT(name);
@@ -89,7 +92,8 @@ static void command_spell(struct spelling *to, const struct message *message, co
     to->tail = "\r\n";
 }
 
-static void wait_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_wait_command(struct spelling *to, const struct message *message,
+                                   const char *wire)
 {
     char name[24];
     struct text replicas = TEXT(name);
@@ -100,20 +104,21 @@ static void wait_spell(struct spelling *to, const struct message *message, const
     bulk_add(&to->head, "0", 1);
 }
 
-static void ok_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_ok_reply(struct spelling *to, const struct message *message, const char *wire)
 {
     if (message->bytes == resp_answer_bytes(RESP_OK, 0))
-        line_spell(to, message, wire);
+        serialize_resp_line(to, message, wire);
     else
-        value_spell(to, message->bytes);
+        serialize_bulk_value(to, message->bytes);
 }
 
 /* WAIT and PUBLISH reply with an integer. The reply to a Sentinel's reconfiguration is a bulk
  * string of the size that Redis sends. */
-static void count_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_count_reply(struct spelling *to, const struct message *message,
+                                  const char *wire)
 {
     if (message->bytes != 3 + resp_digits(message->count.replicas)) {
-        value_spell(to, message->bytes);
+        serialize_bulk_value(to, message->bytes);
         return;
     }
     text_add(&to->head, wire);
@@ -121,12 +126,13 @@ static void count_spell(struct spelling *to, const struct message *message, cons
     to->tail = "\r\n";
 }
 
-static void moved_words(struct text *text, const struct message *message)
+static void append_moved_slot(struct text *text, const struct message *message)
 {
     text_printf(text, " %u", message->moved.slot);
 }
 
-static void moved_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_moved_reply(struct spelling *to, const struct message *message,
+                                  const char *wire)
 {
     text_add(&to->head, wire);
     text_add_u64(&to->head, message->moved.slot);
@@ -135,59 +141,64 @@ static void moved_spell(struct spelling *to, const struct message *message, cons
     to->tail = "\r\n";
 }
 
-static void value_answer_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_bulk_message(struct spelling *to, const struct message *message,
+                                   const char *wire)
 {
     (void)wire;
-    value_spell(to, message->bytes);
+    serialize_bulk_value(to, message->bytes);
 }
 
-#define ASKS(type, name, more, spell, wire) [(type)&0xff] = {name, MESSAGE_ASKS, more, spell, wire}
+#define ASKS(type, name, more, spell, wire)                                                        \
+    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spell, wire}
 #define ANSWERS(type, name, more, spell, wire)                                                     \
-    [(type)&0xff] = {name, MESSAGE_ANSWERS, more, spell, wire}
+    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spell, wire}
 
 static const struct message_row resp_rows[] = {
-    ASKS(RESP_SET, "SET", key_words, command_spell, "SET"),
-    ASKS(RESP_GET, "GET", key_words, command_spell, "GET"),
-    ASKS(RESP_INCR, "INCR", key_words, command_spell, "INCR"),
-    ASKS(RESP_DEL, "DEL", key_words, command_spell, "DEL"),
-    ASKS(RESP_WAIT, "WAIT", wait_words, wait_spell, "WAIT"),
-    ASKS(RESP_PING, "PING", NULL, array_spell, "PING"),
-    ANSWERS(RESP_OK, "OK", NULL, ok_spell, "+OK"),
-    ANSWERS(RESP_NIL, "(nil)", NULL, line_spell, "$-1"),
-    ANSWERS(RESP_MISCONF, "-MISCONF", NULL, line_spell,
+    ASKS(RESP_SET, "SET", append_command_key, serialize_key_command, "SET"),
+    ASKS(RESP_GET, "GET", append_command_key, serialize_key_command, "GET"),
+    ASKS(RESP_INCR, "INCR", append_command_key, serialize_key_command, "INCR"),
+    ASKS(RESP_DEL, "DEL", append_command_key, serialize_key_command, "DEL"),
+    ASKS(RESP_WAIT, "WAIT", append_wait_replicas, serialize_wait_command, "WAIT"),
+    ASKS(RESP_PING, "PING", NULL, serialize_resp_array, "PING"),
+    ANSWERS(RESP_OK, "OK", NULL, serialize_ok_reply, "+OK"),
+    ANSWERS(RESP_NIL, "(nil)", NULL, serialize_resp_line, "$-1"),
+    ANSWERS(RESP_MISCONF, "-MISCONF", NULL, serialize_resp_line,
             "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to "
             "persist to disk."),
-    ANSWERS(RESP_OOM, "-OOM", NULL, line_spell,
+    ANSWERS(RESP_OOM, "-OOM", NULL, serialize_resp_line,
             "-OOM command not allowed when used memory > 'maxmemory'."),
-    ANSWERS(RESP_READONLY, "-READONLY", NULL, line_spell,
+    ANSWERS(RESP_READONLY, "-READONLY", NULL, serialize_resp_line,
             "-READONLY You can't write against a read only replica."),
-    ANSWERS(RESP_LOADING, "-LOADING", NULL, line_spell,
+    ANSWERS(RESP_LOADING, "-LOADING", NULL, serialize_resp_line,
             "-LOADING Redis is loading the dataset in memory"),
-    ANSWERS(RESP_NOREPLICAS, "-NOREPLICAS", NULL, line_spell,
+    ANSWERS(RESP_NOREPLICAS, "-NOREPLICAS", NULL, serialize_resp_line,
             "-NOREPLICAS Not enough good replicas to write."),
-    ANSWERS(RESP_MASTERDOWN, "-MASTERDOWN", NULL, line_spell,
+    ANSWERS(RESP_MASTERDOWN, "-MASTERDOWN", NULL, serialize_resp_line,
             "-MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."),
-    ANSWERS(RESP_UNBLOCKED, "-UNBLOCKED", NULL, line_spell,
+    ANSWERS(RESP_UNBLOCKED, "-UNBLOCKED", NULL, serialize_resp_line,
             "-UNBLOCKED force unblock from blocking operation, instance state changed"),
-    ANSWERS(RESP_COUNT, "(integer)", NULL, count_spell, ":"),
-    ANSWERS(RESP_ERROR, "-ERR", NULL, line_spell, "-ERR value is not an integer or out of range"),
-    ANSWERS(RESP_MAXCLIENTS, "-ERR max number of clients", NULL, line_spell,
+    ANSWERS(RESP_COUNT, "(integer)", NULL, serialize_count_reply, ":"),
+    ANSWERS(RESP_ERROR, "-ERR", NULL, serialize_resp_line,
+            "-ERR value is not an integer or out of range"),
+    ANSWERS(RESP_MAXCLIENTS, "-ERR max number of clients", NULL, serialize_resp_line,
             "-ERR max number of clients reached"),
-    ASKS(RESP_CLUSTER_SLOTS, "CLUSTER SLOTS", NULL, array_spell, "CLUSTER SLOTS"),
-    ANSWERS(RESP_SLOTS, "slots", NULL, value_answer_spell, ""),
-    ANSWERS(RESP_MOVED, "-MOVED", moved_words, moved_spell, "-MOVED "),
-    ANSWERS(RESP_CLUSTERDOWN, "-CLUSTERDOWN", NULL, line_spell, "-CLUSTERDOWN The cluster is down"),
-    ANSWERS(RESP_UNSERVED, "-CLUSTERDOWN", NULL, line_spell, "-CLUSTERDOWN Hash slot not served"),
-    ASKS(RESP_PSUBSCRIBE, "PSUBSCRIBE room:*", NULL, array_spell, "PSUBSCRIBE room:*"),
-    ANSWERS(RESP_SUBSCRIBED, "psubscribe", NULL, array_spell, "psubscribe room:*"),
-    ASKS(RESP_POST, "PUBLISH", NULL, array_spell, "PUBLISH room:"),
-    ANSWERS(RESP_PUSHED, "pmessage", NULL, array_spell, "pmessage room:* room:"),
-    ASKS(RESP_QUERY, "command", NULL, value_answer_spell, ""),
-    ANSWERS(RESP_ANSWER, "answer", NULL, value_answer_spell, ""),
-    ANSWERS(RESP_BUSY, "-BUSY", NULL, line_spell,
+    ASKS(RESP_CLUSTER_SLOTS, "CLUSTER SLOTS", NULL, serialize_resp_array, "CLUSTER SLOTS"),
+    ANSWERS(RESP_SLOTS, "slots", NULL, serialize_bulk_message, ""),
+    ANSWERS(RESP_MOVED, "-MOVED", append_moved_slot, serialize_moved_reply, "-MOVED "),
+    ANSWERS(RESP_CLUSTERDOWN, "-CLUSTERDOWN", NULL, serialize_resp_line,
+            "-CLUSTERDOWN The cluster is down"),
+    ANSWERS(RESP_UNSERVED, "-CLUSTERDOWN", NULL, serialize_resp_line,
+            "-CLUSTERDOWN Hash slot not served"),
+    ASKS(RESP_PSUBSCRIBE, "PSUBSCRIBE room:*", NULL, serialize_resp_array, "PSUBSCRIBE room:*"),
+    ANSWERS(RESP_SUBSCRIBED, "psubscribe", NULL, serialize_resp_array, "psubscribe room:*"),
+    ASKS(RESP_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
+    ANSWERS(RESP_PUSHED, "pmessage", NULL, serialize_resp_array, "pmessage room:* room:"),
+    ASKS(RESP_QUERY, "command", NULL, serialize_bulk_message, ""),
+    ANSWERS(RESP_ANSWER, "answer", NULL, serialize_bulk_message, ""),
+    ANSWERS(RESP_BUSY, "-BUSY", NULL, serialize_resp_line,
             "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
             "NOSAVE."),
-    ASKS(RESP_STEP, "command", NULL, value_answer_spell, ""),
+    ASKS(RESP_STEP, "command", NULL, serialize_bulk_message, ""),
 };
 
 const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / sizeof resp_rows[0],
@@ -196,7 +207,8 @@ const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / s
 /* --- Replicas --------------------------------------------------------------------------------- */
 
 /* Writes either "$EOF:" and a 40-character mark, or the snapshot's length. */
-static void snapshot_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_snapshot_header(struct spelling *to, const struct message *message,
+                                      const char *wire)
 {
     to->tail = "\r\n";
     if (message->flags != 0) {
@@ -208,29 +220,31 @@ static void snapshot_spell(struct spelling *to, const struct message *message, c
     text_add_u64(&to->head, message->snapshot.bytes);
 }
 
-static void newline_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_wire_text(struct spelling *to, const struct message *message,
+                                const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
 static const struct message_row replication_rows[] = {
-    ASKS(RESP_REPLCONF, "REPLCONF", NULL, array_spell, "REPLCONF"),
-    ASKS(RESP_PSYNC, "PSYNC", NULL, array_spell, "PSYNC"),
-    ASKS(RESP_ACK, "REPLCONF ACK", NULL, array_spell, "REPLCONF ACK"),
-    ANSWERS(RESP_FULLRESYNC, "+FULLRESYNC", NULL, line_spell, "+FULLRESYNC"),
-    ANSWERS(RESP_CONTINUE, "+CONTINUE", NULL, line_spell, "+CONTINUE"),
-    ANSWERS(RESP_NOMASTERLINK, "-NOMASTERLINK", NULL, line_spell,
+    ASKS(RESP_REPLCONF, "REPLCONF", NULL, serialize_resp_array, "REPLCONF"),
+    ASKS(RESP_PSYNC, "PSYNC", NULL, serialize_resp_array, "PSYNC"),
+    ASKS(RESP_ACK, "REPLCONF ACK", NULL, serialize_resp_array, "REPLCONF ACK"),
+    ANSWERS(RESP_FULLRESYNC, "+FULLRESYNC", NULL, serialize_resp_line, "+FULLRESYNC"),
+    ANSWERS(RESP_CONTINUE, "+CONTINUE", NULL, serialize_resp_line, "+CONTINUE"),
+    ANSWERS(RESP_NOMASTERLINK, "-NOMASTERLINK", NULL, serialize_resp_line,
             "-NOMASTERLINK Can't SYNC while not connected with my master"),
-    ANSWERS(RESP_NEWLINE, "newline", NULL, newline_spell, "\n"),
-    ANSWERS(RESP_BULK_HEAD, "snapshot", NULL, snapshot_spell, "$EOF:"),
+    ANSWERS(RESP_NEWLINE, "newline", NULL, serialize_wire_text, "\n"),
+    ANSWERS(RESP_BULK_HEAD, "snapshot", NULL, serialize_snapshot_header, "$EOF:"),
     ANSWERS(RESP_BULK, "snapshot", NULL, NULL, NULL),
-    ANSWERS(RESP_COMMAND, "stream", NULL, array_spell, "SET"),
-    ANSWERS(RESP_SELECT, "SELECT 0", NULL, array_spell, "SELECT 0"),
-    ANSWERS(RESP_STREAM_PING, "PING", NULL, array_spell, "PING"),
-    ANSWERS(RESP_GETACK, "REPLCONF GETACK", NULL, array_spell, "REPLCONF GETACK *"),
-    ANSWERS(RESP_STREAM_PUBLISH, "PUBLISH", NULL, array_spell, "PUBLISH __sentinel__:hello"),
-    ANSWERS(RESP_STREAM_POST, "PUBLISH", NULL, array_spell, "PUBLISH room:"),
+    ANSWERS(RESP_COMMAND, "stream", NULL, serialize_resp_array, "SET"),
+    ANSWERS(RESP_SELECT, "SELECT 0", NULL, serialize_resp_array, "SELECT 0"),
+    ANSWERS(RESP_STREAM_PING, "PING", NULL, serialize_resp_array, "PING"),
+    ANSWERS(RESP_GETACK, "REPLCONF GETACK", NULL, serialize_resp_array, "REPLCONF GETACK *"),
+    ANSWERS(RESP_STREAM_PUBLISH, "PUBLISH", NULL, serialize_resp_array,
+            "PUBLISH __sentinel__:hello"),
+    ANSWERS(RESP_STREAM_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
 };
 
 const struct protocol replication_protocol = {PROTOCOL_REPLICATION, true,
@@ -240,32 +254,33 @@ const struct protocol replication_protocol = {PROTOCOL_REPLICATION, true,
 /* --- Sentinels -------------------------------------------------------------------------------- */
 
 /* Writes the INFO reply except for its final CRLF, which is RESP_INFO_END. */
-static void info_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_info_reply(struct spelling *to, const struct message *message,
+                                 const char *wire)
 {
-    value_spell(to, message->bytes + 2);
+    serialize_bulk_value(to, message->bytes + 2);
     text_add(&to->head, wire);
     spelling_fill(to, '.');
     to->tail = "";
 }
 
 static const struct message_row sentinel_rows[] = {
-    ASKS(RESP_INFO, "INFO", NULL, array_spell, "INFO"),
-    ASKS(RESP_SUBSCRIBE, "SUBSCRIBE", NULL, array_spell, "SUBSCRIBE"),
-    ASKS(RESP_PUBLISH, "PUBLISH hello", NULL, array_spell, "PUBLISH __sentinel__:hello"),
-    ASKS(RESP_SLAVEOF, "SLAVEOF", NULL, array_spell, "SLAVEOF"),
-    ASKS(RESP_IS_DOWN, "IS-MASTER-DOWN-BY-ADDR", NULL, array_spell,
+    ASKS(RESP_INFO, "INFO", NULL, serialize_resp_array, "INFO"),
+    ASKS(RESP_SUBSCRIBE, "SUBSCRIBE", NULL, serialize_resp_array, "SUBSCRIBE"),
+    ASKS(RESP_PUBLISH, "PUBLISH hello", NULL, serialize_resp_array, "PUBLISH __sentinel__:hello"),
+    ASKS(RESP_SLAVEOF, "SLAVEOF", NULL, serialize_resp_array, "SLAVEOF"),
+    ASKS(RESP_IS_DOWN, "IS-MASTER-DOWN-BY-ADDR", NULL, serialize_resp_array,
          "SENTINEL IS-MASTER-DOWN-BY-ADDR"),
-    ASKS(RESP_GET_MASTER, "GET-MASTER-ADDR-BY-NAME", NULL, array_spell,
+    ASKS(RESP_GET_MASTER, "GET-MASTER-ADDR-BY-NAME", NULL, serialize_resp_array,
          "SENTINEL GET-MASTER-ADDR-BY-NAME"),
-    ANSWERS(RESP_INFO_HEAD, "INFO", NULL, info_spell, "# Server\r\n"),
-    ANSWERS(RESP_INFO_END, "end of INFO", NULL, newline_spell, "\r\n"),
-    ANSWERS(RESP_HELLO, "hello", NULL, array_spell, "message __sentinel__:hello"),
-    ANSWERS(RESP_VOTE, "vote", NULL, array_spell, ""),
-    ANSWERS(RESP_ADDRESS, "address", NULL, array_spell, ""),
-    ASKS(RESP_GET_REPLICAS, "SLAVES", NULL, array_spell, "SENTINEL SLAVES"),
-    ANSWERS(RESP_REPLICAS, "replicas", NULL, array_spell, ""),
-    ASKS(RESP_GET_TOPOLOGY, "MASTER", NULL, array_spell, "SENTINEL MASTER"),
-    ANSWERS(RESP_TOPOLOGY, "master and replicas", NULL, array_spell, ""),
+    ANSWERS(RESP_INFO_HEAD, "INFO", NULL, serialize_info_reply, "# Server\r\n"),
+    ANSWERS(RESP_INFO_END, "end of INFO", NULL, serialize_wire_text, "\r\n"),
+    ANSWERS(RESP_HELLO, "hello", NULL, serialize_resp_array, "message __sentinel__:hello"),
+    ANSWERS(RESP_VOTE, "vote", NULL, serialize_resp_array, ""),
+    ANSWERS(RESP_ADDRESS, "address", NULL, serialize_resp_array, ""),
+    ASKS(RESP_GET_REPLICAS, "SLAVES", NULL, serialize_resp_array, "SENTINEL SLAVES"),
+    ANSWERS(RESP_REPLICAS, "replicas", NULL, serialize_resp_array, ""),
+    ASKS(RESP_GET_TOPOLOGY, "MASTER", NULL, serialize_resp_array, "SENTINEL MASTER"),
+    ANSWERS(RESP_TOPOLOGY, "master and replicas", NULL, serialize_resp_array, ""),
 };
 
 const struct protocol sentinel_protocol = {

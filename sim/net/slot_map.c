@@ -5,7 +5,7 @@
 #include "sim/net/payload.h"
 #include "sim/net/resp.h"
 
-#define AGAIN_NS (100 * MS_NS) /* minimum interval between refreshes */
+#define SLOT_REFRESH_MIN_NS (100 * MS_NS) /* minimum interval between refreshes */
 
 static const struct slot_range *range_at(const struct world *world, const struct slot_map *map,
                                          uint32_t i)
@@ -62,7 +62,7 @@ static bool is_node(const struct world *world, uint32_t id)
     return enabled >= 0 && parameter_get(world, id, (unsigned)enabled) != 0;
 }
 
-bool slots_are_asked(const struct world *world, const char *via)
+bool slots_via_is_cluster(const struct world *world, const char *via)
 {
     char name[NAME_BYTES];
     if (!text_list_next(&via, name, sizeof name))
@@ -82,7 +82,8 @@ static uint32_t nodes_count(const struct world *world, const struct slot_map *ma
 }
 
 /* Returns the next node to query. The seed nodes come first, followed by the nodes in the map. */
-static uint32_t whose_turn(const struct world *world, const struct slot_map *map, const char *via)
+static uint32_t next_slot_map_source(const struct world *world, const struct slot_map *map,
+                                     const char *via)
 {
     uint32_t names = names_count(via), all = names + nodes_count(world, map);
     uint32_t turn = all == 0 ? 0 : map->turn % all;
@@ -91,84 +92,87 @@ static uint32_t whose_turn(const struct world *world, const struct slot_map *map
 }
 
 /* Tries the nodes in turn until a connection attempt can be started. */
-static enum slot_news ask_next(struct world *world, struct slot_map *map,
-                               const struct slot_asker *by)
+static enum slot_refresh_result connect_to_next_node(struct world *world, struct slot_map *map,
+                                                     const struct slot_map_owner *owner)
 {
-    uint32_t all = names_count(by->via) + nodes_count(world, map);
+    uint32_t all = names_count(owner->via) + nodes_count(world, map);
     map->asked_ns = world->now_ns;
     for (map->socket = 0; map->tried < all; map->tried++, map->turn++) {
-        uint32_t to = whose_turn(world, map, by->via);
-        map->socket = component_is_process(world, to) ? by->open(world, by->component, to) : 0;
+        uint32_t to = next_slot_map_source(world, map, owner->via);
+        map->socket =
+            component_is_process(world, to) ? owner->open(world, owner->component, to) : 0;
         if (map->socket == 0)
             continue;
-        tcp_set_cookie(world, map->socket, by->component, by->cookie);
-        return SLOTS_AWAITED;
+        tcp_set_cookie(world, map->socket, owner->component, owner->cookie);
+        return SLOTS_PENDING;
     }
-    return SLOTS_NOBODY;
+    return SLOTS_UNAVAILABLE;
 }
 
-enum slot_news slots_ask(struct world *world, struct slot_map *map, const struct slot_asker *by)
+enum slot_refresh_result slots_refresh(struct world *world, struct slot_map *map,
+                                       const struct slot_map_owner *owner)
 {
-    bool lately = map->asked_ns != 0 && world->now_ns - map->asked_ns < AGAIN_NS;
-    if (map->socket != 0 || (lately && map->ranges.count != 0))
-        return SLOTS_AWAITED;
+    bool is_recent = map->asked_ns != 0 && world->now_ns - map->asked_ns < SLOT_REFRESH_MIN_NS;
+    if (map->socket != 0 || (is_recent && map->ranges.count != 0))
+        return SLOTS_PENDING;
     map->tried = 0;
-    return ask_next(world, map, by);
+    return connect_to_next_node(world, map, owner);
 }
 
-static enum slot_news no_answer(struct world *world, struct slot_map *map,
-                                const struct slot_asker *by)
+static enum slot_refresh_result skip_failed_node(struct world *world, struct slot_map *map,
+                                                 const struct slot_map_owner *owner)
 {
     map->turn++;
     map->tried++;
-    return ask_next(world, map, by);
+    return connect_to_next_node(world, map, owner);
 }
 
-enum slot_news slots_silent(struct world *world, struct slot_map *map, const struct slot_asker *by)
+enum slot_refresh_result slots_try_next_node(struct world *world, struct slot_map *map,
+                                             const struct slot_map_owner *owner)
 {
     if (map->socket != 0)
-        tcp_close(world, map->socket, by->component);
-    return no_answer(world, map, by);
+        tcp_close(world, map->socket, owner->component);
+    return skip_failed_node(world, map, owner);
 }
 
-static enum slot_news slots_heard(struct world *world, struct slot_map *map,
-                                  const struct slot_asker *by)
+static enum slot_refresh_result read_cluster_slots_reply(struct world *world, struct slot_map *map,
+                                                         const struct slot_map_owner *owner)
 {
     struct message answer;
-    if (!tcp_receive(world, map->socket, by->component, &answer))
-        return SLOTS_AWAITED;
+    if (!tcp_receive(world, map->socket, owner->component, &answer))
+        return SLOTS_PENDING;
     const struct slot_range *ranges = payload_of(world, &answer);
     if (answer.type != RESP_SLOTS || ranges == NULL)
-        return slots_silent(world, map, by); /* The node is loading or knows no slots. */
+        return slots_try_next_node(world, map, owner); /* The node is loading or knows no slots. */
     vector_clear(&world->region, &map->ranges);
     for (uint32_t i = 0; i < answer.payload_bytes / sizeof *ranges; i++) {
         struct slot_range *row = vector_push(&world->region, &map->ranges, sizeof *row);
         if (row != NULL)
             *row = ranges[i];
     }
-    tcp_close(world, map->socket, by->component);
+    tcp_close(world, map->socket, owner->component);
     map->socket = 0;
-    return SLOTS_HERE;
+    return SLOTS_UPDATED;
 }
 
-enum slot_news slots_socket(struct world *world, struct slot_map *map, const struct slot_asker *by,
-                            enum socket_event what)
+enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
+                                      const struct slot_map_owner *owner, enum socket_event what)
 {
     const struct message ask = {.bytes = resp_request_bytes(RESP_CLUSTER_SLOTS, 0, 0),
                                 .type = RESP_CLUSTER_SLOTS};
     switch (what) {
     case SOCKET_CONNECTED:
-        tcp_send(world, map->socket, by->component, &ask);
-        return SLOTS_AWAITED;
+        tcp_send(world, map->socket, owner->component, &ask);
+        return SLOTS_PENDING;
     case SOCKET_READABLE:
-        return slots_heard(world, map, by);
+        return read_cluster_slots_reply(world, map, owner);
     case SOCKET_CLOSED:
-        return slots_silent(world, map, by);
+        return slots_try_next_node(world, map, owner);
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        return no_answer(world, map, by);
+        return skip_failed_node(world, map, owner);
     default:
-        return SLOTS_AWAITED;
+        return SLOTS_PENDING;
     }
 }
 
@@ -207,7 +211,7 @@ void slots_depend(const struct world *world, const struct slot_map *map, const c
 {
     uint32_t node;
     for (uint32_t i = 0; (node = slots_lead_to(world, map, via, i)) != 0; i++)
-        dependency_add_copies(
+        dependency_add_replicas(
             world, on,
             (struct dependency){.part = node, .need = (uint16_t)i, .optional = optional});
 }

@@ -21,26 +21,28 @@ struct slot_map {
 };
 
 /* The map's owner: its component, its seed nodes, and its function for connecting. */
-struct slot_asker {
+struct slot_map_owner {
     uint32_t component;
     const char *via;
     uint32_t (*open)(struct world *world, uint32_t component, uint32_t to);
     uint64_t cookie;
 };
 
-enum slot_news {
-    SLOTS_AWAITED,
-    SLOTS_HERE,   /* A new map has arrived. */
-    SLOTS_NOBODY, /* No node responded. */
+enum slot_refresh_result {
+    SLOTS_PENDING,
+    SLOTS_UPDATED,     /* A new map has arrived. */
+    SLOTS_UNAVAILABLE, /* No node responded. */
 };
 
 /* Starts a refresh, unless one is in progress or was started very recently. */
-enum slot_news slots_ask(struct world *world, struct slot_map *map, const struct slot_asker *by);
+enum slot_refresh_result slots_refresh(struct world *world, struct slot_map *map,
+                                       const struct slot_map_owner *by);
 /* Handles an event on the refresh socket. */
-enum slot_news slots_socket(struct world *world, struct slot_map *map, const struct slot_asker *by,
-                            enum socket_event what);
+enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
+                                      const struct slot_map_owner *by, enum socket_event what);
 /* Abandons the unresponsive node and tries the next one. */
-enum slot_news slots_silent(struct world *world, struct slot_map *map, const struct slot_asker *by);
+enum slot_refresh_result slots_try_next_node(struct world *world, struct slot_map *map,
+                                             const struct slot_map_owner *by);
 void slots_forget(struct world *world, struct slot_map *map); /* Called when the process exits. */
 
 /* Returns the node that serves the key's slot. If none does, returns the first node, which will
@@ -48,10 +50,10 @@ void slots_forget(struct world *world, struct slot_map *map); /* Called when the
 uint32_t slots_node_of(const struct world *world, const struct slot_map *map, uint64_t key);
 uint32_t slots_node_of_slot(const struct world *world, const struct slot_map *map, uint32_t slot);
 /* The maximum number of consecutive MOVED redirects to follow, as in Jedis. */
-#define REDIRECTS_MOST 5u
+#define REDIRECTS_MAX 5u
 
 /* Returns whether a via= list refers to Redis Cluster nodes, judging by its first name. */
-bool slots_are_asked(const struct world *world, const char *via);
+bool slots_via_is_cluster(const struct world *world, const char *via);
 /* Checks that every name is a cluster node. An error's `word` is set to `parameter`. */
 bool slots_check_names(const struct world *world, const char *via, unsigned parameter,
                        struct error *error);

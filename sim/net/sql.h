@@ -153,8 +153,8 @@ static inline enum sql_dialect sql_dialect_of(const struct world *world, uint32_
 /* A table has the same number in all databases, and `data` and "" are 0. Names are truncated as
  * in PostgreSQL. SQL_NO_NUMBER means that the world already has SQL_TABLES_MAX names, or, from
  * sql_table_find, that the name is unknown. */
-#define SQL_TABLES_MOST 1000u
-#define SQL_NO_NUMBER   UINT16_MAX
+#define SQL_TABLES_MAX 1000u
+#define SQL_NO_NUMBER  UINT16_MAX
 uint16_t sql_table(struct world *world, const char *name);
 uint16_t sql_table_find(const struct world *world, const char *name);
 const char *sql_table_name(const struct world *world, uint32_t table);
@@ -173,7 +173,7 @@ struct message sql_error_message(enum sql_dialect dialect, enum sql_error error,
 /* The client side of logging in. Call sql_login_begin on SOCKET_CONNECTED, and then
  * sql_login_step for each message while it returns SQL_LOGIN_IN_PROGRESS. A rejection is an
  * SQL_ERROR. */
-enum sql_login { SQL_LOGIN_GOES_ON, SQL_LOGIN_DONE, SQL_LOGIN_REFUSED };
+enum sql_login { SQL_LOGIN_IN_PROGRESS, SQL_LOGIN_DONE, SQL_LOGIN_REFUSED };
 void sql_login_begin(struct world *world, uint32_t socket, uint32_t id);
 enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,
                               const struct message *answer);

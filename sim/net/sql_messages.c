@@ -111,7 +111,7 @@ static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
                                         "constraint fails"}},
 };
 
-static const struct error_words *words_of(enum sql_dialect dialect, enum sql_error error)
+static const struct error_words *find_sql_error_text(enum sql_dialect dialect, enum sql_error error)
 {
     const struct error_words *words = &errors[error][dialect];
     while (words->code == NULL)
@@ -121,7 +121,7 @@ static const struct error_words *words_of(enum sql_dialect dialect, enum sql_err
 
 const char *sql_error_code(enum sql_dialect dialect, enum sql_error error)
 {
-    return words_of(dialect, error)->code;
+    return find_sql_error_text(dialect, error)->code;
 }
 
 void sql_error_add(struct text *text, const struct world *world, enum sql_dialect dialect,
@@ -131,7 +131,7 @@ void sql_error_add(struct text *text, const struct world *world, enum sql_dialec
     const uint32_t declared = error == SQL_DUPLICATE_KEY ? sql_table_component(world, table) : 0;
     const bool is_secondary =
         declared != 0 && parameter_is_set_to(world, declared, "unique", "secondary");
-    TEXT_TEMPLATE(text, words_of(dialect, error)->words, sql_table_name(world, table),
+    TEXT_TEMPLATE(text, find_sql_error_text(dialect, error)->words, sql_table_name(world, table),
                   indexes[dialect == SQL_POSTGRES][is_secondary]);
 }
 
@@ -172,7 +172,7 @@ uint16_t sql_table_find(const struct world *world, const char *name)
 
 static uint16_t name_append(struct world *world, const char *name)
 {
-    struct table_name *added = world->tables.count + 1 < SQL_TABLES_MOST
+    struct table_name *added = world->tables.count + 1 < SQL_TABLES_MAX
                                    ? vector_push(&world->region, &world->tables, sizeof *added)
                                    : NULL;
     if (added == NULL)
@@ -245,10 +245,10 @@ enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,
         return answer->type == SQL_READY ? SQL_LOGIN_DONE : SQL_LOGIN_REFUSED;
     const struct message proof = sql_message(sql_dialect_in(answer), SQL_PROOF);
     tcp_send(world, socket, id, &proof);
-    return SQL_LOGIN_GOES_ON;
+    return SQL_LOGIN_IN_PROGRESS;
 }
 
-static void row_words(struct text *text, const struct message *message)
+static void append_sql_row_key(struct text *text, const struct message *message)
 {
     text_printf(text, " id=%" PRIu64, message->sql.key);
 }
@@ -261,11 +261,11 @@ static void error_words(struct text *text, const struct message *message)
 
 #define ASKS(name, more)                                                                           \
     {                                                                                              \
-        name, MESSAGE_ASKS, more, NULL, NULL                                                       \
+        name, MESSAGE_IS_REQUEST, more, NULL, NULL                                                 \
     }
 #define ANSWERS(name, more)                                                                        \
     {                                                                                              \
-        name, MESSAGE_ANSWERS, more, NULL, NULL                                                    \
+        name, MESSAGE_IS_RESPONSE, more, NULL, NULL                                                \
     }
 
 static const struct message_row sql_rows[] = {
@@ -276,9 +276,9 @@ static const struct message_row sql_rows[] = {
     ROW(SQL_BEGIN) = ASKS("BEGIN", NULL),
     ROW(SQL_COMMIT) = ASKS("COMMIT", NULL),
     ROW(SQL_ROLLBACK) = ASKS("ROLLBACK", NULL),
-    ROW(SQL_SELECT) = ASKS("SELECT", row_words),
+    ROW(SQL_SELECT) = ASKS("SELECT", append_sql_row_key),
     ROW(SQL_INSERT) = ASKS("INSERT", NULL),
-    ROW(SQL_UPDATE) = ASKS("UPDATE", row_words),
+    ROW(SQL_UPDATE) = ASKS("UPDATE", append_sql_row_key),
     ROW(SQL_PING) = ASKS("Ping", NULL),
     ROW(SQL_SET) = ASKS("SET", NULL),
     ROW(SQL_PREPARE) = ASKS("PREPARE", NULL),
@@ -290,7 +290,7 @@ static const struct message_row sql_rows[] = {
     ROW(SQL_DROP) = ASKS("DROP TABLE", NULL),
     ROW(SQL_OK) = ANSWERS("OK", NULL),
     ROW(SQL_ERROR) = ANSWERS("ERROR", error_words),
-    ROW(SQL_DELETE) = ASKS("DELETE", row_words),
+    ROW(SQL_DELETE) = ASKS("DELETE", append_sql_row_key),
 };
 
 const struct protocol sql_protocol = {PROTOCOL_OF(KIND_POSTGRES), false,

@@ -50,11 +50,11 @@ uint64_t tls_data_bytes(enum tls_version version, uint64_t bytes)
 /* --- for people: nobody can read what stands on the wire -------------------------------------- */
 
 static const struct message_row tls_rows[] = {
-    [TLS_CLIENT_HELLO & 0xff] = {"ClientHello", MESSAGE_ASKS, NULL, NULL, NULL},
-    [TLS_SERVER_HELLO & 0xff] = {"ServerHello", MESSAGE_ANSWERS, NULL, NULL, NULL},
-    [TLS_CLIENT_FINISHED & 0xff] = {"Finished", MESSAGE_ASKS, NULL, NULL, NULL},
-    [TLS_SERVER_FINISHED & 0xff] = {"Finished", MESSAGE_ANSWERS, NULL, NULL, NULL},
-    [TLS_TICKET & 0xff] = {"Ticket", MESSAGE_ANSWERS, NULL, NULL, NULL},
+    [TLS_CLIENT_HELLO & 0xff] = {"ClientHello", MESSAGE_IS_REQUEST, NULL, NULL, NULL},
+    [TLS_SERVER_HELLO & 0xff] = {"ServerHello", MESSAGE_IS_RESPONSE, NULL, NULL, NULL},
+    [TLS_CLIENT_FINISHED & 0xff] = {"Finished", MESSAGE_IS_REQUEST, NULL, NULL, NULL},
+    [TLS_SERVER_FINISHED & 0xff] = {"Finished", MESSAGE_IS_RESPONSE, NULL, NULL, NULL},
+    [TLS_TICKET & 0xff] = {"Ticket", MESSAGE_IS_RESPONSE, NULL, NULL, NULL},
     [TLS_CLOSE_NOTIFY & 0xff] = {"close_notify", MESSAGE_EITHER, NULL, NULL, NULL},
 };
 

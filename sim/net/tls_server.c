@@ -23,21 +23,23 @@ static uint64_t own_session(const struct world *world, uint32_t component)
 }
 
 /* Responds to a ClientHello with the TLS and HTTP (ALPN) versions that both sides support. */
-static void take_hello(struct world *world, uint32_t socket, uint32_t component,
-                       enum http_version newest, struct tls_side *side, const struct message *hello)
+static void handle_client_hello(struct world *world, uint32_t socket, uint32_t component,
+                                enum http_version newest, struct tls_side *side,
+                                const struct message *hello)
 {
     enum tls_version offered = (enum tls_version)hello->flags;
     side->version = (uint16_t)tls_common(offered, (enum tls_version)side->version);
     side->resumed = hello->tls.session == own_session(world, component);
-    enum http_version spoken = http_common((enum http_version)hello->tls.http, newest);
-    side_send(world, socket, component, side, TLS_SERVER_HELLO, side->resumed, (uint64_t)spoken);
+    enum http_version negotiated = http_common((enum http_version)hello->tls.http, newest);
+    side_send(world, socket, component, side, TLS_SERVER_HELLO, side->resumed,
+              (uint64_t)negotiated);
     /* Early data comes before the client's Finished; RFC 8446 2.3. */
     if (side->version == TLS_1_3 && side->resumed)
         side->secure = true;
 }
 
-static void take_finished(struct world *world, uint32_t socket, uint32_t component,
-                          struct tls_side *side)
+static void handle_client_finished(struct world *world, uint32_t socket, uint32_t component,
+                                   struct tls_side *side)
 {
     if (side->version == TLS_1_3)
         for (unsigned i = 0; i < TLS_TICKETS; i++)
@@ -48,15 +50,16 @@ static void take_finished(struct world *world, uint32_t socket, uint32_t compone
     side->secure = true;
 }
 
-bool tls_side_hears(struct world *world, uint32_t socket, uint32_t component,
-                    enum http_version newest, struct tls_side *side, const struct message *message)
+bool tls_side_receive(struct world *world, uint32_t socket, uint32_t component,
+                      enum http_version newest, struct tls_side *side,
+                      const struct message *message)
 {
     if (message->type == TLS_CLOSE_NOTIFY)
         return true; /* The FIN follows. */
     if (!side->secure && side->version != TLS_NO && message->type == TLS_CLIENT_HELLO)
-        take_hello(world, socket, component, newest, side, message);
+        handle_client_hello(world, socket, component, newest, side, message);
     else if (side->version != TLS_NO && message->type == TLS_CLIENT_FINISHED)
-        take_finished(world, socket, component, side);
+        handle_client_finished(world, socket, component, side);
     else
         return false;
     return true;

@@ -16,8 +16,9 @@ struct tls_side {
 
 /* Handles a handshake message or close_notify. Returns false if the message is unexpected.
  * `newest` is the highest HTTP version offered through ALPN. */
-bool tls_side_hears(struct world *world, uint32_t socket, uint32_t component,
-                    enum http_version newest, struct tls_side *side, const struct message *message);
+bool tls_side_receive(struct world *world, uint32_t socket, uint32_t component,
+                      enum http_version newest, struct tls_side *side,
+                      const struct message *message);
 
 /* Sends a message as TLS records. With `last`, it also closes the connection, sending
  * close_notify before the FIN. Returns false if the kernel cannot accept the message now. */

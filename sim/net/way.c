@@ -153,10 +153,10 @@ static enum wire_fate lost_on_the_way(struct way *way, uint32_t kinds)
 
 /* Through the card that all ways of the machine share. */
 static bool card_sends(struct world *world, uint32_t machine, uint32_t bytes,
-                       struct network_card_turn *turn)
+                       struct network_card_slot *turn)
 {
     struct network_card *card = card_of(world, machine);
-    if (card->lines != 0 && !network_card_take(world, machine, NETWORK_CARD_OUT, bytes, turn))
+    if (card->lines != 0 && !network_card_enqueue(world, machine, NETWORK_CARD_OUT, bytes, turn))
         return false;
     card->traffic[NETWORK_CARD_OUT].packets++;
     card->traffic[NETWORK_CARD_OUT].bytes += bytes;
@@ -180,7 +180,7 @@ bool way_send(struct world *world, uint32_t index, uint32_t bytes, uint32_t kind
         return true;
     }
     trip->fate = lost_on_the_way(way, kinds);
-    struct network_card_turn turn = {world->now_ns, world->now_ns};
+    struct network_card_slot turn = {world->now_ns, world->now_ns};
     if (!card_sends(world, way->from, bytes, &turn)) {
         trip->fate = WIRE_QUEUE_FULL;
         return way_drop(world, way, bytes);
@@ -219,9 +219,9 @@ static bool card_gives(struct world *world, struct way *way, uint32_t bytes,
                        const struct event *event)
 {
     uint32_t machine = way->to;
-    struct network_card_turn turn;
+    struct network_card_slot turn;
     uint64_t now_ns = world->now_ns, before_ns = network_card_done_ns(world, machine);
-    bool room = network_card_take(world, machine, NETWORK_CARD_IN, bytes, &turn);
+    bool room = network_card_enqueue(world, machine, NETWORK_CARD_IN, bytes, &turn);
     if (room && turn.end_ns <= now_ns && before_ns < now_ns)
         return true;
     uint64_t time_ns = room ? turn.end_ns : before_ns;

@@ -19,12 +19,12 @@ static const char switched[] = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: web
                                "Connection: Upgrade\r\n"
                                "Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n";
 
-static void number_words(struct text *text, const struct message *message)
+static void append_ws_message_number(struct text *text, const struct message *message)
 {
     text_printf(text, " #%" PRIu64, message->ws.number);
 }
 
-static void page_words(struct text *text, const struct message *message)
+static void append_history_page(struct text *text, const struct message *message)
 {
     text_printf(text, " after ID %u", message->page.after);
     if (message->type == WS_PAGE)
@@ -34,7 +34,8 @@ static void page_words(struct text *text, const struct message *message)
 /* --- HTTP headers ----------------------------------------------------------------------------- */
 
 /* Writes `begin` and `end`, with enough filler between them to reach `bytes`. */
-static void between(struct spelling *to, const char *begin, const char *end, uint64_t bytes)
+static void serialize_padded_header(struct spelling *to, const char *begin, const char *end,
+                                    uint64_t bytes)
 {
     struct text *text = &to->head;
     text_add(text, begin);
@@ -44,34 +45,38 @@ static void between(struct spelling *to, const char *begin, const char *end, uin
     spelling_fill(to, 'x');
 }
 
-static void upgrade_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_ws_upgrade(struct spelling *to, const struct message *message,
+                                 const char *wire)
 {
     if ((message->flags & WS_FLAG_DEFLATE) != 0)
-        between(to, wire, UPGRADE_HEADERS WS_DEFLATE_OFFER "\r\n", message->bytes);
+        serialize_padded_header(to, wire, UPGRADE_HEADERS WS_DEFLATE_OFFER "\r\n", message->bytes);
     else
-        between(to, wire, UPGRADE_HEADERS "\r\n", message->bytes);
+        serialize_padded_header(to, wire, UPGRADE_HEADERS "\r\n", message->bytes);
 }
 
-static void switched_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_ws_accept(struct spelling *to, const struct message *message,
+                                const char *wire)
 {
     const char *extensions = (message->flags & WS_FLAG_DEFLATE) != 0 ? WS_DEFLATE_ACCEPT : "";
     text_add(&to->head, wire);
     text_add(&to->head, extensions);
     if (message->bytes > WS_SWITCHED_BYTES + strlen(extensions))
-        between(to, "Date: ", "\r\n\r\n", message->bytes);
+        serialize_padded_header(to, "Date: ", "\r\n\r\n", message->bytes);
     else
         text_add(&to->head, "\r\n");
 }
 
-static void ask_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_position_request(struct spelling *to, const struct message *message,
+                                       const char *wire)
 {
-    between(to, wire, "\r\n\r\n", message->bytes);
+    serialize_padded_header(to, wire, "\r\n\r\n", message->bytes);
 }
 
-static void position_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_position_response(struct spelling *to, const struct message *message,
+                                        const char *wire)
 {
     (void)message;
-    between(to, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
+    serialize_padded_header(to, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
 }
 
 /* --- Frames ----------------------------------------------------------------------------------- */
@@ -90,7 +95,7 @@ static void head_add(struct text *head, uint64_t byte)
 }
 
 /* `wire` holds the opcode. The data is filler, and a close frame starts with status code 1000. */
-static void frame_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_ws_frame(struct spelling *to, const struct message *message, const char *wire)
 {
     struct text *head = &to->head;
     bool masked = is_masked(message);
@@ -114,29 +119,35 @@ static void frame_spell(struct spelling *to, const struct message *message, cons
 /* --- Protocol tables -------------------------------------------------------------------------- */
 
 static const struct message_row ws_rows[] = {
-    [WS_UPGRADE & 0xff] = {"GET /chat Upgrade", MESSAGE_ASKS, NULL, upgrade_spell,
+    [WS_UPGRADE & 0xff] = {"GET /chat Upgrade", MESSAGE_IS_REQUEST, NULL, serialize_ws_upgrade,
                            "GET /chat HTTP/1.1\r\nHost: "},
-    [WS_SWITCHED & 0xff] = {"101 Switching Protocols", MESSAGE_ANSWERS, NULL, switched_spell,
-                            switched},
-    [WS_TEXT & 0xff] = {"text", MESSAGE_ASKS, number_words, frame_spell, "\x1"},
-    [WS_DELIVERY & 0xff] = {"text", MESSAGE_ANSWERS, number_words, frame_spell, "\x1"},
-    [WS_PING & 0xff] = {"ping", MESSAGE_ANSWERS, NULL, frame_spell, "\x9"},
-    [WS_PONG & 0xff] = {"pong", MESSAGE_ASKS, NULL, frame_spell, "\xa"},
-    [WS_CLOSE & 0xff] = {"close", MESSAGE_EITHER, NULL, frame_spell, "\x8"},
-    [WS_POSITION & 0xff] = {"position", MESSAGE_ANSWERS, NULL, frame_spell, "\x1"},
-    [WS_ACK & 0xff] = {"ack", MESSAGE_ANSWERS, number_words, frame_spell, "\x1"},
-    [WS_CATCH_UP & 0xff] = {"catch-up", MESSAGE_ASKS, page_words, frame_spell, "\x1"},
-    [WS_PAGE & 0xff] = {"page", MESSAGE_ANSWERS, page_words, frame_spell, "\x1"},
-    [WS_CONNECT & 0xff] = {"CONNECT", MESSAGE_ASKS, NULL, frame_spell, "\x1"},
-    [WS_CONNECTED & 0xff] = {"CONNECTED", MESSAGE_ANSWERS, NULL, frame_spell, "\x1"},
+    [WS_SWITCHED & 0xff] = {"101 Switching Protocols", MESSAGE_IS_RESPONSE, NULL,
+                            serialize_ws_accept, switched},
+    [WS_TEXT & 0xff] = {"text", MESSAGE_IS_REQUEST, append_ws_message_number, serialize_ws_frame,
+                        "\x1"},
+    [WS_DELIVERY & 0xff] = {"text", MESSAGE_IS_RESPONSE, append_ws_message_number,
+                            serialize_ws_frame, "\x1"},
+    [WS_PING & 0xff] = {"ping", MESSAGE_IS_RESPONSE, NULL, serialize_ws_frame, "\x9"},
+    [WS_PONG & 0xff] = {"pong", MESSAGE_IS_REQUEST, NULL, serialize_ws_frame, "\xa"},
+    [WS_CLOSE & 0xff] = {"close", MESSAGE_EITHER, NULL, serialize_ws_frame, "\x8"},
+    [WS_POSITION & 0xff] = {"position", MESSAGE_IS_RESPONSE, NULL, serialize_ws_frame, "\x1"},
+    [WS_ACK & 0xff] = {"ack", MESSAGE_IS_RESPONSE, append_ws_message_number, serialize_ws_frame,
+                       "\x1"},
+    [WS_CATCH_UP & 0xff] = {"catch-up", MESSAGE_IS_REQUEST, append_history_page, serialize_ws_frame,
+                            "\x1"},
+    [WS_PAGE & 0xff] = {"page", MESSAGE_IS_RESPONSE, append_history_page, serialize_ws_frame,
+                        "\x1"},
+    [WS_CONNECT & 0xff] = {"CONNECT", MESSAGE_IS_REQUEST, NULL, serialize_ws_frame, "\x1"},
+    [WS_CONNECTED & 0xff] = {"CONNECTED", MESSAGE_IS_RESPONSE, NULL, serialize_ws_frame, "\x1"},
 };
 
 static const struct message_row position_rows[] = {
-    [POSITION_ASK & 0xff] = {"GET /position", MESSAGE_ASKS, NULL, ask_spell,
+    [POSITION_ASK & 0xff] = {"GET /position", MESSAGE_IS_REQUEST, NULL, serialize_position_request,
                              "GET /position HTTP/1.1\r\nHost: x\r\nCookie: "},
-    [POSITION_AWAIT & 0xff] = {"GET /position?wait", MESSAGE_ASKS, NULL, ask_spell,
+    [POSITION_AWAIT & 0xff] = {"GET /position?wait", MESSAGE_IS_REQUEST, NULL,
+                               serialize_position_request,
                                "GET /position?wait HTTP/1.1\r\nHost: x\r\nCookie: "},
-    [POSITION & 0xff] = {"200 position", MESSAGE_ANSWERS, NULL, position_spell,
+    [POSITION & 0xff] = {"200 position", MESSAGE_IS_RESPONSE, NULL, serialize_position_response,
                          "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 88\r\n"
                          "Server: outage/"},
 };

@@ -150,7 +150,7 @@ COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t c
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, target, call);
     bool retried =
-        c->cure != 0 && mitigation_answered(world, id, c->cure, why) == MITIGATION_RETRIED;
+        c->cure != 0 && mitigation_attempt_ended(world, id, c->cure, why) == MITIGATION_RETRIED;
     if (why == 0)
         return false;
     trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
@@ -209,7 +209,7 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call)
     else if (c->state >= ATTEMPT_BUFFERED)
         lettuce_withdraw(world, id, call);
     else if (call_transaction(world, id, call) != 0)
-        pools_give_up(world, id, c->carrier, false);
+        pools_abandon(world, id, c->carrier, false);
     if (c->cure != 0)
         mitigation_drop(world, id, c->cure);
     if (c->write != 0)
@@ -229,8 +229,8 @@ bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call)
 {
     uint32_t target = outgoing_at(world, id, call)->request.target;
     uint32_t database = component_find(world, call_target_at(world, id, target)->settings.name);
-    struct pool_sight pool;
-    for (uint32_t i = 0; pool_sight(world, id, i, &pool); i++)
+    struct pool_status pool;
+    for (uint32_t i = 0; pool_status(world, id, i, &pool); i++)
         if (pool.database == database && pool.active + pool.idle != 0)
             return false;
     return call_transaction(world, id, call) != 0;
@@ -239,7 +239,7 @@ bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call)
 bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned why,
                             struct call_result *result)
 {
-    pools_give_up(world, id, outgoing_at(world, id, call)->carrier, false);
+    pools_abandon(world, id, outgoing_at(world, id, call)->carrier, false);
     return call_finish(world, id, call, why, result);
 }
 
@@ -261,7 +261,7 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
     if (c->state == ATTEMPT_CONNECTED)
         return call_connection_time_out(world, id, c->carrier, result);
     if (c->state == ATTEMPT_IN_POOL) {
-        pools_give_up(world, id, c->carrier, false);
+        pools_abandon(world, id, c->carrier, false);
         component_log_often(world, id,
                             "java.util.concurrent.TimeoutException: the database did not answer "
                             "within calls_timeout");
@@ -303,8 +303,8 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
 
 /* --- Running pending work --------------------------------------------------------------------- */
 
-static bool turn_take(struct world *world, uint32_t id, const struct cure_turn *turn,
-                      struct call_result *result)
+static bool handle_mitigation_turn(struct world *world, uint32_t id,
+                                   const struct mitigation_action *turn, struct call_result *result)
 {
     uint32_t call = (uint32_t)turn->caller & ~CALL_CALLER_BIT;
     if ((turn->caller & CALL_CALLER_BIT) == 0) {
@@ -334,13 +334,13 @@ static bool turn_take(struct world *world, uint32_t id, const struct cure_turn *
 COLD static bool deferred_next(struct world *world, uint32_t id, struct call_result *result)
 {
     struct calls *calls = calls_of(world, id);
-    struct cure_turn turn;
+    struct mitigation_action turn;
     while (calls->overdue != 0 && calls->overdue <= calls->calls.used)
         if (call_expire(world, id, calls->overdue++, result))
             return true;
     calls->overdue = 0;
     while (mitigation_next(world, id, &turn))
-        if (turn_take(world, id, &turn, result))
+        if (handle_mitigation_turn(world, id, &turn, result))
             return true;
     return call_subscription_next(world, id, result);
 }

@@ -121,11 +121,12 @@ enum call_news {
     CALL_MESSAGE,      /* CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
     CALL_OTHER_SOCKET, /* The event `why` on the socket `to`; see CALL_COOKIE_OTHER. */
     CALL_OTHER_TURN,   /* `turn` belongs to a mitigation_call that the origin made itself. */
-    CALL_OTHER_END     /* `end` belongs to a pools_ask that the origin made itself. */
+    CALL_OTHER_END     /* `end` belongs to a pools_submit that the origin made itself. */
 };
 
 /* calls_next is the only reader of mitigation_next and pools_next.  Callers that other code gives
- * to mitigation_call and pools_ask must not have this bit, and come back with CALL_FROM_ROUTE. */
+ * to mitigation_call and pools_submit must not have this bit, and come back with CALL_FROM_ROUTE.
+ */
 #define CALL_CALLER_BIT (1u << 31)
 
 struct call_result {
@@ -139,7 +140,7 @@ struct call_result {
     union {
         /* Its type is 0 if none arrived.  Its payload is valid until the event is over. */
         struct message response;
-        struct cure_turn turn;
+        struct mitigation_action turn;
         struct pool_end end;
     };
 };
@@ -155,7 +156,8 @@ bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned why,
 /* --- The owner's process ---------------------------------------------------------------------- */
 
 void calls_init(struct world *world, uint32_t id, uint8_t event); /* After mitigations_init. */
-void calls_gone(struct world *world, uint32_t id); /* Includes mitigations_gone and pools_gone. */
+void calls_gone(struct world *world,
+                uint32_t id); /* Includes mitigations_gone and pools_process_exited. */
 /* Also frees the state of the mitigations and pools. */
 void calls_removed(struct world *world, uint32_t id);
 uint64_t calls_payloads(const struct world *world, uint32_t id); /* For the kind's `payloads`. */

@@ -8,28 +8,30 @@
 #include "sim/outbound/lettuce_state.h"
 #include "sim/outbound/replica_reads.h"
 
-static struct slot_asker asker_of(const struct world *world, uint32_t id, uint32_t target)
+static struct slot_map_owner call_slot_map_owner(const struct world *world, uint32_t id,
+                                                 uint32_t target)
 {
-    return (struct slot_asker){.component = id,
-                               .via = call_target_names(world, call_target_at(world, id, target)),
-                               .open = connector_connect,
-                               .cookie = CALL_COOKIE_BIT | SLOTS_COOKIE_BIT | target};
+    return (struct slot_map_owner){.component = id,
+                                   .via =
+                                       call_target_names(world, call_target_at(world, id, target)),
+                                   .open = connector_connect,
+                                   .cookie = CALL_COOKIE_BIT | SLOTS_COOKIE_BIT | target};
 }
 
 void call_cluster_refresh(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_target *target = call_target_at(world, id, index);
-    const struct slot_asker by = asker_of(world, id, index);
+    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
     if (target->settings.lookup == LOOKUP_CLUSTER)
-        slots_ask(world, &target->slots, &by);
+        slots_refresh(world, &target->slots, &by);
 }
 
 void call_cluster_silent(struct world *world, uint32_t id, uint32_t index)
 {
     struct slot_map *slots = &call_target_at(world, id, index)->slots;
-    const struct slot_asker by = asker_of(world, id, index);
+    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
     if (slots->socket != 0)
-        slots_silent(world, slots, &by);
+        slots_try_next_node(world, slots, &by);
     else
         call_cluster_refresh(world, id, index);
 }
@@ -38,7 +40,7 @@ void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint3
                          enum socket_event what)
 {
     struct slot_map *slots = &call_target_at(world, id, index)->slots;
-    const struct slot_asker by = asker_of(world, id, index);
+    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
     if (slots->socket == socket)
         lettuce_slots_news(world, id, index, slots_socket(world, slots, &by, what));
 }
@@ -189,7 +191,7 @@ bool call_cluster_redirect(struct world *world, uint32_t id, uint32_t call,
 {
     struct outgoing_call *c = outgoing_at(world, id, call);
     call_cluster_refresh(world, id, c->request.target);
-    if (why != REFUSED_MOVED || c->redirects == REDIRECTS_MOST)
+    if (why != REFUSED_MOVED || c->redirects == REDIRECTS_MAX)
         return false;
     c->redirects++;
     c->node = response->moved.to;

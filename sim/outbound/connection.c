@@ -153,7 +153,8 @@ bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
     const struct call_connection *connection = call_connection_at(world, id, index);
     bool opening = connection->state == CONNECTION_IS_OPENING;
     failure_log(world, id, &connection->on, opening ? REFUSED_CONNECT : REFUSED_TIMED_OUT, NULL);
-    connector_silent(&connection->on, &call_target_at(world, id, connection->target)->discovery);
+    connector_skip_discovery_node(&connection->on,
+                                  &call_target_at(world, id, connection->target)->discovery);
     skip_broker(world, id, connection);
     return connection_fail(world, id, index, REFUSED_TIMED_OUT, result);
 }
@@ -271,13 +272,13 @@ static bool exchange_event(struct world *world, uint32_t id, uint32_t index, enu
                            struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    struct exchange_news news;
+    struct exchange_link_event news;
     uint32_t call = connection->call;
     if (!exchange_socket(world, id, &connection->link, what)) {
         skip_broker(world, id, connection);
         return connection_lost(world, id, index, false, result);
     }
-    while (exchange_hear(world, id, &connection->link, &news)) {
+    while (exchange_receive(world, id, &connection->link, &news)) {
         calls_of(world, id)->heartbeat_ns = exchange_heartbeat_due(&connection->link);
         if (news.what == EXCHANGE_READY)
             return request_send(world, id, index, result);
@@ -295,7 +296,7 @@ static bool sentinel_event(struct world *world, uint32_t id, uint32_t index, enu
     struct call_connection *connection = call_connection_at(world, id, index);
     const struct connecting by = connecting_of(world, id, index);
     uint32_t socket = connection->on.socket;
-    if (!connector_asking(world, &by, &connection->on, what)) {
+    if (!connector_handle_discovery(world, &by, &connection->on, what)) {
         failure_log(world, id, &connection->on, REFUSED_CONNECT, NULL);
         return connection_fail(world, id, index, REFUSED_CONNECT, result);
     }

@@ -187,7 +187,7 @@ static bool reply_received(struct world *world, uint32_t id, struct lettuce_endp
                        ? 0
                        : resp_refusal((enum resp_type)result->response.type);
     lettuce_withdraw(world, id, call);
-    if (why == REFUSED_MOVED && cluster && c->redirects++ < REDIRECTS_MOST) {
+    if (why == REFUSED_MOVED && cluster && c->redirects++ < REDIRECTS_MAX) {
         c->node = result->response.moved.to;
         lettuce_adaptive_refresh(world, id, endpoint->target);
         lettuce_submit(world, id, call);

@@ -204,7 +204,7 @@ static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
         lettuce_refresh_socket(world, id, index, what);
         return;
     }
-    if (!connector_asking(world, &by, &endpoint->on, what)) {
+    if (!connector_handle_discovery(world, &by, &endpoint->on, what)) {
         if (endpoint->last == 0) {
             endpoint->has_ended = 1;
             return;

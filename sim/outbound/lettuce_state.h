@@ -140,7 +140,8 @@ void lettuce_maintain(struct world *world, uint32_t id, uint32_t index);
 uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c);
 void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target);
 void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index);
-void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum slot_news news);
+void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target,
+                        enum slot_refresh_result news);
 
 /* lettuce_sentinel.c */
 void lettuce_activated(struct world *world, uint32_t id, uint32_t index);

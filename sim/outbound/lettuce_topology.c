@@ -19,7 +19,7 @@ static void slots_reload(struct world *world, uint32_t id, uint32_t index)
     call_cluster_refresh(world, id, target);
     /* A map that has just been loaded is not requested again. */
     if (call_target_at(world, id, target)->slots.socket == 0)
-        lettuce_slots_news(world, id, target, SLOTS_NOBODY);
+        lettuce_slots_news(world, id, target, SLOTS_UNAVAILABLE);
 }
 
 void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index)
@@ -33,13 +33,14 @@ void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index)
     lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, target));
     call_cluster_silent(world, id, target);
     if (call_target_at(world, id, target)->slots.socket == 0)
-        lettuce_slots_news(world, id, target, SLOTS_NOBODY);
+        lettuce_slots_news(world, id, target, SLOTS_UNAVAILABLE);
 }
 
-void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum slot_news news)
+void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target,
+                        enum slot_refresh_result news)
 {
     uint32_t index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
-    if (index == 0 || news == SLOTS_AWAITED)
+    if (index == 0 || news == SLOTS_PENDING)
         return;
     if (call_target_at(world, id, target)->slots.ranges.count == 0) {
         lettuce_first_attempt_fail(world, id, index);

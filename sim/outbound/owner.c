@@ -49,7 +49,7 @@ void calls_gone(struct world *world, uint32_t id)
     calls->readable = (struct row_list){0, 0};
     calls->waiting = calls->overdue = 0;
     mitigations_gone(world, id);
-    pools_gone(world, id);
+    pools_process_exited(world, id);
 }
 
 void calls_removed(struct world *world, uint32_t id)

@@ -134,7 +134,7 @@ static void kafka_proceed(const struct context *c)
                                                             .key = message.key,
                                                             .since_ns = world->now_ns});
     }
-    view_look(world, c->sender.id, &p->producer.view, name_text(world, p->brokers));
+    view_refresh_metadata(world, c->sender.id, &p->producer.view, name_text(world, p->brokers));
     producer_flush(&c->sender);
 }
 
@@ -234,8 +234,8 @@ static bool amqp_publish(const struct context *c, uint32_t row)
     bool exists = component_at(world, p->connection.to)->kind == KIND_RABBITMQ;
     if (exists) {
         message_tracking_publish(world, raft_root(world, p->connection.to), message->write);
-        message_tracking_put(world, p->connection.socket, MESSAGE_TRACKING_TO_BROKER,
-                             message->write);
+        message_tracking_sent(world, p->connection.socket, MESSAGE_TRACKING_TO_BROKER,
+                              message->write);
     }
     publication_end(c, row, exists ? p->connection.to : 0, 0);
     return true;
@@ -272,7 +272,7 @@ static void amqp_receive(const struct context *c, const struct message *message)
         trace(world, id, TRACE_CONNECTED, p->connection.to, 0);
         p->connect_deadline_ns = p->failures = 0;
         p->is_open = 1;
-    } else if (amqp_is(message) && amqp_next((enum amqp_type)message->type, &response)) {
+    } else if (amqp_is(message) && amqp_handshake_reply((enum amqp_type)message->type, &response)) {
         tcp_send(world, socket, id, &response);
     }
 }

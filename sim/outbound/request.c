@@ -79,8 +79,8 @@ COLD static void exchange_send(struct world *world, uint32_t id,
 {
     if (post == 0)
         return;
-    const struct exchange_word word = {bus_message_at(world, post)->number,
-                                       bus_message_at(world, post)->body, post};
+    const struct exchange_message word = {bus_message_at(world, post)->number,
+                                          bus_message_at(world, post)->body, post};
     exchange_publish(world, id, &connection->link, &word);
 }
 
@@ -171,5 +171,5 @@ void request_send_sql(struct world *world, uint32_t id, uint32_t call)
     if (call_has(c, CALL_TRACED_LAST))
         trace(world, id, TRACE_CALLED, c->request.number, component_find(world, settings->name));
     c->state = ATTEMPT_IN_POOL;
-    c->carrier = pools_ask(world, id, &ask);
+    c->carrier = pools_submit(world, id, &ask);
 }

@@ -16,7 +16,7 @@ enum call_lookup call_lookup_of(const struct world *world, const char *names,
         return names[0] != 0 ? otherwise : LOOKUP_DIRECT;
     if (component_at(world, first)->kind == KIND_SENTINEL)
         return LOOKUP_SENTINELS;
-    return slots_are_asked(world, names) ? LOOKUP_CLUSTER : LOOKUP_DIRECT;
+    return slots_via_is_cluster(world, names) ? LOOKUP_CLUSTER : LOOKUP_DIRECT;
 }
 
 bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup)
@@ -144,7 +144,7 @@ void call_names_depend(const struct world *world, const char *names,
         if (lookup == LOOKUP_DIRECT)
             dependency_add(world, on, part);
         else
-            dependency_add_copies(world, on, part);
+            dependency_add_replicas(world, on, part);
         part.need = (uint16_t)(part.need + (lookup == LOOKUP_CLUSTER));
     }
 }

@@ -7,7 +7,7 @@
 #include "sim/net/connector.h"
 #include "sim/pool/pool_state.h"
 
-bool pools_can_ask(const struct world *world, uint32_t part)
+bool pools_accepts_sql(const struct world *world, uint32_t part)
 {
     return part != 0 && sql_is_spoken(component_at(world, part)->kind);
 }
@@ -16,10 +16,11 @@ bool pools_can_ask(const struct world *world, uint32_t part)
 
 static bool is_in_use(const struct pool_line *l)
 {
-    return l->state > POOL_LINE_IDLE || (l->state == POOL_LINE_CONNECTS && l->rules != POOL_HIKARI);
+    return l->state > POOL_LINE_IDLE ||
+           (l->state == POOL_LINE_CONNECTING && l->rules != POOL_HIKARI);
 }
 
-static void become(struct world *world, uint32_t id, uint32_t line, unsigned state)
+static void set_connection_state(struct world *world, uint32_t id, uint32_t line, unsigned state)
 {
     struct pools *all = pools_of(world, id);
     struct pool_line *l = pool_line_at(world, id, line);
@@ -48,9 +49,9 @@ static void become(struct world *world, uint32_t id, uint32_t line, unsigned sta
     }
 }
 
-void driver_become(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state)
+void driver_set_state(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state)
 {
-    become(world, id, line, state);
+    set_connection_state(world, id, line, state);
 }
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
@@ -69,7 +70,7 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
         return 0;
     struct sql_pool *p = sql_pool_at(world, id, pool);
     struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t patience_ns = parameter_get(world, id, all->connect_parameter);
+    uint64_t timeout_ns = parameter_get(world, id, all->connect_parameter);
     p->total++;
     l->pool = pool;
     l->rules = (uint16_t)p->rules;
@@ -82,9 +83,9 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
     dns_connected(world, id, named, l->socket);
     if (l->socket != 0)
         tcp_set_cookie(world, l->socket, id, POOL_COOKIE | line);
-    become(world, id, line, POOL_LINE_CONNECTS);
-    if (patience_ns != 0)
-        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, patience_ns);
+    set_connection_state(world, id, line, POOL_LINE_CONNECTING);
+    if (timeout_ns != 0)
+        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, timeout_ns);
     return line;
 }
 
@@ -96,7 +97,7 @@ void driver_stop_timers(struct world *world, struct pool_line *l)
     pool_timer_stop(world, &l->leak);
 }
 
-static void socket_gone(struct world *world, uint32_t id, struct pool_line *l)
+static void clear_connection_socket(struct world *world, uint32_t id, struct pool_line *l)
 {
     pools_of(world, id)->connected -= l->open;
     l->open = 0;
@@ -108,15 +109,15 @@ void driver_close(struct world *world, uint32_t id, uint32_t line)
     struct pools *all = pools_of(world, id);
     struct pool_line *l = pool_line_at(world, id, line);
     const struct message quit = sql_message((enum sql_dialect)l->dialect, SQL_QUIT);
-    bool refills = l->rules == POOL_HIKARI && l->state != POOL_LINE_CONNECTS;
+    bool refills = l->rules == POOL_HIKARI && l->state != POOL_LINE_CONNECTING;
     uint32_t pool = l->pool;
     if (l->socket != 0 && l->open != 0 && l->awaits == 0)
         tcp_send(world, l->socket, id, &quit);
     if (l->socket != 0)
         tcp_close(world, l->socket, id);
-    socket_gone(world, id, l);
+    clear_connection_socket(world, id, l);
     driver_stop_timers(world, l);
-    become(world, id, line, 0);
+    set_connection_state(world, id, line, 0);
     rows_give(&world->region, &all->lines, sizeof *l, line);
     all->to_do = 1;
     if (pool == 0)
@@ -126,11 +127,12 @@ void driver_close(struct world *world, uint32_t id, uint32_t line)
         hikari_fill(world, id, pool);
 }
 
-static void fail(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
+static void fail_pool_connection(struct world *world, uint32_t id, uint32_t line,
+                                 struct trouble trouble)
 {
     const struct pool_line *l = pool_line_at(world, id, line);
     trouble.dialect = l->dialect;
-    if (l->state == POOL_LINE_CONNECTS) {
+    if (l->state == POOL_LINE_CONNECTING) {
         pools_of(world, id)->connect_failures++;
         trace(world, id, TRACE_CONNECT_FAILED, l->to, 0);
     }
@@ -141,7 +143,7 @@ static void fail(struct world *world, uint32_t id, uint32_t line, struct trouble
 
 /* Connector/J reads wait_timeout when it connects, and blames that setting if the connection has
  * been idle for longer. */
-static bool rested_too_long(const struct world *world, const struct pool_line *l)
+static bool exceeded_wait_timeout(const struct world *world, const struct pool_line *l)
 {
     const struct kind *kind = component_kind(world, l->to);
     int row = kind != NULL && l->dialect == SQL_MYSQL ? parameter_find(kind, "wait_timeout") : -1;
@@ -149,28 +151,28 @@ static bool rested_too_long(const struct world *world, const struct pool_line *l
 }
 
 void driver_send(struct world *world, uint32_t id, uint32_t line, const struct message *message,
-                 uint64_t patience_ns)
+                 uint64_t timeout_ns)
 {
     struct pool_line *l = pool_line_at(world, id, line);
     if (l->socket == 0) {
         struct trouble gone = {.kind = l->dialect == SQL_MARIADB ? TROUBLE_GONE : TROUBLE_BROKEN};
-        if (rested_too_long(world, l))
+        if (exceeded_wait_timeout(world, l))
             gone.kind = TROUBLE_IDLED;
-        fail(world, id, line, l->ending.kind != TROUBLE_NONE ? l->ending : gone);
+        fail_pool_connection(world, id, line, l->ending.kind != TROUBLE_NONE ? l->ending : gone);
         return;
     }
     l->awaits = 1;
     l->sent_ns = world->now_ns;
     tcp_send(world, l->socket, id, message);
-    if (patience_ns != 0)
-        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, patience_ns);
+    if (timeout_ns != 0)
+        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, timeout_ns);
 }
 
 void driver_test(struct world *world, uint32_t id, uint32_t line)
 {
     const struct pool_line *l = pool_line_at(world, id, line);
     const struct message ping = sql_message((enum sql_dialect)l->dialect, SQL_PING);
-    become(world, id, line, POOL_LINE_TESTED);
+    set_connection_state(world, id, line, POOL_LINE_VALIDATING);
     driver_send(world, id, line, &ping, pool_setting(world, id, POOL_VALIDATION_TIMEOUT) * MS_NS);
 }
 
@@ -178,10 +180,11 @@ void driver_timer(struct world *world, uint32_t id, uint32_t line)
 {
     const struct pool_line *l = pool_line_at(world, id, line);
     if (l->state == POOL_LINE_HELD)
-        transaction_go_on(world, id, line);
+        transaction_send_next(world, id, line);
     else
-        fail(world, id, line,
-             (struct trouble){.kind = l->awaits != 0 ? TROUBLE_SILENT : TROUBLE_NO_CONNECTION});
+        fail_pool_connection(
+            world, id, line,
+            (struct trouble){.kind = l->awaits != 0 ? TROUBLE_SILENT : TROUBLE_NO_CONNECTION});
 }
 
 /* --- Socket events ---------------------------------------------------------------------------- */
@@ -200,14 +203,15 @@ static void connected(struct world *world, uint32_t id, uint32_t line)
 
 /* PgJDBC sends SET before it returns a new connection.  PgBouncer needs a server connection for
  * that statement, and keeps it in session mode.  On a direct connection it has no such effect. */
-static void logs_in(struct world *world, uint32_t id, uint32_t line, const struct message *answer)
+static void handle_login_response(struct world *world, uint32_t id, uint32_t line,
+                                  const struct message *response)
 {
     struct pool_line *l = pool_line_at(world, id, line);
     const struct message setup = sql_message(SQL_POSTGRES, SQL_SET);
-    enum sql_login login = sql_login_step(world, l->socket, id, answer);
-    l->dialect = (uint16_t)sql_dialect_in(answer);
+    enum sql_login login = sql_login_step(world, l->socket, id, response);
+    l->dialect = (uint16_t)sql_dialect_in(response);
     if (login == SQL_LOGIN_REFUSED)
-        fail(world, id, line, trouble_of(answer));
+        fail_pool_connection(world, id, line, trouble_of(response));
     if (login != SQL_LOGIN_DONE)
         return;
     pool_timer_stop(world, &l->timer);
@@ -217,38 +221,40 @@ static void logs_in(struct world *world, uint32_t id, uint32_t line, const struc
         connected(world, id, line);
 }
 
-static void hears(struct world *world, uint32_t id, uint32_t line, const struct message *answer)
+static void handle_database_message(struct world *world, uint32_t id, uint32_t line,
+                                    const struct message *response)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    bool error = answer->type == SQL_ERROR;
-    if (message_protocol(answer) != PROTOCOL_OF(KIND_POSTGRES))
+    bool error = response->type == SQL_ERROR;
+    if (message_protocol(response) != PROTOCOL_OF(KIND_POSTGRES))
         return; /* The name now refers to a component of another kind. */
-    if (l->state == POOL_LINE_CONNECTS && l->awaits == 0) {
+    if (l->state == POOL_LINE_CONNECTING && l->awaits == 0) {
         l->heard_ns = world->now_ns;
-        logs_in(world, id, line, answer);
+        handle_login_response(world, id, line, response);
         return;
     }
     if (l->awaits == 0) {
-        if (error && (l->dialect == SQL_POSTGRES || answer->sql.error == SQL_INACTIVE))
-            l->ending = trouble_of(answer);
+        if (error && (l->dialect == SQL_POSTGRES || response->sql.error == SQL_INACTIVE))
+            l->ending = trouble_of(response);
         return;
     }
     l->heard_ns = world->now_ns;
     pool_timer_stop(world, &l->timer);
-    if (error && ((answer->flags & SQL_FATAL) != 0 || l->state != POOL_LINE_ASKS)) {
-        fail(world, id, line, trouble_of(answer));
+    if (error && ((response->flags & SQL_FATAL) != 0 || l->state != POOL_LINE_QUERYING)) {
+        fail_pool_connection(world, id, line, trouble_of(response));
         return;
     }
     l->awaits = 0;
-    if (l->state == POOL_LINE_TESTED)
+    if (l->state == POOL_LINE_VALIDATING)
         lending_tested(world, id, line);
-    else if (l->state == POOL_LINE_CONNECTS)
+    else if (l->state == POOL_LINE_CONNECTING)
         connected(world, id, line);
     else
-        transaction_answered(world, id, line, answer);
+        transaction_handle_response(world, id, line, response);
 }
 
-static void ended(struct world *world, uint32_t id, uint32_t line, enum socket_event what)
+static void handle_database_disconnect(struct world *world, uint32_t id, uint32_t line,
+                                       enum socket_event what)
 {
     struct pool_line *l = pool_line_at(world, id, line);
     struct trouble trouble = {.kind = TROUBLE_BROKEN};
@@ -259,16 +265,17 @@ static void ended(struct world *world, uint32_t id, uint32_t line, enum socket_e
         tcp_close(world, l->socket, id);
     if (l->open != 0)
         trace(world, id, TRACE_CONNECTION_LOST, l->to, 0);
-    socket_gone(world, id, l);
-    if (l->awaits != 0 || l->state == POOL_LINE_CONNECTS)
-        fail(world, id, line, trouble);
+    clear_connection_socket(world, id, l);
+    if (l->awaits != 0 || l->state == POOL_LINE_CONNECTING)
+        fail_pool_connection(world, id, line, trouble);
 }
 
-bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool pools_handle_socket_event(struct world *world, uint32_t id, uint32_t socket,
+                               enum socket_event what)
 {
     uint64_t cookie = socket != 0 && !quic_is(socket) ? tcp_cookie(world, socket, id) : 0;
     uint32_t line = (uint32_t)cookie;
-    struct message answer;
+    struct message response;
     if ((cookie & POOL_COOKIE) == 0)
         return false;
     if (line > pools_of(world, id)->lines.used || pool_line_at(world, id, line)->socket != socket)
@@ -277,10 +284,10 @@ bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_e
         sql_login_begin(world, socket, id);
     while ((what == SOCKET_READABLE || what == SOCKET_CLOSED) &&
            pool_line_at(world, id, line)->socket == socket &&
-           tcp_receive(world, socket, id, &answer))
-        hears(world, id, line, &answer);
+           tcp_receive(world, socket, id, &response))
+        handle_database_message(world, id, line, &response);
     bool ends = what == SOCKET_CLOSED || what == SOCKET_RESET || what == SOCKET_FAILED;
     if (ends && pool_line_at(world, id, line)->socket == socket)
-        ended(world, id, line, what);
+        handle_database_disconnect(world, id, line, what);
     return true;
 }

@@ -6,11 +6,11 @@
 
 #include "sim/pool/pool_state.h"
 
-#define LOG_CELLS   190u /* Slightly less than the maximum length of a log line. */
-#define WORDS_BYTES 768u
+#define LOG_LINE_MAX     190u /* Slightly less than the maximum length of a log line. */
+#define ERROR_TEXT_BYTES 768u
 /* An error keeps the numbers in its message for this long, so that the log can count the repeats
  * in one line. */
-#define SAME_FOR_NS (10 * SECOND_NS)
+#define ERROR_DEDUP_NS (10 * SECOND_NS)
 
 struct trouble trouble_of(const struct message *answer)
 {
@@ -24,10 +24,10 @@ struct trouble trouble_of(const struct message *answer)
 static void log_lines(struct world *world, uint32_t id, const char *words)
 {
     while (*words != 0) {
-        struct text line = TEXT((char[LOG_CELLS + 1]){0});
+        struct text line = TEXT((char[LOG_LINE_MAX + 1]){0});
         size_t bytes = strcspn(words, "\n");
-        if (bytes > LOG_CELLS)
-            for (bytes = LOG_CELLS; bytes > 1 && words[bytes] != ' ';)
+        if (bytes > LOG_LINE_MAX)
+            for (bytes = LOG_LINE_MAX; bytes > 1 && words[bytes] != ' ';)
                 bytes--;
         text_add_bytes(&line, words, bytes);
         component_log_often(world, id, line.at);
@@ -37,14 +37,14 @@ static void log_lines(struct world *world, uint32_t id, const char *words)
 
 void trouble_log_pool(struct world *world, uint32_t id, uint32_t pool, const char *words)
 {
-    struct text text = TEXT((char[WORDS_BYTES]){0});
+    struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     text_printf(&text, "HikariPool-%u - %s", pool != 0 ? pool : 1, words);
     component_log_often(world, id, text.at);
 }
 
 /* Expands `template`, where {0} is the connection formatted the way Java prints an object. */
-static void line_words(struct text *text, const struct pool_line *l, const char *template,
-                       const char *first, const char *second)
+static void format_connection_message(struct text *text, const struct pool_line *l,
+                                      const char *template, const char *first, const char *second)
 {
     static const char *const classes[SQL_DIALECTS] = {"org.postgresql.jdbc.PgConnection@",
                                                       "com.mysql.cj.jdbc.ConnectionImpl@",
@@ -58,10 +58,11 @@ static void line_words(struct text *text, const struct pool_line *l, const char 
 void trouble_log_broken(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
 {
     const struct pool_line *l = pool_line_at(world, id, line);
-    struct text text = TEXT((char[WORDS_BYTES]){0});
+    struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     bool numbered = trouble.kind == TROUBLE_ANSWER && trouble.dialect != SQL_POSTGRES;
-    line_words(&text, l, "Connection {0} marked as broken because of SQLSTATE({1}), ErrorCode({2})",
-               exception_state(trouble), numbered ? exception_code(trouble) : "0");
+    format_connection_message(
+        &text, l, "Connection {0} marked as broken because of SQLSTATE({1}), ErrorCode({2})",
+        exception_state(trouble), numbered ? exception_code(trouble) : "0");
     trouble_log_pool(world, id, l->pool, text.at);
 }
 
@@ -71,30 +72,32 @@ void trouble_log_invalid(struct world *world, uint32_t id, uint32_t line)
         "This connection has been closed.", "No operations allowed after connection closed.",
         "Connection.setNetworkTimeout cannot be called on a closed connection"};
     const struct pool_line *l = pool_line_at(world, id, line);
-    struct text text = TEXT((char[WORDS_BYTES]){0});
-    line_words(&text, l,
-               "Failed to validate connection {0} ({1}). Possibly consider using a shorter "
-               "maxLifetime value.",
-               reasons[l->dialect], NULL);
+    struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
+    format_connection_message(
+        &text, l,
+        "Failed to validate connection {0} ({1}). Possibly consider using a shorter "
+        "maxLifetime value.",
+        reasons[l->dialect], NULL);
     trouble_log_pool(world, id, l->pool, text.at);
 }
 
 void trouble_log_leak(struct world *world, uint32_t id, uint32_t line, bool returned)
 {
-    struct text text = TEXT((char[WORDS_BYTES]){0});
-    line_words(&text, pool_line_at(world, id, line),
-               returned ? "Previously reported leaked connection {0} on thread main was returned "
-                          "to the pool (unleaked)"
-                        : "Connection leak detection triggered for {0} on thread main, stack trace "
-                          "follows",
-               NULL, NULL);
+    struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
+    format_connection_message(
+        &text, pool_line_at(world, id, line),
+        returned ? "Previously reported leaked connection {0} on thread main was returned "
+                   "to the pool (unleaked)"
+                 : "Connection leak detection triggered for {0} on thread main, stack trace "
+                   "follows",
+        NULL, NULL);
     component_log_often(world, id, text.at);
 }
 
 static void exception_log(struct world *world, uint32_t id, const struct exception *e,
                           const char *before)
 {
-    struct text text = TEXT((char[WORDS_BYTES]){0});
+    struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     text_add(&text, before);
     if (e->rules == POOL_OWN && exception_add_native(&text, world, e)) {
         text_add(&text, " (");
@@ -113,7 +116,7 @@ static struct exception exception_of(const struct world *world, uint32_t id, uin
 {
     struct exception e = {
         .trouble = trouble, .table = pools_of(world, id)->table, .figures_ns = world->now_ns};
-    struct pool_sight pool;
+    struct pool_status pool;
     if (call != 0 && pool_call_at(world, id, call)->op == POOL_LEASE)
         e.table = pool_call_at(world, id, call)->table;
     if (line != 0) {
@@ -123,7 +126,7 @@ static struct exception exception_of(const struct world *world, uint32_t id, uin
         e.number = l->number;
         e.waited_ms = l->heard_ns != 0 ? (world->now_ns - l->heard_ns) / MS_NS : 0;
         e.sent_ms = l->sent_ns != 0 ? (world->now_ns - l->sent_ns) / MS_NS : 0;
-    } else if (pool_sight(world, id, pool_call_at(world, id, call)->pool - 1, &pool)) {
+    } else if (pool_status(world, id, pool_call_at(world, id, call)->pool - 1, &pool)) {
         e.pool = pool_call_at(world, id, call)->pool;
         e.to = pool.database;
         e.rules = sql_pool_at(world, id, e.pool)->rules;
@@ -156,7 +159,7 @@ static const struct exception *exception_count(struct world *world, uint32_t id,
     if (row == NULL && (row = vector_push(&world->region, &all->errors, sizeof *row)) == NULL)
         return now; /* The region is full, so the simulation stops. */
     uint64_t count = row->count;
-    if (count == 0 || world->now_ns - row->figures_ns > SAME_FOR_NS)
+    if (count == 0 || world->now_ns - row->figures_ns > ERROR_DEDUP_NS)
         *row = *now;
     row->count = count + 1;
     return row;
@@ -214,19 +217,20 @@ unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t
 
 /* --- report errors ---------------------------------------------------------------------------- */
 
-#define UNDER "                       " /* Indents past the count and the code. */
+#define CONTINUATION_INDENT "                       " /* Indents past the count and the code. */
 
-static void row_add(struct text *text, const struct world *world, const struct exception *e)
+static void append_exception_row(struct text *text, const struct world *world,
+                                 const struct exception *e)
 {
-    struct text words = TEXT((char[2 *WORDS_BYTES]){0});
+    struct text words = TEXT((char[2 *ERROR_TEXT_BYTES]){0});
     text_printf(&words, "%-6s ", exception_code(e->trouble));
     bool native = exception_add_native(&words, world, e);
     if (!native || (e->rules != POOL_OWN && e->trouble.kind != TROUBLE_ANSWER)) {
-        struct text java = TEXT((char[WORDS_BYTES]){0});
+        struct text java = TEXT((char[ERROR_TEXT_BYTES]){0});
         text_add(&java, native ? "\n" : "");
         exception_add_java(&java, world, e);
         for (const char *at = java.at; *at != 0; at++)
-            text_printf(&words, "%c%s", *at, *at == '\n' ? UNDER : "");
+            text_printf(&words, "%c%s", *at, *at == '\n' ? CONTINUATION_INDENT : "");
     }
     text_add_count(text, e->count, words.at);
 }
@@ -236,7 +240,7 @@ void pools_report_errors(const struct world *world, uint32_t id, struct text *te
 {
     bool any = false;
     for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;) {
-        if (!pools_are_in(world, part))
+        if (!pools_exist_in(world, part))
             continue;
         const struct vector *errors = &pools_of(world, part)->errors;
         struct text heading = TEXT((char[NAME_BYTES + 1]){0});
@@ -250,7 +254,7 @@ void pools_report_errors(const struct world *world, uint32_t id, struct text *te
                 continue;
             text_add(text, named ? "" : heading.at);
             any = named = true;
-            row_add(text, world, e);
+            append_exception_row(text, world, e);
         }
     }
     if (!any)

@@ -22,14 +22,15 @@ static enum sql_error error_of(struct trouble trouble)
 
 const char *exception_state(struct trouble trouble)
 {
-    bool connects = trouble.kind == TROUBLE_REFUSED || trouble.kind == TROUBLE_NO_CONNECTION;
+    bool is_connect_error =
+        trouble.kind == TROUBLE_REFUSED || trouble.kind == TROUBLE_NO_CONNECTION;
     if (trouble.kind == TROUBLE_NOT_AVAILABLE)
         return "-";
     if (trouble.dialect != SQL_POSTGRES)
         return trouble.dialect == SQL_MYSQL || trouble.kind == TROUBLE_ANSWER ? "08S01" : "08000";
     if (trouble.kind == TROUBLE_ANSWER)
         return sql_error_code(SQL_POSTGRES, (enum sql_error)trouble.error);
-    return connects ? "08001" : "08006";
+    return is_connect_error ? "08001" : "08006";
 }
 
 const char *exception_code(struct trouble trouble)
@@ -65,9 +66,9 @@ bool exception_add_native(struct text *text, const struct world *world, const st
 #define NO_PACKETS                                                                                 \
     "The last packet sent successfully to the server was 0 milliseconds ago. The driver has not "  \
     "received any packets from the server."
-#define READ_TIMED_OUT "\nCaused by: java.net.SocketTimeoutException: Read timed out"
-#define NOT_IN_TIME    "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
-#define WAS_RESET      NON_TRANSIENT "(conn={3}) Connection reset by peer"
+#define READ_TIMED_OUT    "\nCaused by: java.net.SocketTimeoutException: Read timed out"
+#define CONNECT_TIMED_OUT "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
+#define WAS_RESET         NON_TRANSIENT "(conn={3}) Connection reset by peer"
 
 /* {0} and {1} are the milliseconds since the last packet was received and sent, {2} is the host
  * and port, and {3} is the connection number. */
@@ -88,10 +89,11 @@ static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
                          "\nCaused by: java.net.ConnectException: Connection refused",
                          NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
     [TROUBLE_NO_CONNECTION] = {
-        PSQL "The connection attempt failed." NOT_IN_TIME, LINK_FAILURE NO_PACKETS NOT_IN_TIME,
+        PSQL "The connection attempt failed." CONNECT_TIMED_OUT,
+        LINK_FAILURE NO_PACKETS CONNECT_TIMED_OUT,
         "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"}};
 
-static const char *class_of(struct trouble trouble)
+static const char *java_exception_class(struct trouble trouble)
 {
     if (trouble.dialect == SQL_POSTGRES)
         return PSQL;
@@ -125,11 +127,12 @@ static const char *class_of(struct trouble trouble)
 
 /* PgJDBC prints one space after "ERROR:", whereas psql prints two. MariaDB's driver includes the
  * connection number once a connection exists. */
-static void answer_add(struct text *text, const struct world *world, const struct exception *e)
+static void append_database_exception(struct text *text, const struct world *world,
+                                      const struct exception *e)
 {
     struct text words = TEXT((char[256]){0});
     exception_add_native(&words, world, e);
-    text_add(text, class_of(e->trouble));
+    text_add(text, java_exception_class(e->trouble));
     if (e->trouble.dialect == SQL_MARIADB && e->trouble.error != SQL_TOO_MANY &&
         e->trouble.error != SQL_RESERVED_SLOTS) {
         text_add(text, "(conn=");
@@ -141,10 +144,10 @@ static void answer_add(struct text *text, const struct world *world, const struc
             text_add_char(text, *at);
 }
 
-static void not_available_add(struct text *text, const struct exception *e)
+static void append_pool_timeout_exception(struct text *text, const struct exception *e)
 {
     static const char *const names[] = {"ms (total=", ", active=", ", idle=", ", waiting="};
-    const uint32_t figures[] = {e->active + e->idle, e->active, e->idle, e->waiting};
+    const uint32_t counts[] = {e->active + e->idle, e->active, e->idle, e->waiting};
     text_add(text, "java.sql.SQLTransientConnectionException: ");
     if (e->rules == POOL_HIKARI) {
         text_add(text, "HikariPool-");
@@ -155,24 +158,24 @@ static void not_available_add(struct text *text, const struct exception *e)
     text_add_u64(text, e->waited_ms);
     for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
         text_add(text, names[i]);
-        text_add_u64(text, figures[i]);
+        text_add_u64(text, counts[i]);
     }
     text_add_char(text, ')');
 }
 
 void exception_add_java(struct text *text, const struct world *world, const struct exception *e)
 {
-    struct text heard = TEXT((char[32]){0}), sent = TEXT((char[32]){0});
+    struct text received = TEXT((char[32]){0}), sent = TEXT((char[32]){0});
     struct text host = TEXT((char[NAME_BYTES + 8]){0}), number = TEXT((char[16]){0});
     if (e->trouble.kind == TROUBLE_NOT_AVAILABLE) {
-        not_available_add(text, e);
+        append_pool_timeout_exception(text, e);
         return;
     }
     if (e->trouble.kind == TROUBLE_ANSWER) {
-        answer_add(text, world, e);
+        append_database_exception(text, world, e);
         return;
     }
-    text_add_grouped(&heard, e->waited_ms);
+    text_add_grouped(&received, e->waited_ms);
     text_add_grouped(&sent, e->sent_ms);
     text_add_u64(&number, e->number);
     if (component_is_process(world, e->to)) {
@@ -180,6 +183,6 @@ void exception_add_java(struct text *text, const struct world *world, const stru
         text_add_char(&host, ':');
         text_add_u64(&host, component_port(world, e->to));
     }
-    TEXT_TEMPLATE(text, templates[e->trouble.kind][e->trouble.dialect], heard.at, sent.at, host.at,
-                  number.at);
+    TEXT_TEMPLATE(text, templates[e->trouble.kind][e->trouble.dialect], received.at, sent.at,
+                  host.at, number.at);
 }

@@ -4,11 +4,11 @@
  */
 #include "sim/pool/pool_state.h"
 
-#define AFTER_ADDING_NS  (30 * MS_NS)
-#define FIRST_BACKOFF_NS (10 * MS_NS)
-#define LAST_BACKOFF_NS  (5 * SECOND_NS)
-#define FIRST_HOUSE_NS   (100 * MS_NS)
-#define HOUSE_NS         (30 * SECOND_NS)
+#define AFTER_ADDING_NS        (30 * MS_NS)
+#define FIRST_BACKOFF_NS       (10 * MS_NS)
+#define ADDER_BACKOFF_MAX_NS   (5 * SECOND_NS)
+#define HOUSEKEEPING_DELAY_NS  (100 * MS_NS)
+#define HOUSEKEEPING_PERIOD_NS (30 * SECOND_NS)
 
 static uint32_t minimum_idle(const struct world *world, uint32_t id, const struct sql_pool *p)
 {
@@ -25,20 +25,20 @@ void hikari_begin(struct world *world, uint32_t id, uint32_t pool)
     p->started = 0;
     p->backoff_ns = FIRST_BACKOFF_NS;
     p->housekept_ns = world->now_ns;
-    pool_timer_set(world, id, &p->house, TIMER_HOUSE, pool, FIRST_HOUSE_NS);
+    pool_timer_set(world, id, &p->house, TIMER_HOUSEKEEPER, pool, HOUSEKEEPING_DELAY_NS);
     trouble_log_pool(world, id, pool, "Starting...");
 }
 
-void hikari_want(struct sql_pool *pool)
+void hikari_request_connection(struct sql_pool *pool)
 {
-    pool->tasks += pool->waiting_count > pool->tasks - (pool->adder == ADDER_CONNECTS);
+    pool->tasks += pool->waiting_count > pool->tasks - (pool->adder == ADDER_CONNECTING);
 }
 
 void hikari_fill(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    uint32_t least = minimum_idle(world, id, p);
-    uint32_t missing = p->waiting_count + (least > p->idle_count ? least - p->idle_count : 0);
+    uint32_t min_idle = minimum_idle(world, id, p);
+    uint32_t missing = p->waiting_count + (min_idle > p->idle_count ? min_idle - p->idle_count : 0);
     if (p->tasks < missing)
         p->tasks = missing;
 }
@@ -46,7 +46,7 @@ void hikari_fill(struct world *world, uint32_t id, uint32_t pool)
 void hikari_add(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    if (p->adder != ADDER_RESTS || p->tasks == 0)
+    if (p->adder != ADDER_IDLE || p->tasks == 0)
         return;
     bool needed = p->idle_count < minimum_idle(world, id, p) || p->waiting_count > p->idle_count;
     if (p->total >= p->size || !needed) {
@@ -54,14 +54,14 @@ void hikari_add(struct world *world, uint32_t id, uint32_t pool)
         p->backoff_ns = FIRST_BACKOFF_NS;
         return;
     }
-    p->adder = ADDER_CONNECTS;
+    p->adder = ADDER_CONNECTING;
     driver_open(world, id, pool);
 }
 
 void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    p->adder = ADDER_SLEEPS;
+    p->adder = ADDER_SLEEPING;
     pool_timer_set(world, id, &p->sleep, TIMER_ADDER, pool, made ? AFTER_ADDING_NS : p->backoff_ns);
     if (made) {
         if (p->started == 0)
@@ -71,7 +71,8 @@ void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
         p->backoff_ns = FIRST_BACKOFF_NS;
         p->failure = (struct trouble){0};
     } else {
-        p->backoff_ns = 2 * p->backoff_ns < LAST_BACKOFF_NS ? 2 * p->backoff_ns : LAST_BACKOFF_NS;
+        p->backoff_ns =
+            2 * p->backoff_ns < ADDER_BACKOFF_MAX_NS ? 2 * p->backoff_ns : ADDER_BACKOFF_MAX_NS;
     }
 }
 
@@ -89,17 +90,17 @@ static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
 }
 
 /* The lifetime is shortened by up to 2.5%, so that the connections do not all expire at once. */
-void hikari_age(struct world *world, uint32_t id, uint32_t line)
+void hikari_set_lifetime_timers(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t life_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->life.ms * MS_NS;
+    uint64_t lifetime_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->life.ms * MS_NS;
     uint64_t age_ns = world->now_ns - l->born_ns;
-    if (life_ns != 0)
-        life_ns -= stream_below(&pools_of(world, id)->chance, life_ns / 40);
+    if (lifetime_ns != 0)
+        lifetime_ns -= stream_below(&pools_of(world, id)->chance, lifetime_ns / 40);
     pool_timer_stop(world, &l->life);
-    if (life_ns != 0)
+    if (lifetime_ns != 0)
         pool_timer_set(world, id, &l->life, TIMER_LIFE, line,
-                       life_ns > age_ns ? life_ns - age_ns : 0);
+                       lifetime_ns > age_ns ? lifetime_ns - age_ns : 0);
     keepalive_set(world, id, line);
 }
 
@@ -138,20 +139,20 @@ static void log_starvation(struct world *world, uint32_t id, uint32_t pool, uint
     trouble_log_pool(world, id, pool, text.at);
 }
 
-void hikari_keep_house(struct world *world, uint32_t id, uint32_t pool)
+void hikari_run_housekeeper(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
     uint64_t idle_ns = p->rest.ms * MS_NS;
-    uint32_t least = minimum_idle(world, id, p);
-    if (world->now_ns - p->housekept_ns > HOUSE_NS * 3 / 2)
+    uint32_t min_idle = minimum_idle(world, id, p);
+    if (world->now_ns - p->housekept_ns > HOUSEKEEPING_PERIOD_NS * 3 / 2)
         log_starvation(world, id, pool, world->now_ns - p->housekept_ns);
     p->housekept_ns = world->now_ns;
     for (uint32_t line = p->idle.last, next; line != 0 && idle_ns != 0; line = next) {
         const struct pool_line *l = pool_line_at(world, id, line);
         next = l->before;
-        if (p->idle_count > least && world->now_ns - l->used_ns > idle_ns)
+        if (p->idle_count > min_idle && world->now_ns - l->used_ns > idle_ns)
             driver_close(world, id, line);
     }
     hikari_fill(world, id, pool);
-    pool_timer_set(world, id, &p->house, TIMER_HOUSE, pool, HOUSE_NS);
+    pool_timer_set(world, id, &p->house, TIMER_HOUSEKEEPER, pool, HOUSEKEEPING_PERIOD_NS);
 }

@@ -4,63 +4,66 @@
  */
 #include "sim/pool/pool_state.h"
 
-#define LIFE_LEAST_MS      30000u
-#define LIFE_DEFAULT_MS    1800000u
-#define KEEPALIVE_LEAST_MS 30000u
-#define LEAK_LEAST_MS      2000u
-#define IDLE_LEAST_MS      10000u
-#define IDLE_DEFAULT_MS    600000u
-#define IDLE_MARGIN_MS     1000u
+#define LIFETIME_MIN_MS       30000u
+#define LIFETIME_DEFAULT_MS   1800000u
+#define KEEPALIVE_MIN_MS      30000u
+#define LEAK_THRESHOLD_MIN_MS 2000u
+#define IDLE_TIMEOUT_MIN_MS   10000u
+#define IDLE_DEFAULT_MS       600000u
+#define IDLE_MARGIN_MS        1000u
 
-struct limited {
+struct validated_setting {
     uint64_t ms;
     const char *warning; /* NULL if the configured value is accepted. */
 };
 
-static struct limited life_of(uint64_t ms)
+static struct validated_setting validate_max_lifetime(uint64_t ms)
 {
-    if (ms != 0 && ms < LIFE_LEAST_MS)
-        return (struct limited){LIFE_DEFAULT_MS,
-                                "maxLifetime is less than 30000ms, setting to default 1800000ms."};
-    return (struct limited){ms, NULL};
+    if (ms != 0 && ms < LIFETIME_MIN_MS)
+        return (struct validated_setting){
+            LIFETIME_DEFAULT_MS, "maxLifetime is less than 30000ms, setting to default 1800000ms."};
+    return (struct validated_setting){ms, NULL};
 }
 
-static struct limited keepalive_of(uint64_t ms, uint64_t life_ms)
+static struct validated_setting validate_keepalive_time(uint64_t ms, uint64_t life_ms)
 {
-    if (ms != 0 && ms < KEEPALIVE_LEAST_MS)
-        return (struct limited){0, "keepaliveTime is less than 30000ms, disabling it."};
+    if (ms != 0 && ms < KEEPALIVE_MIN_MS)
+        return (struct validated_setting){0, "keepaliveTime is less than 30000ms, disabling it."};
     if (life_ms != 0 && ms >= life_ms)
-        return (struct limited){
+        return (struct validated_setting){
             0, "keepaliveTime is greater than or equal to maxLifetime, disabling it."};
-    return (struct limited){ms, NULL};
+    return (struct validated_setting){ms, NULL};
 }
 
-static struct limited leak_of(uint64_t ms, uint64_t life_ms)
+static struct validated_setting validate_leak_threshold(uint64_t ms, uint64_t life_ms)
 {
-    if (ms != 0 && (ms < LEAK_LEAST_MS || (life_ms != 0 && ms > life_ms)))
-        return (struct limited){0, "leakDetectionThreshold is less than 2000ms or more than "
-                                   "maxLifetime, disabling it."};
-    return (struct limited){ms, NULL};
+    if (ms != 0 && (ms < LEAK_THRESHOLD_MIN_MS || (life_ms != 0 && ms > life_ms)))
+        return (struct validated_setting){0,
+                                          "leakDetectionThreshold is less than 2000ms or more than "
+                                          "maxLifetime, disabling it."};
+    return (struct validated_setting){ms, NULL};
 }
 
-static struct limited idle_of(uint64_t ms, uint64_t life_ms, bool shrinks)
+static struct validated_setting validate_idle_timeout(uint64_t ms, uint64_t life_ms, bool shrinks)
 {
     if (shrinks && life_ms != 0 && ms + IDLE_MARGIN_MS > life_ms)
-        return (struct limited){0,
-                                "idleTimeout is close to or more than maxLifetime, disabling it."};
-    if (shrinks && ms != 0 && ms < IDLE_LEAST_MS)
-        return (struct limited){IDLE_DEFAULT_MS,
-                                "idleTimeout is less than 10000ms, setting to default 600000ms."};
+        return (struct validated_setting){
+            0, "idleTimeout is close to or more than maxLifetime, disabling it."};
+    if (shrinks && ms != 0 && ms < IDLE_TIMEOUT_MIN_MS)
+        return (struct validated_setting){
+            IDLE_DEFAULT_MS, "idleTimeout is less than 10000ms, setting to default 600000ms."};
     if (!shrinks && ms != 0 && ms != IDLE_DEFAULT_MS)
-        return (struct limited){ms, "idleTimeout has been set but has no effect because the pool "
-                                    "is operating as a fixed size pool."};
-    return (struct limited){ms, NULL};
+        return (struct validated_setting){
+            ms, "idleTimeout has been set but has no effect because the pool "
+                "is operating as a fixed size pool."};
+    return (struct validated_setting){ms, NULL};
 }
 
 /* Stores the effective value and returns true if it has changed. Each change is warned about
  * only once. */
-static bool take(struct world *world, uint32_t id, uint32_t pool, struct pool_limit *limit,
-                 struct limited value, uint64_t written_ms)
+static bool apply_validated_setting(struct world *world, uint32_t id, uint32_t pool,
+                                    struct pool_limit *limit, struct validated_setting value,
+                                    uint64_t written_ms)
 {
     bool changed = limit->ms != value.ms;
     if (value.warning != NULL && (changed || limit->written_ms != written_ms))
@@ -77,10 +80,14 @@ bool hikari_read_limits(struct world *world, uint32_t id, uint32_t pool)
     uint64_t leak = pool_setting(world, id, POOL_LEAK_THRESHOLD);
     uint64_t idle = pool_setting(world, id, POOL_IDLE_TIMEOUT);
     bool shrinks = pool_setting(world, id, POOL_MINIMUM_IDLE) < p->size;
-    bool ages = take(world, id, pool, &p->life, life_of(life), life);
-    if (take(world, id, pool, &p->keepalive, keepalive_of(keepalive, p->life.ms), keepalive))
-        ages = true;
-    take(world, id, pool, &p->leak, leak_of(leak, p->life.ms), leak);
-    take(world, id, pool, &p->rest, idle_of(idle, p->life.ms, shrinks), idle);
-    return ages;
+    bool timers_changed =
+        apply_validated_setting(world, id, pool, &p->life, validate_max_lifetime(life), life);
+    if (apply_validated_setting(world, id, pool, &p->keepalive,
+                                validate_keepalive_time(keepalive, p->life.ms), keepalive))
+        timers_changed = true;
+    apply_validated_setting(world, id, pool, &p->leak, validate_leak_threshold(leak, p->life.ms),
+                            leak);
+    apply_validated_setting(world, id, pool, &p->rest,
+                            validate_idle_timeout(idle, p->life.ms, shrinks), idle);
+    return timers_changed;
 }

@@ -29,7 +29,7 @@ static inline void connection_set_state(struct world *world, uint32_t id, uint32
 {
     struct pool_line *connection = pool_line_at(world, id, line);
     if (connection->state <= POOL_LINE_IDLE) {
-        driver_become(world, id, line, state);
+        driver_set_state(world, id, line, state);
         return;
     }
     connection->state = (uint8_t)state;
@@ -46,7 +46,7 @@ void pools_send(struct world *world, uint32_t id, uint32_t lease, struct message
         call->table = statement->sql.table;
     if (sql_dialect_in(statement) == SQL_POSTGRES)
         statement->flags |= (uint16_t)pool_setting(world, id, POOL_SYNCHRONOUS_COMMIT);
-    connection_set_state(world, id, call->line, POOL_LINE_ASKS);
+    connection_set_state(world, id, call->line, POOL_LINE_QUERYING);
     driver_send(world, id, call->line, statement,
                 pool_setting(world, id, POOL_SOCKET_TIMEOUT) * MS_NS);
 }
@@ -85,22 +85,22 @@ void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct
     }
 }
 
-static inline void news_remove(struct world *world, uint32_t id, struct pool_call *call,
-                               uint32_t lease)
+static inline void remove_lease_notification(struct world *world, uint32_t id,
+                                             struct pool_call *call, uint32_t lease)
 {
     call->answer = (struct lease_answer){0};
     call->has_news = 0;
     row_list_take_out(pool_call_links(world, id), &pools_of(world, id)->answered, lease);
 }
 
-void lease_forget_news(struct world *world, uint32_t id, uint32_t lease)
+void lease_discard_result(struct world *world, uint32_t id, uint32_t lease)
 {
     struct pool_call *call = pool_call_at(world, id, lease);
     if (!call->has_news)
         return;
     if (call->answer.keys != 0)
         arena_give(&world->region, call->answer.keys, call->answer.rows * sizeof(int64_t));
-    news_remove(world, id, call, lease);
+    remove_lease_notification(world, id, call, lease);
 }
 
 void pools_next_lease(struct world *world, uint32_t id, struct lease_news *news)
@@ -115,13 +115,13 @@ void pools_next_lease(struct world *world, uint32_t id, struct lease_news *news)
     news->dialect = call->line != 0 ? (enum sql_dialect)pool_line_at(world, id, call->line)->dialect
                                     : SQL_POSTGRES;
     news->answer = call->answer;
-    news_remove(world, id, call, lease);
+    remove_lease_notification(world, id, call, lease);
 }
 
 bool pools_can_send(const struct world *world, uint32_t id, uint32_t lease)
 {
     const struct pool_call *call = pool_call_at(world, id, lease);
-    return call->state == CALL_HAS_LINE &&
+    return call->state == CALL_HAS_CONNECTION &&
            pool_line_at(world, id, call->line)->state == POOL_LINE_HELD;
 }
 
@@ -133,11 +133,11 @@ enum sql_dialect pools_dialect(const struct world *world, uint32_t id, uint32_t 
 void pools_release(struct world *world, uint32_t id, uint32_t lease)
 {
     const struct pool_call *call = pool_call_at(world, id, lease);
-    lease_forget_news(world, id, lease);
+    lease_discard_result(world, id, lease);
     if (pools_can_send(world, id, lease)) {
         lending_return(world, id, call->line);
     } else if (call->state != CALL_IS_OVER) {
-        pools_give_up(world, id, lease, false);
+        pools_abandon(world, id, lease, false);
         return;
     }
     rows_give(&world->region, &pools_of(world, id)->calls, sizeof *call, lease);

@@ -29,11 +29,11 @@ bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t
         (struct pool_call){.pool = ended.pool,
                            .home = ended.home,
                            .line = line,
-                           .state = line != 0 ? CALL_HAS_LINE : CALL_IS_OVER,
+                           .state = line != 0 ? CALL_HAS_CONNECTION : CALL_IS_OVER,
                            .op = POOL_LEASE};
     if (line != 0) {
         pool_line_at(world, id, line)->call = *kept;
-        driver_become(world, id, line, POOL_LINE_HELD);
+        driver_set_state(world, id, line, POOL_LINE_HELD);
     }
     return true;
 }
@@ -60,7 +60,7 @@ bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call)
      */
     next->pool = holder->pool;
     next->line = holder->line;
-    next->state = CALL_HAS_LINE;
+    next->state = CALL_HAS_CONNECTION;
     pool_line_at(world, id, next->line)->call = call;
     rows_give(&world->region, &pools_of(world, id)->calls, sizeof *holder, *kept);
     *kept = 0;

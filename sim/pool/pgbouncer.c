@@ -47,10 +47,10 @@ void pgbouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t
 {
     char words[160];
     struct text text = TEXT(words);
-    uint64_t born_ns = side == 'C' ? pgbouncer_client(world, id, row)->connected_ns
-                                   : pgbouncer_server(world, id, row)->connected_ns;
+    uint64_t opened_ns = side == 'C' ? pgbouncer_client(world, id, row)->connected_ns
+                                     : pgbouncer_server(world, id, row)->connected_ns;
     text_printf(&text, "closing because: %s (age=", reason);
-    text_add_u64(&text, (world->now_ns - born_ns) / SECOND_NS);
+    text_add_u64(&text, (world->now_ns - opened_ns) / SECOND_NS);
     text_add(&text, "s)");
     pgbouncer_log(world, id, side, row, words);
 }
@@ -75,7 +75,7 @@ uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id)
     return first == 0 ? 0 : world->now_ns - pgbouncer_client(world, id, first)->waits_ns;
 }
 
-void pgbouncer_settle(struct world *world, uint32_t id)
+void pgbouncer_serve_waiting(struct world *world, uint32_t id)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     if (pool->waiting_count == 0 || pool->paused || component_at(world, id)->paused)
@@ -102,14 +102,14 @@ static void janitor(struct world *world, uint32_t id, const struct event *event)
     bouncer->pool.janitor = world_after(world, JANITOR_NS, id, 0, NULL);
     if (component_at(world, id)->paused)
         return;
-    pgbouncer_servers_tend(world, id);
+    pgbouncer_servers_maintain(world, id);
     for (; is_overdue(world, id, PGBOUNCER_WAIT_TIMEOUT); bouncer->wait_timeouts++)
         pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_QUERY_WAIT_TIMEOUT,
                                "query_wait_timeout");
     while (!bouncer->pool.welcome && is_overdue(world, id, PGBOUNCER_LOGIN_TIMEOUT))
         pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_FINE,
                                "client_login_timeout (server down)");
-    pgbouncer_settle(world, id);
+    pgbouncer_serve_waiting(world, id);
 }
 
 /* --- Process lifecycle ------------------------------------------------------------------------ */
@@ -124,7 +124,7 @@ static void pgbouncer_start(struct world *world, uint32_t id)
     pgbouncer_pool(world, id)->janitor = world_after(world, JANITOR_NS, id, 0, NULL);
 }
 
-static void pgbouncer_gone(struct world *world, uint32_t id)
+static void pgbouncer_exited(struct world *world, uint32_t id)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     world_cancel(world, pool->janitor);
@@ -139,7 +139,7 @@ static void pgbouncer_gone(struct world *world, uint32_t id)
 
 static void pgbouncer_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = pgbouncer_start, .gone = pgbouncer_gone};
+    static const struct process process = {.start = pgbouncer_start, .gone = pgbouncer_exited};
     if (signal == SIGNAL_TERM && component_at(world, id)->up)
         component_log(world, id, "LOG got SIGTERM, fast exit");
     process_signal(world, id, signal, &process);
@@ -166,7 +166,7 @@ static void pgbouncer_socket(struct world *world, uint32_t id, uint32_t socket,
         pgbouncer_server_socket(world, id, (uint32_t)cookie, what);
     else if (cookie >> 32 == PGBOUNCER_CANCEL)
         cancel_socket(world, id, socket, (uint32_t)cookie, what);
-    pgbouncer_settle(world, id);
+    pgbouncer_serve_waiting(world, id);
 }
 
 static bool pgbouncer_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -190,7 +190,7 @@ static void pgbouncer_changed(struct world *world, uint32_t id, unsigned paramet
 {
     if (parameter == PGBOUNCER_TO && component_at(world, id)->up)
         pgbouncer_servers_retire(world, id);
-    pgbouncer_settle(world, id);
+    pgbouncer_serve_waiting(world, id);
 }
 
 /* --- Component interface ---------------------------------------------------------------------- */
@@ -255,10 +255,10 @@ const struct kind bouncer_kind = {
     .event = janitor,
     .socket = pgbouncer_socket,
     .changed = pgbouncer_changed,
-    .tell = pgbouncer_tell,
+    .tell = pgbouncer_admin_command,
     .tells = "SHOW POOLS|SHOW CLIENTS|SHOW SERVERS|SHOW DATABASES|SHOW CONFIG|SHOW VERSION|SET|"
              "PAUSE|RESUME|RECONNECT",
-    .removed = pgbouncer_gone,
+    .removed = pgbouncer_exited,
     .leads_to = pgbouncer_leads_to,
     .depends = pgbouncer_depends,
     .is_full = pgbouncer_is_full,

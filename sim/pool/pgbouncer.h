@@ -132,7 +132,7 @@ void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, co
 uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id);
 /* Assigns idle connections to waiting clients, and opens more if needed. Call it after every
  * event. */
-void pgbouncer_settle(struct world *world, uint32_t id);
+void pgbouncer_serve_waiting(struct world *world, uint32_t id);
 
 /* --- pgbouncer_clients.c ------------------------------------------------------------------------
  */
@@ -161,14 +161,14 @@ void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum
                             const char *reason);
 /* Marks every server connection to be closed as soon as no client is using it. */
 void pgbouncer_servers_retire(struct world *world, uint32_t id);
-void pgbouncer_servers_tend(struct world *world, uint32_t id);
+void pgbouncer_servers_maintain(struct world *world, uint32_t id);
 
 /* --- pgbouncer_parameters.c, pgbouncer_admin.c
  * ----------------------------------------------------------- */
 
 extern const struct parameter pgbouncer_parameters[PGBOUNCER_PARAMETERS + RESTART_PARAMETERS];
 extern const struct metric pgbouncer_metrics[];
-bool pgbouncer_tell(struct world *world, uint32_t id, const struct command *words,
-                    struct text *answer, struct error *error);
+bool pgbouncer_admin_command(struct world *world, uint32_t id, const struct command *words,
+                             struct text *answer, struct error *error);
 
 #endif

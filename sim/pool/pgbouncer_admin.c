@@ -4,14 +4,14 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/pool/pgbouncer.h"
 
-#define COLUMNS_MOST 12
-#define CELL_BYTES   NAME_BYTES
+#define CONSOLE_COLUMNS_MAX 12
+#define CELL_BYTES          NAME_BYTES
 
 /* --- Table formatting ------------------------------------------------------------------------- */
 
 struct cells {
-    char at[COLUMNS_MOST][CELL_BYTES];
-    bool number[COLUMNS_MOST];
+    char at[CONSOLE_COLUMNS_MAX][CELL_BYTES];
+    bool number[CONSOLE_COLUMNS_MAX];
     unsigned count;
 };
 
@@ -23,13 +23,13 @@ static struct text cell(struct cells *cells, bool number)
     return text;
 }
 
-static void words_put(struct cells *cells, const char *words)
+static void append_text_cell(struct cells *cells, const char *words)
 {
     struct text text = cell(cells, false);
     text_add(&text, words);
 }
 
-static void number_put(struct cells *cells, uint64_t number)
+static void append_number_cell(struct cells *cells, uint64_t number)
 {
     struct text text = cell(cells, true);
     text_add_u64(&text, number);
@@ -48,27 +48,28 @@ static void repeat(struct text *text, char c, size_t count)
         text_add_char(text, c);
 }
 
-static void line_add(struct text *text, const struct cells *cells, const size_t *widths, bool head)
+static void append_console_row(struct text *text, const struct cells *cells, const size_t *widths,
+                               bool head)
 {
     for (unsigned i = 0; i < cells->count; i++) {
-        size_t room = widths[i] - strlen(cells->at[i]);
-        size_t before = head ? room / 2 : cells->number[i] ? room : 0;
+        size_t padding = widths[i] - strlen(cells->at[i]);
+        size_t before = head ? padding / 2 : cells->number[i] ? padding : 0;
         text_add(text, i == 0 ? " " : " | ");
         repeat(text, ' ', before);
         text_add(text, cells->at[i]);
-        repeat(text, ' ', i + 1 < cells->count ? room - before : 0);
+        repeat(text, ' ', i + 1 < cells->count ? padding - before : 0);
     }
     text_add_char(text, '\n');
 }
 
-static void table_add(const struct world *world, uint32_t id, const struct table *table,
-                      struct text *text)
+static void append_console_table(const struct world *world, uint32_t id, const struct table *table,
+                                 struct text *text)
 {
     struct cells heads = {0}, cells;
-    size_t widths[COLUMNS_MOST] = {0};
+    size_t widths[CONSOLE_COLUMNS_MAX] = {0};
     uint32_t rows = 0;
-    for (const char *list = table->heads;
-         heads.count < COLUMNS_MOST && text_list_next(&list, heads.at[heads.count], CELL_BYTES);
+    for (const char *list = table->heads; heads.count < CONSOLE_COLUMNS_MAX &&
+                                          text_list_next(&list, heads.at[heads.count], CELL_BYTES);
          heads.count++)
         widths[heads.count] = strlen(heads.at[heads.count]);
     for (uint32_t i = 1; cells.count = 0, table->row(world, id, i, &cells); i++) {
@@ -76,29 +77,30 @@ static void table_add(const struct world *world, uint32_t id, const struct table
         for (unsigned k = 0; k < cells.count; k++)
             widths[k] = strlen(cells.at[k]) > widths[k] ? strlen(cells.at[k]) : widths[k];
     }
-    line_add(text, &heads, widths, true);
+    append_console_row(text, &heads, widths, true);
     for (unsigned k = 0; k < heads.count; k++) {
         repeat(text, '-', widths[k] + 2);
         text_add_char(text, k + 1 < heads.count ? '+' : '\n');
     }
     for (uint32_t i = 1; cells.count = 0, table->row(world, id, i, &cells); i++)
         if (cells.count != 0)
-            line_add(text, &cells, widths, false);
+            append_console_row(text, &cells, widths, false);
     text_printf(text, "(%u%s", rows, rows == 1 ? " row)" : " rows)");
 }
 
 /* --- SHOW ------------------------------------------------------------------------------------- */
 
-static void setting_put(const struct world *world, uint32_t id, unsigned place, struct cells *cells)
+static void append_setting_cell(const struct world *world, uint32_t id, unsigned index,
+                                struct cells *cells)
 {
     struct text text = cell(cells, false);
-    uint64_t value = parameter_get(world, id, place);
-    if (pgbouncer_parameters[place].unit == UNIT_SECONDS)
+    uint64_t value = parameter_get(world, id, index);
+    if (pgbouncer_parameters[index].unit == UNIT_SECONDS)
         text_add_decimal(&text, (int64_t)(value / US_NS), 6);
-    else if (pgbouncer_parameters[place].unit == UNIT_COUNT)
+    else if (pgbouncer_parameters[index].unit == UNIT_COUNT)
         text_add_u64(&text, value);
     else
-        parameter_add(&text, world, &pgbouncer_parameters[place], value);
+        parameter_add(&text, world, &pgbouncer_parameters[index], value);
 }
 
 static bool pools_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
@@ -106,25 +108,25 @@ static bool pools_row(const struct world *world, uint32_t id, uint32_t i, struct
     static const uint8_t states[] = {SERVER_ACTIVE, SERVER_IDLE, SERVER_USED, SERVER_TESTED,
                                      SERVER_LOGIN};
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
-    words_put(cells, "app");
-    words_put(cells, "app");
-    number_put(cells, pool->client_count - pool->waiting_count);
-    number_put(cells, pool->waiting_count);
+    append_text_cell(cells, "app");
+    append_text_cell(cells, "app");
+    append_number_cell(cells, pool->client_count - pool->waiting_count);
+    append_number_cell(cells, pool->waiting_count);
     for (size_t k = 0; k < sizeof states; k++)
-        number_put(cells, pool->counts[states[k]]);
-    number_put(cells, pgbouncer_longest_wait(world, id) / SECOND_NS);
-    number_put(cells, pgbouncer_longest_wait(world, id) % SECOND_NS / US_NS);
-    setting_put(world, id, PGBOUNCER_POOL_MODE, cells);
+        append_number_cell(cells, pool->counts[states[k]]);
+    append_number_cell(cells, pgbouncer_longest_wait(world, id) / SECOND_NS);
+    append_number_cell(cells, pgbouncer_longest_wait(world, id) % SECOND_NS / US_NS);
+    append_setting_cell(world, id, PGBOUNCER_POOL_MODE, cells);
     return i == 1;
 }
 
-static void socket_put(const struct world *world, struct cells *cells, const char *type,
-                       const char *state, uint32_t peer)
+static void append_socket_cells(const struct world *world, struct cells *cells, const char *type,
+                                const char *state, uint32_t peer)
 {
-    words_put(cells, type);
-    words_put(cells, "app");
-    words_put(cells, "app");
-    words_put(cells, state);
+    append_text_cell(cells, type);
+    append_text_cell(cells, "app");
+    append_text_cell(cells, "app");
+    append_text_cell(cells, state);
     struct text address = cell(cells, false);
     if (component_is_process(world, peer))
         text_add_ip(&address, tcp_address(world, component_at(world, peer)->machine));
@@ -139,10 +141,10 @@ static bool clients_row(const struct world *world, uint32_t id, uint32_t i, stru
         return true;
     uint32_t peer = tcp_peer(world, client->socket, id);
     uint64_t wait_ns = client->waits ? world->now_ns - client->waits_ns : 0;
-    socket_put(world, cells, "C", client->waits ? "waiting" : "active", peer);
-    number_put(cells, tcp_port(world, client->socket, peer));
-    number_put(cells, wait_ns / SECOND_NS);
-    number_put(cells, wait_ns % SECOND_NS / US_NS);
+    append_socket_cells(world, cells, "C", client->waits ? "waiting" : "active", peer);
+    append_number_cell(cells, tcp_port(world, client->socket, peer));
+    append_number_cell(cells, wait_ns / SECOND_NS);
+    append_number_cell(cells, wait_ns % SECOND_NS / US_NS);
     return true;
 }
 
@@ -154,25 +156,25 @@ static bool servers_row(const struct world *world, uint32_t id, uint32_t i, stru
     const struct pgbouncer_server *server = pgbouncer_server(world, id, i);
     if (server->socket == 0)
         return true;
-    socket_put(world, cells, "S", states[server->state], server->to);
-    number_put(cells, component_port(world, server->to));
-    number_put(cells, server->obsolete);
-    number_put(cells, server->pid);
+    append_socket_cells(world, cells, "S", states[server->state], server->to);
+    append_number_cell(cells, component_port(world, server->to));
+    append_number_cell(cells, server->obsolete);
+    append_number_cell(cells, server->pid);
     return true;
 }
 
 static bool databases_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
-    words_put(cells, "app");
-    words_put(cells, parameter_text(world, id, PGBOUNCER_TO));
-    number_put(cells, catalog[KIND_POSTGRES]->ports[0]);
-    words_put(cells, "app");
-    number_put(cells, parameter_get(world, id, PGBOUNCER_POOL_SIZE));
-    number_put(cells, parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE));
-    number_put(cells, parameter_get(world, id, PGBOUNCER_RESERVE_SIZE));
-    number_put(cells, pgbouncer_connected(pool) + pool->counts[SERVER_LOGIN]);
-    number_put(cells, pool->paused);
+    append_text_cell(cells, "app");
+    append_text_cell(cells, parameter_text(world, id, PGBOUNCER_TO));
+    append_number_cell(cells, catalog[KIND_POSTGRES]->ports[0]);
+    append_text_cell(cells, "app");
+    append_number_cell(cells, parameter_get(world, id, PGBOUNCER_POOL_SIZE));
+    append_number_cell(cells, parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE));
+    append_number_cell(cells, parameter_get(world, id, PGBOUNCER_RESERVE_SIZE));
+    append_number_cell(cells, pgbouncer_connected(pool) + pool->counts[SERVER_LOGIN]);
+    append_number_cell(cells, pool->paused);
     return i == 1;
 }
 
@@ -181,9 +183,9 @@ static bool config_row(const struct world *world, uint32_t id, uint32_t i, struc
     if (i == PGBOUNCER_PARAMETERS)
         return false;
     /* Index 0 is skipped because `to` is a setting of the database. */
-    words_put(cells, pgbouncer_parameters[i].name);
-    setting_put(world, id, i, cells);
-    words_put(cells, "yes");
+    append_text_cell(cells, pgbouncer_parameters[i].name);
+    append_setting_cell(world, id, i, cells);
+    append_text_cell(cells, "yes");
     return true;
 }
 
@@ -191,7 +193,7 @@ static bool version_row(const struct world *world, uint32_t id, uint32_t i, stru
 {
     (void)world;
     (void)id;
-    words_put(cells, "PgBouncer 1.18.0");
+    append_text_cell(cells, "PgBouncer 1.18.0");
     return i == 1;
 }
 
@@ -212,31 +214,31 @@ static const struct table tables[] = {
 /* --- Commands that change state --------------------------------------------------------------- */
 
 /* As in the real PgBouncer, the change lasts until the next start. */
-static void set(struct world *world, uint32_t id, const char *key, const char *words,
-                struct text *answer)
+static void run_console_set(struct world *world, uint32_t id, const char *key, const char *words,
+                            struct text *output)
 {
-    int place = parameter_find(component_kind(world, id), key);
+    int index = parameter_find(component_kind(world, id), key);
     struct error error;
     uint64_t value;
-    bool works = place > PGBOUNCER_TO &&
-                 parameter_parse(world, &pgbouncer_parameters[place], words, &value, &error);
-    if (works)
-        parameter_put(world, id, (unsigned)place, value);
-    text_add(answer, works ? "SET" : "ERROR:  SET failed");
+    bool is_valid = index > PGBOUNCER_TO &&
+                    parameter_parse(world, &pgbouncer_parameters[index], words, &value, &error);
+    if (is_valid)
+        parameter_put(world, id, (unsigned)index, value);
+    text_add(output, is_valid ? "SET" : "ERROR:  SET failed");
 }
 
-static void pause_set(struct world *world, uint32_t id, bool pause, struct text *answer)
+static void pause_set(struct world *world, uint32_t id, bool pause, struct text *output)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     if (pool->paused == pause) {
-        text_add(answer, pause ? "ERROR:  already suspended/paused"
+        text_add(output, pause ? "ERROR:  already suspended/paused"
                                : "ERROR:  pooler is not paused/suspended");
         return;
     }
     pool->paused = pause;
     component_log(world, id, pause ? "LOG PAUSE command issued" : "LOG RESUME command issued");
-    text_add(answer, pause ? "PAUSE" : "RESUME");
-    pgbouncer_servers_tend(world, id);
+    text_add(output, pause ? "PAUSE" : "RESUME");
+    pgbouncer_servers_maintain(world, id);
 }
 
 /* The tokens of a command. Equals signs, semicolons and quotes only act as separators. */
@@ -260,30 +262,32 @@ static void statement_read(struct statement *statement, const struct command *co
         statement->count++;
 }
 
-bool pgbouncer_tell(struct world *world, uint32_t id, const struct command *words,
-                    struct text *answer, struct error *error)
+bool pgbouncer_admin_command(struct world *world, uint32_t id, const struct command *words,
+                             struct text *output, struct error *error)
 {
-    struct statement said = {0};
-    statement_read(&said, words);
-    const char *verb = said.words[0];
-    bool alone = said.count == 1 || (said.count == 2 && strcmp(said.words[1], "app") == 0);
+    struct statement parsed = {0};
+    statement_read(&parsed, words);
+    const char *verb = parsed.words[0];
+    bool has_valid_arguments =
+        parsed.count == 1 || (parsed.count == 2 && strcmp(parsed.words[1], "app") == 0);
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
-        if (said.count == 2 && text_same_key(verb, "SHOW") &&
-            text_same_key(said.words[1], tables[i].name)) {
-            table_add(world, id, &tables[i], answer);
+        if (parsed.count == 2 && text_same_key(verb, "SHOW") &&
+            text_same_key(parsed.words[1], tables[i].name)) {
+            append_console_table(world, id, &tables[i], output);
             return true;
         }
-    if (said.count == 3 && text_same_key(verb, "SET")) {
-        set(world, id, said.words[1], said.words[2], answer);
-    } else if (alone && (text_same_key(verb, "PAUSE") || text_same_key(verb, "RESUME"))) {
-        pause_set(world, id, text_same_key(verb, "PAUSE"), answer);
-    } else if (alone && text_same_key(verb, "RECONNECT")) {
+    if (parsed.count == 3 && text_same_key(verb, "SET")) {
+        run_console_set(world, id, parsed.words[1], parsed.words[2], output);
+    } else if (has_valid_arguments &&
+               (text_same_key(verb, "PAUSE") || text_same_key(verb, "RESUME"))) {
+        pause_set(world, id, text_same_key(verb, "PAUSE"), output);
+    } else if (has_valid_arguments && text_same_key(verb, "RECONNECT")) {
         component_log(world, id, "LOG RECONNECT command issued");
         pgbouncer_servers_retire(world, id);
-        text_add(answer, "RECONNECT");
+        text_add(output, "RECONNECT");
     } else {
         return error_set(error, ERROR_BOUNCER_TELL, 0, NULL);
     }
-    pgbouncer_settle(world, id);
+    pgbouncer_serve_waiting(world, id);
     return true;
 }

@@ -36,7 +36,7 @@ void pgbouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     const struct pgbouncer_client client = *pgbouncer_client(world, id, row);
-    const struct message words = sql_error_message(SQL_POSTGRES, error, true);
+    const struct message error_response = sql_error_message(SQL_POSTGRES, error, true);
     if (reason != NULL && error != SQL_FINE)
         pgbouncer_log_refusal(world, id, row, reason);
     else if (reason != NULL)
@@ -44,7 +44,7 @@ void pgbouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum
     if (client.waits)
         wait_end(world, id, row);
     if (error != SQL_FINE)
-        tcp_send(world, client.socket, id, &words);
+        tcp_send(world, client.socket, id, &error_response);
     tcp_close(world, client.socket, id);
     rows_give(&world->region, &pool->clients, sizeof client, row);
     pool->client_count--;
@@ -115,7 +115,7 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
 
 /* Forwards a cancel request, on a new connection, to the backend that currently serves the key's
  * client. */
-static void cancel(struct world *world, uint32_t id, uint64_t key)
+static void forward_cancel_request(struct world *world, uint32_t id, uint64_t key)
 {
     uint32_t row = (uint32_t)key;
     if (row == 0 || row > pgbouncer_pool(world, id)->clients.used)
@@ -129,7 +129,8 @@ static void cancel(struct world *world, uint32_t id, uint64_t key)
         tcp_set_cookie(world, socket, id, (uint64_t)PGBOUNCER_CANCEL << 32 | server->pid);
 }
 
-static void pass_on(struct world *world, uint32_t id, uint32_t row, const struct message *question)
+static void forward_client_query(struct world *world, uint32_t id, uint32_t row,
+                                 const struct message *question)
 {
     struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     if (client->server == 0) {
@@ -145,14 +146,15 @@ static void pass_on(struct world *world, uint32_t id, uint32_t row, const struct
         pgbouncer_server_close(world, id, client->server, SQL_FINE, "server conn crashed?");
 }
 
-static void ask(struct world *world, uint32_t id, uint32_t row, const struct message *question)
+static void handle_client_query(struct world *world, uint32_t id, uint32_t row,
+                                const struct message *question)
 {
     struct pgbouncer *bouncer = pgbouncer_of(world, id);
     const struct pgbouncer_pool *pool = &bouncer->pool;
     struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     if (client->server != 0 ||
         (pool->counts[SERVER_IDLE] != 0 && pool->waiting_count == 0 && !pool->paused)) {
-        pass_on(world, id, row, question);
+        forward_client_query(world, id, row, question);
     } else if (pool->login_failed && pgbouncer_connected(pool) == 0 && !pool->paused) {
         bouncer->login_failures++;
         pgbouncer_client_close(
@@ -173,13 +175,13 @@ static void client_read(struct world *world, uint32_t id, uint32_t row)
     while (client->socket != 0 && !client->waits &&
            tcp_receive(world, client->socket, id, &message)) {
         if (message.type == SQL_CANCEL)
-            cancel(world, id, message.sql.key);
+            forward_cancel_request(world, id, message.sql.key);
         else if (message.type == SQL_QUIT)
             pgbouncer_client_close(world, id, row, SQL_FINE, NULL);
         else if (!client->welcomed)
             login_step(world, id, row, &message);
         else
-            ask(world, id, row, &message);
+            handle_client_query(world, id, row, &message);
     }
     if (client->socket != 0 && !client->waits && client->ended)
         pgbouncer_client_close(world, id, row, SQL_FINE, "client unexpected eof");
@@ -190,7 +192,7 @@ void pgbouncer_client_serve(struct world *world, uint32_t id, uint32_t row)
     const struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     wait_end(world, id, row);
     if (client->welcomed)
-        pass_on(world, id, row, &client->question);
+        forward_client_query(world, id, row, &client->question);
     else
         welcome(world, id, row);
     client_read(world, id, row);

@@ -1,8 +1,8 @@
 /* The parameter and metric tables of the `pgbouncer` component. */
 #include "sim/pool/pgbouncer.h"
 
-#define YEAR_NS          (365 * 86400 * SECOND_NS)
-#define CONNECTIONS_MOST 1000000
+#define YEAR_NS                   (365 * 86400 * SECOND_NS)
+#define PGBOUNCER_CONNECTIONS_MAX 1000000
 
 const struct parameter pgbouncer_parameters[] = {
     [PGBOUNCER_TO] = {"to", UNIT_TEXT, 0, 0, "", NULL, true, "PostgreSQL server to connect to",
@@ -12,21 +12,23 @@ const struct parameter pgbouncer_parameters[] = {
                              "When a server connection returns to the pool: after the session, the "
                              "transaction or the statement",
                              "DB 커넥션을 풀에 반납하는 단위: 세션, 트랜잭션, 쿼리"},
-    [PGBOUNCER_POOL_SIZE] = {"default_pool_size", UNIT_COUNT, 1, CONNECTIONS_MOST, "20", NULL, true,
-                             "Maximum server connections", "최대 DB 커넥션 수"},
-    [PGBOUNCER_MIN_POOL_SIZE] = {"min_pool_size", UNIT_COUNT, 0, CONNECTIONS_MOST, "0", NULL, true,
+    [PGBOUNCER_POOL_SIZE] = {"default_pool_size", UNIT_COUNT, 1, PGBOUNCER_CONNECTIONS_MAX, "20",
+                             NULL, true, "Maximum server connections", "최대 DB 커넥션 수"},
+    [PGBOUNCER_MIN_POOL_SIZE] = {"min_pool_size", UNIT_COUNT, 0, PGBOUNCER_CONNECTIONS_MAX, "0",
+                                 NULL, true,
                                  "Server connections kept open while any client is connected",
                                  "클라이언트가 있는 동안 유지하는 최소 DB 커넥션 수"},
     [PGBOUNCER_RESERVE_SIZE] =
-        {"reserve_pool_size", UNIT_COUNT, 0, CONNECTIONS_MOST, "0", NULL, true,
+        {"reserve_pool_size", UNIT_COUNT, 0, PGBOUNCER_CONNECTIONS_MAX, "0", NULL, true,
          "Extra connections for clients that have waited for at least reserve_pool_timeout",
          "reserve_pool_timeout 이상 대기한 클라이언트를 위한 예비 커넥션 수"},
     [PGBOUNCER_RESERVE_TIMEOUT] =
         {"reserve_pool_timeout", UNIT_SECONDS, 0, YEAR_NS, "5s", NULL, true,
          "How long a client waits before the reserve pool is used. 0 disables the reserve",
          "예비 커넥션을 쓰기까지의 대기 시간. 0이면 예비 커넥션을 쓰지 않습니다"},
-    [PGBOUNCER_MAX_CLIENTS] = {"max_client_conn", UNIT_COUNT, 1, CONNECTIONS_MOST, "100", NULL,
-                               true, "Maximum client connections. Further clients are rejected",
+    [PGBOUNCER_MAX_CLIENTS] = {"max_client_conn", UNIT_COUNT, 1, PGBOUNCER_CONNECTIONS_MAX, "100",
+                               NULL, true,
+                               "Maximum client connections. Further clients are rejected",
                                "최대 클라이언트 수. 초과하면 즉시 거절합니다"},
     [PGBOUNCER_WAIT_TIMEOUT] =
         {"query_wait_timeout", UNIT_SECONDS, 0, YEAR_NS, "120s", NULL, true,

@@ -56,12 +56,12 @@ void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum
 
 /* --- Opening connections ---------------------------------------------------------------------- */
 
-static bool has_room(const struct world *world, uint32_t id)
+static bool can_open_server_connection(const struct world *world, uint32_t id)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     uint64_t size = parameter_get(world, id, PGBOUNCER_POOL_SIZE);
-    uint64_t patience_ns = parameter_get(world, id, PGBOUNCER_RESERVE_TIMEOUT);
-    if (patience_ns != 0 && pgbouncer_longest_wait(world, id) >= patience_ns)
+    uint64_t reserve_timeout_ns = parameter_get(world, id, PGBOUNCER_RESERVE_TIMEOUT);
+    if (reserve_timeout_ns != 0 && pgbouncer_longest_wait(world, id) >= reserve_timeout_ns)
         size += parameter_get(world, id, PGBOUNCER_RESERVE_SIZE);
     return pgbouncer_connected(pool) < size;
 }
@@ -70,7 +70,7 @@ void pgbouncer_server_launch(struct world *world, uint32_t id)
 {
     static const struct tcp_options options = {.nodelay = true, .keepalive = true};
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
-    if (pool->counts[SERVER_LOGIN] != 0 || !has_room(world, id) ||
+    if (pool->counts[SERVER_LOGIN] != 0 || !can_open_server_connection(world, id) ||
         (pool->login_failed &&
          world->now_ns - pool->connect_ns < parameter_get(world, id, PGBOUNCER_LOGIN_RETRY)))
         return;
@@ -108,18 +108,19 @@ static void login_refused(struct world *world, uint32_t id, uint32_t row, enum s
     pgbouncer_server_close(world, id, row, SQL_FINE, "login failed");
 }
 
-static void login_step(struct world *world, uint32_t id, uint32_t row, const struct message *answer)
+static void login_step(struct world *world, uint32_t id, uint32_t row,
+                       const struct message *response)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     struct pgbouncer_server *server = pgbouncer_server(world, id, row);
-    enum sql_login login = sql_login_step(world, server->socket, id, answer);
+    enum sql_login login = sql_login_step(world, server->socket, id, response);
     if (login == SQL_LOGIN_REFUSED)
         login_refused(world, id, row,
-                      answer->type == SQL_ERROR ? (enum sql_error)answer->sql.error
-                                                : SQL_CONNECTION_LOST);
+                      response->type == SQL_ERROR ? (enum sql_error)response->sql.error
+                                                  : SQL_CONNECTION_LOST);
     if (login != SQL_LOGIN_DONE)
         return;
-    server->pid = (uint32_t)answer->sql.key;
+    server->pid = (uint32_t)response->sql.key;
     pool->login_failed = 0;
     pool->welcome = 1;
     pgbouncer_server_move(world, id, row, SERVER_TESTED);
@@ -130,7 +131,7 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
 
 /* Returns true if the connection should be closed now for its age. The closes are spread out, so
  * that the whole pool does not reconnect at once. */
-static bool retires(struct world *world, uint32_t id, uint32_t row)
+static bool claim_lifetime_close(struct world *world, uint32_t id, uint32_t row)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     uint64_t lifetime_ns = parameter_get(world, id, PGBOUNCER_LIFETIME);
@@ -142,9 +143,10 @@ static bool retires(struct world *world, uint32_t id, uint32_t row)
     return true;
 }
 
-void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum sql_type question)
+void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row,
+                           enum sql_type type_to_send)
 {
-    const struct message message = sql_message(SQL_POSTGRES, question);
+    const struct message message = sql_message(SQL_POSTGRES, type_to_send);
     pgbouncer_server_move(world, id, row, SERVER_TESTED);
     pgbouncer_server(world, id, row)->asked = 1;
     if (!tcp_send(world, pgbouncer_server(world, id, row)->socket, id, &message))
@@ -160,7 +162,7 @@ void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row)
     if (server->client != 0)
         pgbouncer_client(world, id, server->client)->server = 0;
     server->client = 0;
-    if (lent && retires(world, id, row))
+    if (lent && claim_lifetime_close(world, id, row))
         pgbouncer_server_close(world, id, row, SQL_FINE, "server lifetime over");
     else if (server->obsolete)
         pgbouncer_server_close(world, id, row, SQL_FINE, "close_needed");
@@ -170,15 +172,15 @@ void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row)
         pgbouncer_server_move(world, id, row, SERVER_IDLE);
 }
 
-static void answer_take(struct world *world, uint32_t id, uint32_t row,
-                        const struct message *answer)
+static void handle_server_response(struct world *world, uint32_t id, uint32_t row,
+                                   const struct message *response)
 {
     struct pgbouncer_server *server = pgbouncer_server(world, id, row);
     uint64_t mode = parameter_get(world, id, PGBOUNCER_POOL_MODE);
-    bool fatal = (answer->flags & SQL_FATAL) != 0;
+    bool fatal = (response->flags & SQL_FATAL) != 0;
     if (!fatal) {
         server->asked -= server->asked != 0;
-        server->in_transaction = (answer->flags & SQL_IN_TRANSACTION) != 0;
+        server->in_transaction = (response->flags & SQL_IN_TRANSACTION) != 0;
     }
     if (!fatal && server->in_transaction && mode == PGBOUNCER_STATEMENT) {
         pgbouncer_server_close(world, id, row, SQL_STATEMENT_POOLING,
@@ -186,7 +188,7 @@ static void answer_take(struct world *world, uint32_t id, uint32_t row,
         return;
     }
     if (server->client != 0)
-        tcp_send(world, pgbouncer_client(world, id, server->client)->socket, id, answer);
+        tcp_send(world, pgbouncer_client(world, id, server->client)->socket, id, response);
     if (fatal)
         pgbouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
     else if (server->asked == 0 && !server->in_transaction &&
@@ -197,7 +199,7 @@ static void answer_take(struct world *world, uint32_t id, uint32_t row,
 void pgbouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enum socket_event what)
 {
     struct pgbouncer_server *server = pgbouncer_server(world, id, row);
-    struct message answer;
+    struct message response;
     if (what == SOCKET_CONNECTED) {
         pgbouncer_log(world, id, 'S', row, "new connection to server");
         sql_login_begin(world, server->socket, id);
@@ -207,19 +209,19 @@ void pgbouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enu
         pgbouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
     }
     while (what == SOCKET_READABLE && server->socket != 0 &&
-           tcp_receive(world, server->socket, id, &answer)) {
+           tcp_receive(world, server->socket, id, &response)) {
         server->heard_ns = world->now_ns;
         if (server->state == SERVER_LOGIN)
-            login_step(world, id, row, &answer);
+            login_step(world, id, row, &response);
         else
-            answer_take(world, id, row, &answer);
+            handle_server_response(world, id, row, &response);
     }
 }
 
 /* --- Periodic maintenance --------------------------------------------------------------------- */
 
 /* Returns the reason to close an unused connection now, or NULL to keep it. */
-static const char *reason_to_go(struct world *world, uint32_t id, uint32_t row)
+static const char *server_close_reason(struct world *world, uint32_t id, uint32_t row)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     const struct pgbouncer_server *server = pgbouncer_server(world, id, row);
@@ -231,7 +233,7 @@ static const char *reason_to_go(struct world *world, uint32_t id, uint32_t row)
     if (timeout_ns != 0 && world->now_ns - server->heard_ns > timeout_ns &&
         pgbouncer_connected(pool) > parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE))
         return "server idle timeout";
-    if (retires(world, id, row))
+    if (claim_lifetime_close(world, id, row))
         return "server lifetime over";
     return pgbouncer_connected(pool) > parameter_get(world, id, PGBOUNCER_POOL_SIZE) +
                                            parameter_get(world, id, PGBOUNCER_RESERVE_SIZE)
@@ -239,11 +241,11 @@ static const char *reason_to_go(struct world *world, uint32_t id, uint32_t row)
                : NULL;
 }
 
-static void unused_tend(struct world *world, uint32_t id, enum pgbouncer_state state)
+static void check_unused_servers(struct world *world, uint32_t id, enum pgbouncer_state state)
 {
     for (uint32_t row = pgbouncer_pool(world, id)->lists[state].last, next; row != 0; row = next) {
         const struct pgbouncer_server *server = pgbouncer_server(world, id, row);
-        const char *reason = reason_to_go(world, id, row);
+        const char *reason = server_close_reason(world, id, row);
         next = server->links[ROW_BEFORE];
         if (reason != NULL)
             pgbouncer_server_close(world, id, row, SQL_FINE, reason);
@@ -253,13 +255,13 @@ static void unused_tend(struct world *world, uint32_t id, enum pgbouncer_state s
     }
 }
 
-void pgbouncer_servers_tend(struct world *world, uint32_t id)
+void pgbouncer_servers_maintain(struct world *world, uint32_t id)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     uint64_t timeout_ns = parameter_get(world, id, PGBOUNCER_CONNECT_TIMEOUT);
     uint32_t opening = pool->lists[SERVER_LOGIN].first;
-    unused_tend(world, id, SERVER_USED);
-    unused_tend(world, id, SERVER_IDLE);
+    check_unused_servers(world, id, SERVER_USED);
+    check_unused_servers(world, id, SERVER_IDLE);
     if (opening != 0 && timeout_ns != 0 && world->now_ns - pool->connect_ns > timeout_ns)
         pgbouncer_server_close(world, id, opening, SQL_FINE, "connect timeout");
     if (!pool->paused && pool->client_count != 0 &&
@@ -274,5 +276,5 @@ void pgbouncer_servers_retire(struct world *world, uint32_t id)
         for (uint32_t row = pool->lists[state].first; row != 0;
              row = pgbouncer_server(world, id, row)->links[ROW_AFTER])
             pgbouncer_server(world, id, row)->obsolete = 1;
-    pgbouncer_servers_tend(world, id);
+    pgbouncer_servers_maintain(world, id);
 }

@@ -56,7 +56,7 @@ enum pool_rules {
 };
 /* POOL_VALIDATE borrows a connection only to call isValid(), as a health check does. */
 enum pool_op { POOL_SELECT, POOL_INSERT, POOL_UPDATE, POOL_TRANSFER, POOL_VALIDATE, POOL_LEASE };
-#define POOL_OP_WORDS "select|insert|update|transfer"
+#define POOL_OP_NAMES "select|insert|update|transfer"
 
 /* All pools of a component. The counters survive a restart of its process. */
 struct pools {
@@ -101,7 +101,7 @@ static inline struct pools *pools_of(const struct world *world, uint32_t id)
 
 /* Returns true if the component accepts SQL, that is, if it is a database or a PgBouncer.
  * Returns false for 0. */
-bool pools_can_ask(const struct world *world, uint32_t part);
+bool pools_accepts_sql(const struct world *world, uint32_t part);
 
 /* --- Owner lifecycle -------------------------------------------------------------------------- */
 
@@ -127,16 +127,18 @@ struct pool_target {
 void pools_use(struct world *world, uint32_t id, const struct pool_target *targets, uint32_t count);
 /* Call this when the process and its sockets are gone. Pending calls are dropped without a
  * result. */
-void pools_gone(struct world *world, uint32_t id);
+void pools_process_exited(struct world *world, uint32_t id);
 void pools_removed(struct world *world, uint32_t id);
 
-bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+bool pools_handle_socket_event(struct world *world, uint32_t id, uint32_t socket,
+                               enum socket_event what);
 /* Returns false if the socket does not belong to the pools, whose sockets have the highest bit
  * of the cookie set. */
 static inline bool pools_socket(struct world *world, uint32_t id, uint32_t socket,
                                 enum socket_event what)
 {
-    return pools_of(world, id)->lines.used != 0 && pools_hear(world, id, socket, what);
+    return pools_of(world, id)->lines.used != 0 &&
+           pools_handle_socket_event(world, id, socket, what);
 }
 void pools_event(struct world *world, uint32_t id, const struct event *event);
 
@@ -162,11 +164,11 @@ struct pool_ask {
 };
 /* Starts a call and returns its number, which is valid until pools_next reports the result.
  * Returns 0 if the region is full. */
-uint32_t pools_ask(struct world *world, uint32_t id, const struct pool_ask *ask);
+uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *ask);
 /* Abandons a call, so the owner gets no result. A connection that is running the call is closed.
  * With `goes_on`, it instead stays in use until the transaction ends, as it does when a thread
  * is blocked reading the socket. */
-void pools_give_up(struct world *world, uint32_t id, uint32_t call, bool goes_on);
+void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool goes_on);
 
 struct pool_end {
     uint32_t caller;

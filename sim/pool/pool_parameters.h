@@ -4,8 +4,8 @@
 
 #include "sim/pool/pool.h"
 
-#define POOL_YEAR_MS   (365 * 86400 * 1000ull)
-#define POOL_SIZE_MOST 100000
+#define POOL_YEAR_MS  (365 * 86400 * 1000ull)
+#define POOL_SIZE_MAX 100000
 
 /* clang-format off */
 /* Defines POOL_PARAMETERS entries, starting at index `first`. */
@@ -15,9 +15,9 @@
         "validation, and no connects for every request",                                           \
         "DB 커넥션 풀. hikari는 HikariCP, plain은 검증 없이 재사용하는 풀이며 no는 요청마다 "      \
         "새로 연결합니다"},                                                                        \
-    [(first) + POOL_MAXIMUM_SIZE] = {"maximumPoolSize", UNIT_COUNT, 1, POOL_SIZE_MOST, "10", NULL, \
+    [(first) + POOL_MAXIMUM_SIZE] = {"maximumPoolSize", UNIT_COUNT, 1, POOL_SIZE_MAX, "10", NULL, \
         true, "Maximum connections per database", "DB당 최대 커넥션 수"},                          \
-    [(first) + POOL_MINIMUM_IDLE] = {"minimumIdle", UNIT_COUNT, 0, POOL_SIZE_MOST, "all",          \
+    [(first) + POOL_MINIMUM_IDLE] = {"minimumIdle", UNIT_COUNT, 0, POOL_SIZE_MAX, "all",          \
         "all=max", true, "Minimum idle connections. all means maximumPoolSize",                    \
         "최소 유휴 커넥션 수. all이면 maximumPoolSize와 같습니다"},                                \
     [(first) + POOL_CONNECTION_TIMEOUT] = {"connectionTimeout", UNIT_MS, 0, POOL_YEAR_MS, "30s",   \

@@ -11,13 +11,13 @@
 #define POOL_COOKIE (1ull << 63)
 
 enum pool_timer_kind {
-    TIMER_WAIT,      /* A call's connectionTimeout. */
-    TIMER_LINE,      /* The deadline of whatever a connection is currently waiting for. */
-    TIMER_LIFE,      /* maxLifetime */
-    TIMER_KEEPALIVE, /* keepaliveTime */
-    TIMER_LEAK,      /* leakDetectionThreshold */
-    TIMER_ADDER,     /* The sleep of a pool's connection adder thread. */
-    TIMER_HOUSE      /* The next run of a pool's housekeeper. */
+    TIMER_WAIT,       /* A call's connectionTimeout. */
+    TIMER_LINE,       /* The deadline of whatever a connection is currently waiting for. */
+    TIMER_LIFE,       /* maxLifetime */
+    TIMER_KEEPALIVE,  /* keepaliveTime */
+    TIMER_LEAK,       /* leakDetectionThreshold */
+    TIMER_ADDER,      /* The sleep of a pool's connection adder thread. */
+    TIMER_HOUSEKEEPER /* The next run of a pool's housekeeper. */
 };
 /* A timer that has fired may have to wait for a paused process, so its serial number shows
  * whether it is still valid. */
@@ -57,7 +57,7 @@ struct exception {
     uint64_t figures_ns, count;
 };
 
-enum adder_state { ADDER_RESTS, ADDER_CONNECTS, ADDER_SLEEPS };
+enum adder_state { ADDER_IDLE, ADDER_CONNECTING, ADDER_SLEEPING };
 
 /* The effective value of a HikariCP time setting, and the value that was configured. */
 struct pool_limit {
@@ -107,7 +107,7 @@ struct pool_line {
     struct pool_timer timer, life, keepalive, leak;
 };
 
-enum pool_call_state { CALL_IS_FREE, CALL_IS_WAITING, CALL_HAS_LINE, CALL_IS_OVER };
+enum pool_call_state { CALL_IS_FREE, CALL_IS_WAITING, CALL_HAS_CONNECTION, CALL_IS_OVER };
 struct pool_call {
     uint32_t before, after; /* Links in the list of waiting or ended calls. */
     uint32_t caller;        /* 0 if no caller expects the result. */
@@ -188,7 +188,7 @@ uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool);
 void lending_wait(struct world *world, uint32_t id, uint32_t call);
 /* Removes the call from the wait queue. */
 void lending_leave(struct world *world, uint32_t id, uint32_t call);
-void lending_settle(struct world *world, uint32_t id, uint32_t pool);
+void lending_serve_waiting(struct world *world, uint32_t id, uint32_t pool);
 void lending_time_out(struct world *world, uint32_t id, uint32_t call);
 void lending_connected(struct world *world, uint32_t id, uint32_t line);
 void lending_tested(struct world *world, uint32_t id, uint32_t line);
@@ -196,19 +196,19 @@ void lending_tested(struct world *world, uint32_t id, uint32_t line);
 void lending_failed(struct world *world, uint32_t id, uint32_t line, struct trouble trouble);
 /* Takes a connection back after its call has finished. */
 void lending_return(struct world *world, uint32_t id, uint32_t line);
-void lending_rest(struct world *world, uint32_t id, uint32_t line);
+void lending_make_idle(struct world *world, uint32_t id, uint32_t line);
 
 /* --- hikari.c: the pool's background threads -------------------------------------------------- */
 
 void hikari_begin(struct world *world, uint32_t id, uint32_t pool);
 /* Requests connections up to minimumIdle. */
 void hikari_fill(struct world *world, uint32_t id, uint32_t pool);
-void hikari_want(struct sql_pool *pool); /* Called when a caller waits. */
+void hikari_request_connection(struct sql_pool *pool); /* Called when a caller waits. */
 void hikari_add(struct world *world, uint32_t id, uint32_t pool);
 void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made);
 /* Sets the connection's maxLifetime and keepaliveTime timers. */
-void hikari_age(struct world *world, uint32_t id, uint32_t line);
-void hikari_keep_house(struct world *world, uint32_t id, uint32_t pool);
+void hikari_set_lifetime_timers(struct world *world, uint32_t id, uint32_t line);
+void hikari_run_housekeeper(struct world *world, uint32_t id, uint32_t pool);
 void hikari_retire(struct world *world, uint32_t id, uint32_t line);
 void hikari_keep_alive(struct world *world, uint32_t id, uint32_t line);
 
@@ -224,19 +224,19 @@ uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool);
 void driver_close(struct world *world, uint32_t id, uint32_t line);
 void driver_stop_timers(struct world *world, struct pool_line *line);
 /* Changes the connection's state, and updates the idle list and the gauges. */
-void driver_become(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state);
+void driver_set_state(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state);
 /* Sends a message and waits up to `timeout_ns` for the response, or indefinitely if that is 0. */
 void driver_send(struct world *world, uint32_t id, uint32_t line, const struct message *message,
-                 uint64_t patience_ns);
+                 uint64_t timeout_ns);
 void driver_test(struct world *world, uint32_t id, uint32_t line);
 void driver_timer(struct world *world, uint32_t id, uint32_t line);
 
 /* --- transaction.c: the statements of a call -------------------------------------------------- */
 
 void transaction_begin(struct world *world, uint32_t id, uint32_t line);
-void transaction_go_on(struct world *world, uint32_t id, uint32_t line);
-void transaction_answered(struct world *world, uint32_t id, uint32_t line,
-                          const struct message *answer);
+void transaction_send_next(struct world *world, uint32_t id, uint32_t line);
+void transaction_handle_response(struct world *world, uint32_t id, uint32_t line,
+                                 const struct message *answer);
 /* Ends a call that is no longer waiting and has no connection. `why` is an enum refusal, or 0 on
  * success. */
 void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned why);
@@ -245,7 +245,7 @@ void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned w
 
 /* Queues the lease for its holder. `answer` is NULL unless the database has responded. */
 void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct message *answer);
-void lease_forget_news(struct world *world, uint32_t id, uint32_t lease);
+void lease_discard_result(struct world *world, uint32_t id, uint32_t lease);
 
 /* --- open_in_view.c: both are only for a call with a view ------------------------------------- */
 

@@ -8,7 +8,7 @@
 #include "sim/net/connector.h"
 #include "sim/pool/pool_state.h"
 
-#define TIMEOUT_LEAST_MS 250u /* HikariConfig.SOFT_TIMEOUT_FLOOR */
+#define CONNECTION_TIMEOUT_MIN_MS 250u /* HikariConfig.SOFT_TIMEOUT_FLOOR */
 
 void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
                 unsigned connect_parameter, uint8_t event)
@@ -32,7 +32,7 @@ static bool standbys_check(const struct world *world, const char *names, uint16_
         uint32_t part = component_find(world, name);
         if (part == 0)
             return error_set(error, ERROR_NOTHING_NAMED, row, name);
-        if (!pools_can_ask(world, part))
+        if (!pools_accepts_sql(world, part))
             return error_set(error, ERROR_POOL_READ_FROM, row, name,
                              component_kind(world, part)->name);
     }
@@ -45,8 +45,8 @@ bool pools_check(struct world *world, uint32_t id, const uint64_t *values, unsig
     const uint64_t *own = values + first_parameter;
     const char *standbys = string_at(world, (ref)own[POOL_READ_FROM]);
     const char *table = string_at(world, (ref)own[POOL_TABLE]);
-    uint64_t patience_ms = own[POOL_CONNECTION_TIMEOUT];
-    if (own[POOL_RULES] == POOL_HIKARI && patience_ms != 0 && patience_ms < TIMEOUT_LEAST_MS)
+    uint64_t timeout_ms = own[POOL_CONNECTION_TIMEOUT];
+    if (own[POOL_RULES] == POOL_HIKARI && timeout_ms != 0 && timeout_ms < CONNECTION_TIMEOUT_MIN_MS)
         return error_set(error, ERROR_POOL_TIMEOUT,
                          (uint16_t)(first_parameter + POOL_CONNECTION_TIMEOUT), NULL);
     if (sql_table(world, table) == SQL_NO_NUMBER)
@@ -75,7 +75,7 @@ uint32_t pools_standby(const struct world *world, uint32_t id, uint32_t i)
 
 /* Closes the pool's unused connections. Those in use finish their work, but no longer belong to
  * any pool. */
-static void pool_disown(struct world *world, uint32_t id, uint32_t pool)
+static void pool_detach_connections(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
     for (uint32_t line = 1; p->total != 0 && line <= pools_of(world, id)->lines.used; line++) {
@@ -92,19 +92,19 @@ static void pool_disown(struct world *world, uint32_t id, uint32_t pool)
     busy_time_set(&p->busy, world->now_ns, 0);
     pool_timer_stop(world, &p->sleep);
     pool_timer_stop(world, &p->house);
-    p->adder = ADDER_RESTS;
+    p->adder = ADDER_IDLE;
     p->tasks = 0;
     p->failure = (struct trouble){0};
 }
 
-static void pool_renew_ages(struct world *world, uint32_t id, uint32_t pool)
+static void pool_reload_time_limits(struct world *world, uint32_t id, uint32_t pool)
 {
     if (!hikari_read_limits(world, id, pool))
         return;
     for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
         const struct pool_line *l = pool_line_at(world, id, line);
-        if (l->state > POOL_LINE_CONNECTS && l->pool == pool)
-            hikari_age(world, id, line);
+        if (l->state > POOL_LINE_CONNECTING && l->pool == pool)
+            hikari_set_lifetime_timers(world, id, line);
     }
 }
 
@@ -118,7 +118,7 @@ static uint32_t pool_named(const struct world *world, uint32_t id, const char *n
 
 /* Fails the waiting leases, because a lease must not get a connection to a database other than
  * the one that has its table. */
-static void leases_turn_away(struct world *world, uint32_t id, uint32_t pool, const char *name)
+static void fail_waiting_leases(struct world *world, uint32_t id, uint32_t pool, const char *name)
 {
     const struct sql_pool *p = sql_pool_at(world, id, pool);
     for (uint32_t call = p->waiting.first, next; call != 0; call = next) {
@@ -132,7 +132,8 @@ static void leases_turn_away(struct world *world, uint32_t id, uint32_t pool, co
 
 /* Points the pool at index `pool` to this database, and creates the pool if necessary. Returns
  * false if the region is full. */
-static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const struct pool_target *to)
+static bool pool_configure_target(struct world *world, uint32_t id, uint32_t pool,
+                                  const struct pool_target *to)
 {
     struct pools *all = pools_of(world, id);
     uint32_t rules = all->own != 0 ? all->own - 1u : (uint32_t)pool_setting(world, id, POOL_RULES);
@@ -140,10 +141,10 @@ static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const stru
         vector_push(&world->region, &all->each, sizeof(struct sql_pool)) == NULL)
         return false;
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    bool anew = p->rules != rules || strcmp(p->name, to->name) != 0;
-    if (anew) {
-        leases_turn_away(world, id, pool, to->name);
-        pool_disown(world, id, pool);
+    bool is_new = p->rules != rules || strcmp(p->name, to->name) != 0;
+    if (is_new) {
+        fail_waiting_leases(world, id, pool, to->name);
+        pool_detach_connections(world, id, pool);
         text_add(&TEXT(p->name), to->name);
         p->rules = rules;
     }
@@ -154,8 +155,8 @@ static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const stru
         driver_close(world, id, p->idle.last);
     if (rules != POOL_HIKARI)
         return true;
-    pool_renew_ages(world, id, pool);
-    if (anew)
+    pool_reload_time_limits(world, id, pool);
+    if (is_new)
         hikari_begin(world, id, pool);
     else
         hikari_fill(world, id, pool);
@@ -167,7 +168,7 @@ static void pool_drop_last(struct world *world, uint32_t id)
     struct pools *all = pools_of(world, id);
     uint32_t pool = all->each.count;
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    pool_disown(world, id, pool);
+    pool_detach_connections(world, id, pool);
     for (uint32_t call; (call = p->waiting.first) != 0;) {
         lending_leave(world, id, call);
         transaction_end(world, id, call, REFUSED_BROKEN);
@@ -186,17 +187,18 @@ void pools_use(struct world *world, uint32_t id, const struct pool_target *targe
     uint32_t used = 0;
     for (uint32_t i = 0; i < count; i++)
         if (pool_named(world, id, targets[i].name, used) == 0)
-            used += pool_aim(world, id, used + 1, &targets[i]);
+            used += pool_configure_target(world, id, used + 1, &targets[i]);
     all->named = (uint16_t)used;
     if (used != 0)
         all->table = sql_table(world, pool_setting_text(world, id, POOL_TABLE));
     struct pool_target standby = {.size = count != 0 ? targets[0].size : 0};
     while (count + all->required.count != 0 &&
            text_list_next(&standbys, standby.name, sizeof standby.name))
-        used += pool_aim(world, id, used + 1, &standby);
+        used += pool_configure_target(world, id, used + 1, &standby);
     all->standbys = used - all->named;
     for (uint32_t i = 0; i < all->required.count; i++)
-        used += pool_aim(world, id, used + 1, vector_at(&world->region, &all->required, i));
+        used += pool_configure_target(world, id, used + 1,
+                                      vector_at(&world->region, &all->required, i));
     while (all->each.count > used)
         pool_drop_last(world, id);
     all->to_do |= used != 0;
@@ -224,7 +226,7 @@ uint32_t pool_require(struct world *world, uint32_t id, const char *name)
     if (all->each.count == 0) /* The standbys need their pools now, too. */
         pools_use(world, id, NULL, 0);
     else
-        pool_aim(world, id, all->each.count + 1, target);
+        pool_configure_target(world, id, all->each.count + 1, target);
     return world->region.full ? 0 : all->each.count;
 }
 
@@ -340,10 +342,10 @@ static void timer_fired(struct world *world, uint32_t id, struct payload payload
         trouble_log_leak(world, id, row, false);
         break;
     case TIMER_ADDER:
-        sql_pool_at(world, id, row)->adder = ADDER_RESTS;
+        sql_pool_at(world, id, row)->adder = ADDER_IDLE;
         break;
-    case TIMER_HOUSE:
-        hikari_keep_house(world, id, row);
+    case TIMER_HOUSEKEEPER:
+        hikari_run_housekeeper(world, id, row);
         break;
     }
 }
@@ -363,7 +365,7 @@ bool pools_work(struct world *world, uint32_t id, struct pool_end *end)
     while (all->ended.first == 0 && all->to_do != 0) {
         all->to_do = 0;
         for (uint32_t pool = 1; pool <= all->each.count; pool++)
-            lending_settle(world, id, pool);
+            lending_serve_waiting(world, id, pool);
     }
     uint32_t call = all->ended.first;
     if (call == 0)
@@ -378,14 +380,14 @@ bool pools_work(struct world *world, uint32_t id, struct pool_end *end)
 
 /* --- Shutdown --------------------------------------------------------------------------------- */
 
-void pools_gone(struct world *world, uint32_t id)
+void pools_process_exited(struct world *world, uint32_t id)
 {
     struct pools *all = pools_of(world, id);
     for (uint32_t call = 1; call <= all->calls.used; call++) {
         struct pool_call *c = pool_call_at(world, id, call);
         pool_timer_stop(world, &c->timer);
-        lease_forget_news(world, id, call);
-        if (c->state == CALL_HAS_LINE && c->numbers != 0 && c->write != 0)
+        lease_discard_result(world, id, call);
+        if (c->state == CALL_HAS_CONNECTION && c->numbers != 0 && c->write != 0)
             ledger_end(world, c->write, LEDGER_TIMED_OUT);
     }
     for (uint32_t line = 1; line <= all->lines.used; line++)
@@ -410,7 +412,7 @@ void pools_gone(struct world *world, uint32_t id)
 
 void pools_removed(struct world *world, uint32_t id)
 {
-    pools_gone(world, id);
+    pools_process_exited(world, id);
     vector_clear(&world->region, &pools_of(world, id)->errors);
     written_forget(world, pools_of(world, id));
 }

@@ -8,8 +8,8 @@
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_state.h"
 
-#define VALUE_BYTES 100u
-#define OTHER_ROWS  (1ull << 62) /* Marks the second row of a transfer with keys=unique. */
+#define VALUE_BYTES    100u
+#define SECOND_ROW_BIT (1ull << 62) /* Marks the second row of a transfer with keys=unique. */
 
 /* --- Submitting and abandoning calls ---------------------------------------------------------- */
 
@@ -31,34 +31,35 @@ static uint32_t call_begin(struct world *world, uint32_t id, const struct pool_c
     return call;
 }
 
-uint32_t pools_ask(struct world *world, uint32_t id, const struct pool_ask *ask)
+uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *submission)
 {
     const struct pools *all = pools_of(world, id);
-    bool validates = ask->op == POOL_VALIDATE, writes = ask->op != POOL_SELECT && !validates;
-    bool takes_long = pool_setting(world, id, POOL_IN_TRANSACTION) != 0;
+    bool validates = submission->op == POOL_VALIDATE,
+         writes = submission->op != POOL_SELECT && !validates;
+    bool has_pause = pool_setting(world, id, POOL_IN_TRANSACTION) != 0;
     const struct pool_call call = {
-        .caller = ask->caller,
-        .pool = ask->to != NULL ? pool_for_name(world, id, ask->to) : all->named != 0,
-        .op = (uint8_t)ask->op,
-        .numbers = writes && ask->write == 0,
-        .keyed = ask->keyed || validates,
-        .reads_back = writes && !ask->reads_later && all->standbys != 0,
-        .commits = !validates && (takes_long || ask->op == POOL_TRANSFER ||
+        .caller = submission->caller,
+        .pool = submission->to != NULL ? pool_for_name(world, id, submission->to) : all->named != 0,
+        .op = (uint8_t)submission->op,
+        .numbers = writes && submission->write == 0,
+        .keyed = submission->keyed || validates,
+        .reads_back = writes && !submission->reads_later && all->standbys != 0,
+        .commits = !validates && (has_pause || submission->op == POOL_TRANSFER ||
                                   pool_setting(world, id, POOL_AUTOCOMMIT) == 0),
-        .value_bytes = ask->value_bytes != 0 ? ask->value_bytes : VALUE_BYTES,
-        .view = ask->view,
-        .keys = ask->keys,
-        .key = ask->key,
-        .write = ask->write,
-        .origin = ask->origin};
+        .value_bytes = submission->value_bytes != 0 ? submission->value_bytes : VALUE_BYTES,
+        .view = submission->view,
+        .keys = submission->keys,
+        .key = submission->key,
+        .write = submission->write,
+        .origin = submission->origin};
     return call_begin(world, id, &call);
 }
 
-void pools_give_up(struct world *world, uint32_t id, uint32_t call, bool goes_on)
+void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool goes_on)
 {
     struct pools *all = pools_of(world, id);
     struct pool_call *c = pool_call_at(world, id, call);
-    if (c->state == CALL_HAS_LINE && c->numbers != 0 && c->write != 0) {
+    if (c->state == CALL_HAS_CONNECTION && c->numbers != 0 && c->write != 0) {
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
         trace(world, id, TRACE_WRITE_TIMED_OUT, c->write, 0);
     }
@@ -68,9 +69,9 @@ void pools_give_up(struct world *world, uint32_t id, uint32_t call, bool goes_on
         lending_leave(world, id, call);
     } else if (c->state == CALL_IS_OVER) {
         row_list_take_out(pool_call_links(world, id), &all->ended, call);
-    } else if (pool_line_at(world, id, c->line)->state == POOL_LINE_TESTED) {
+    } else if (pool_line_at(world, id, c->line)->state == POOL_LINE_VALIDATING) {
         pool_line_at(world, id, c->line)->call = 0;
-    } else if (goes_on && pool_line_at(world, id, c->line)->state != POOL_LINE_CONNECTS) {
+    } else if (goes_on && pool_line_at(world, id, c->line)->state != POOL_LINE_CONNECTING) {
         return;
     } else {
         driver_close(world, id, c->line);
@@ -137,7 +138,7 @@ void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned w
 /* --- Statements ------------------------------------------------------------------------------- */
 
 /* Chooses the call's keys. With unique keys, a select reads one of the rows written so far. */
-static void rows_draw(struct world *world, uint32_t id, struct pool_call *c)
+static void choose_transaction_keys(struct world *world, uint32_t id, struct pool_call *c)
 {
     struct stream *keys = &pools_of(world, id)->keys;
     if (c->keyed == 0)
@@ -146,7 +147,7 @@ static void rows_draw(struct world *world, uint32_t id, struct pool_call *c)
                                  : 1 + stream_below(keys, world->writes);
     if (c->op != POOL_TRANSFER)
         return;
-    c->second_key = c->keys == 0 ? c->key | OTHER_ROWS
+    c->second_key = c->keys == 0 ? c->key | SECOND_ROW_BIT
                                  : (c->key + 1 + stream_below(keys, c->keys - 1)) % c->keys;
 }
 
@@ -163,26 +164,26 @@ void transaction_begin(struct world *world, uint32_t id, uint32_t line)
         c->write = ledger_write(world, id);
     if (c->numbers != 0 && c->origin.request != 0)
         request_write(world, c->write, c->origin, l->to);
-    rows_draw(world, id, c);
+    choose_transaction_keys(world, id, c);
     if (c->numbers != 0)
         trace(world, id, TRACE_WRITE_SENT, c->write, c->key);
     if (c->op == POOL_SELECT && c->expected == 0)
         c->expected = written_get(world, pools_of(world, id), row_of(c));
-    transaction_go_on(world, id, line);
+    transaction_send_next(world, id, line);
 }
 
-static unsigned statements_of(const struct pool_call *c)
+static unsigned call_statement_count(const struct pool_call *c)
 {
     return c->op == POOL_TRANSFER ? 2 : 1;
 }
 
-static struct message statement_of(struct world *world, uint32_t id, const struct pool_call *c,
-                                   enum sql_dialect dialect)
+static struct message build_next_statement(struct world *world, uint32_t id,
+                                           const struct pool_call *c, enum sql_dialect dialect)
 {
     static const enum sql_type types[] = {SQL_SELECT, SQL_INSERT, SQL_UPDATE, SQL_UPDATE};
     if (c->op == POOL_VALIDATE)
         return sql_message(dialect, SQL_PING);
-    if (c->undoes != 0 || c->step == statements_of(c))
+    if (c->undoes != 0 || c->step == call_statement_count(c))
         return sql_message(dialect, c->undoes != 0 ? SQL_ROLLBACK : SQL_COMMIT);
     struct message message = sql_message(dialect, types[c->op]);
     message.sql.key = c->step == 0 ? c->key : c->second_key;
@@ -199,19 +200,19 @@ static struct message statement_of(struct world *world, uint32_t id, const struc
     return message;
 }
 
-void transaction_go_on(struct world *world, uint32_t id, uint32_t line)
+void transaction_send_next(struct world *world, uint32_t id, uint32_t line)
 {
     const struct pool_line *l = pool_line_at(world, id, line);
-    struct message message =
-        statement_of(world, id, pool_call_at(world, id, l->call), (enum sql_dialect)l->dialect);
+    struct message message = build_next_statement(world, id, pool_call_at(world, id, l->call),
+                                                  (enum sql_dialect)l->dialect);
     if (l->dialect == SQL_POSTGRES)
         message.flags |= (uint16_t)pool_setting(world, id, POOL_SYNCHRONOUS_COMMIT);
-    driver_become(world, id, line, POOL_LINE_ASKS);
+    driver_set_state(world, id, line, POOL_LINE_QUERYING);
     driver_send(world, id, line, &message, pool_setting(world, id, POOL_SOCKET_TIMEOUT) * MS_NS);
 }
 
-void transaction_answered(struct world *world, uint32_t id, uint32_t line,
-                          const struct message *answer)
+void transaction_handle_response(struct world *world, uint32_t id, uint32_t line,
+                                 const struct message *answer)
 {
     struct pool_line *l = pool_line_at(world, id, line);
     uint32_t call = l->call;
@@ -221,7 +222,7 @@ void transaction_answered(struct world *world, uint32_t id, uint32_t line,
         return;
     }
     uint64_t pause_ns = pool_setting(world, id, POOL_IN_TRANSACTION);
-    bool over = c->undoes != 0 || c->commits == 0 || c->step == statements_of(c);
+    bool is_finished = c->undoes != 0 || c->commits == 0 || c->step == call_statement_count(c);
     if (answer->type == SQL_ERROR && c->undoes == 0) {
         c->why = trouble_throw(world, id, call, line, trouble_of(answer));
         c->undoes = 1;
@@ -232,14 +233,14 @@ void transaction_answered(struct world *world, uint32_t id, uint32_t line,
         if (c->step == 1)
             c->seen = answer->sql.key;
     }
-    if (over) {
+    if (is_finished) {
         unsigned why = c->why;
         lending_return(world, id, line);
         transaction_end(world, id, call, why);
     } else if (c->undoes == 0 && c->step == 1 && pause_ns != 0) {
-        driver_become(world, id, line, POOL_LINE_HELD);
+        driver_set_state(world, id, line, POOL_LINE_HELD);
         pool_timer_set(world, id, &l->timer, TIMER_LINE, line, pause_ns);
     } else {
-        transaction_go_on(world, id, line);
+        transaction_send_next(world, id, line);
     }
 }

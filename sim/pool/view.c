@@ -4,43 +4,43 @@
 #include "sim/pool/pool_state.h"
 #include "sim/engine/resource.h"
 
-bool pools_are_in(const struct world *world, uint32_t id)
+bool pools_exist_in(const struct world *world, uint32_t id)
 {
     uint16_t kind = id != 0 ? component_at(world, id)->kind : KIND_NONE;
-    bool asks = kind == KIND_CLIENT || kind == KIND_SERVER || kind == KIND_WORKER;
-    return asks && pools_of(world, id)->event != 0;
+    bool is_sql_client = kind == KIND_CLIENT || kind == KIND_SERVER || kind == KIND_WORKER;
+    return is_sql_client && pools_of(world, id)->event != 0;
 }
 
-bool pool_sight(const struct world *world, uint32_t id, uint32_t i, struct pool_sight *sight)
+bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool_status *status)
 {
-    if (!pools_are_in(world, id) || i >= pools_of(world, id)->each.count)
+    if (!pools_exist_in(world, id) || i >= pools_of(world, id)->each.count)
         return false;
     const struct sql_pool *p = sql_pool_at(world, id, i + 1);
-    *sight = (struct pool_sight){.database = component_find(world, p->name),
-                                 .size = p->size == UINT32_MAX ? 0 : p->size,
-                                 .active = p->total - p->idle_count - (p->adder == ADDER_CONNECTS),
-                                 .idle = p->idle_count,
-                                 .waiting = p->waiting_count,
-                                 .waits_since_ns =
-                                     p->waiting.first != 0
-                                         ? pool_call_at(world, id, p->waiting.first)->asked_ns
-                                         : TIME_NEVER};
+    *status = (struct pool_status){
+        .database = component_find(world, p->name),
+        .size = p->size == UINT32_MAX ? 0 : p->size,
+        .active = p->total - p->idle_count - (p->adder == ADDER_CONNECTING),
+        .idle = p->idle_count,
+        .waiting = p->waiting_count,
+        .waits_since_ns = p->waiting.first != 0
+                              ? pool_call_at(world, id, p->waiting.first)->asked_ns
+                              : TIME_NEVER};
     return true;
 }
 
-bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
-                     struct pool_line_sight *sight)
+bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *at,
+                            struct pool_connection_status *status)
 {
-    while (pools_are_in(world, id) && *at < pools_of(world, id)->lines.used) {
+    while (pools_exist_in(world, id) && *at < pools_of(world, id)->lines.used) {
         const struct pool_line *l = pool_line_at(world, id, ++*at);
         if (l->state == 0)
             continue;
-        *sight = (struct pool_line_sight){.pool = l->pool - 1,
-                                          .number = l->number,
-                                          .socket = l->socket,
-                                          .database = l->to,
-                                          .state = (enum pool_line_state)l->state,
-                                          .since_ns = l->since_ns};
+        *status = (struct pool_connection_status){.pool = l->pool - 1,
+                                                  .number = l->number,
+                                                  .socket = l->socket,
+                                                  .database = l->to,
+                                                  .state = (enum pool_line_state)l->state,
+                                                  .since_ns = l->since_ns};
         return true;
     }
     return false;
@@ -48,8 +48,8 @@ bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
 
 void pools_resources(struct world *world, uint32_t id, struct resource_list *list)
 {
-    struct pool_sight pool;
-    for (uint32_t i = 0; pool_sight(world, id, i, &pool); i++)
+    struct pool_status pool;
+    for (uint32_t i = 0; pool_status(world, id, i, &pool); i++)
         resource_add(list,
                      (struct resource){.type = RESOURCE_POOL,
                                        .metric = "pool_active",
@@ -71,7 +71,7 @@ bool pools_read_active_mean(struct world *world, uint32_t id, struct value *valu
 uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *name,
                             uint64_t *timeout_ns)
 {
-    uint32_t pool = pool_for_name(world, id, name), moving = 0;
+    uint32_t pool = pool_for_name(world, id, name), progressing = 0;
     *timeout_ns = pool_setting(world, id, POOL_CONNECTION_TIMEOUT) * MS_NS;
     const struct sql_pool *p = pool != 0 ? sql_pool_at(world, id, pool) : NULL;
     if (p == NULL || p->idle_count != 0)
@@ -79,11 +79,12 @@ uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *
     /* A connection that has been stuck for a whole timeout is not expected to be returned. */
     for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
         const struct pool_line *l = pool_line_at(world, id, line);
-        moving += l->pool == pool && l->state > POOL_LINE_IDLE && l->state != POOL_LINE_LEAKED &&
-                  (*timeout_ns == 0 || world->now_ns - l->since_ns < *timeout_ns);
+        progressing += l->pool == pool && l->state > POOL_LINE_IDLE &&
+                       l->state != POOL_LINE_LEAKED &&
+                       (*timeout_ns == 0 || world->now_ns - l->since_ns < *timeout_ns);
     }
     bool cannot_connect = p->rules == POOL_HIKARI && p->failure.kind != TROUBLE_NONE;
-    if (moving == 0 && (p->total >= p->size || cannot_connect))
+    if (progressing == 0 && (p->total >= p->size || cannot_connect))
         return TIME_NEVER;
     uint32_t first = p->waiting.first;
     return first != 0 ? world->now_ns - pool_call_at(world, id, first)->asked_ns : 0;

@@ -5,22 +5,22 @@
 #include "sim/engine/world.h"
 
 enum pool_line_state {
-    POOL_LINE_CONNECTS = 1,
+    POOL_LINE_CONNECTING = 1,
     POOL_LINE_IDLE,
-    POOL_LINE_TESTED, /* Being validated before checkout or because of keepaliveTime. */
-    POOL_LINE_ASKS,   /* Waiting for the response to a statement. */
-    POOL_LINE_HELD,   /* The application holds it while it does something else. */
+    POOL_LINE_VALIDATING, /* Being validated before checkout or because of keepaliveTime. */
+    POOL_LINE_QUERYING,   /* Waiting for the response to a statement. */
+    POOL_LINE_HELD,       /* The application holds it while it does something else. */
     POOL_LINE_LEAKED
 };
 
-struct pool_sight {
+struct pool_status {
     uint32_t database; /* The component, or 0 if it was removed. */
     uint32_t size;     /* 0 means no limit. */
     uint32_t active, idle, waiting;
     /* When the oldest waiting call began, or TIME_NEVER if none is waiting. */
     uint64_t waits_since_ns;
 };
-struct pool_line_sight {
+struct pool_connection_status {
     uint32_t pool;   /* The index for pool_status, or UINT32_MAX if the pool was replaced. */
     uint32_t number; /* Connections are numbered from 1 in the order of opening. */
     /* The same socket as in the database's session, or 0 if the connection has ended unnoticed. */
@@ -31,11 +31,11 @@ struct pool_line_sight {
 };
 
 /* Describes pool `i` (from 0). Returns false after the last pool, or if the component has none. */
-bool pool_sight(const struct world *world, uint32_t id, uint32_t i, struct pool_sight *sight);
+bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool_status *status);
 /* Iterates over the connections, starting with *at set to 0. Each connection keeps its value of
  * `at`. Returns false at the end. */
-bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
-                     struct pool_line_sight *sight);
+bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *at,
+                            struct pool_connection_status *status);
 /* How long a new caller would wait for a connection to this database, judged by the pool's state;
  * TIME_NEVER if it would get none.  *timeout_ns becomes connectionTimeout. */
 uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *name,
@@ -44,7 +44,7 @@ uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *
 void pools_resources(struct world *world, uint32_t id, struct resource_list *list);
 
 /* Returns true if the component has SQL pools. */
-bool pools_are_in(const struct world *world, uint32_t id);
+bool pools_exist_in(const struct world *world, uint32_t id);
 /* Implements `report errors NAME`, which lists the exceptions that callers received. An `id` of
  * 0 selects all components. */
 void pools_report_errors(const struct world *world, uint32_t id, struct text *text,

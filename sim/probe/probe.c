@@ -6,7 +6,7 @@
 #include "sim/machine/log.h"
 #include "sim/net/http.h"
 
-#define FIRST_NS MS_NS /* The minimum time from a start to the first probe. */
+#define FIRST_PROBE_DELAY_NS MS_NS /* The minimum time from a start to the first probe. */
 /* The upper half of a socket's cookie. The lower half encodes the component and the probe type. */
 #define PROBE_COOKIE 0x6b756265ull
 
@@ -15,8 +15,8 @@ struct worker {
     event_id event;
     uint64_t began_ns;
     uint32_t socket;
-    uint32_t asking;
-    uint32_t in_a_row; /* The number of consecutive identical results. */
+    uint32_t in_progress;
+    uint32_t consecutive; /* The number of consecutive identical results. */
     uint32_t passed;
 };
 
@@ -28,7 +28,7 @@ struct probes {
     uint16_t killed;
 };
 
-static const char *const type_words[] = {"Liveness", "Readiness", "Startup"};
+static const char *const probe_type_names[] = {"Liveness", "Readiness", "Startup"};
 
 static struct restart *restart_of(const struct world *world, uint32_t id)
 {
@@ -45,19 +45,20 @@ static uint32_t machine_of(const struct world *world, uint32_t id)
     return component_at(world, id)->machine;
 }
 
-static uint64_t setting(const struct world *world, uint32_t id, enum probe_type type,
-                        enum probe_setting which)
+static uint64_t get_probe_setting(const struct world *world, uint32_t id, enum probe_type type,
+                                  enum probe_setting which)
 {
     uint64_t own = restart_probe_setting(world, id, PROBE_ROW_OF(type, which));
     return own != PROBE_SAME ? own : restart_probe_setting(world, id, PROBE_ROW_OF_ALL(which));
 }
 
-static bool asks_page(const struct world *world, uint32_t id, enum probe_type type)
+static bool is_http_probe(const struct world *world, uint32_t id, enum probe_type type)
 {
     return component_at(world, id)->kind == KIND_SERVER && restart_probe(world, id, type)[0] == '/';
 }
 
-static void event_set(struct world *world, uint32_t id, enum probe_type type, uint64_t time_ns)
+static void schedule_probe_event(struct world *world, uint32_t id, enum probe_type type,
+                                 uint64_t time_ns)
 {
     struct worker *worker = &probes_of(world, id)->workers[type];
     struct payload payload = {.u32 = {id, type}};
@@ -72,8 +73,9 @@ static uint64_t next_tick_ns(const struct world *world, uint32_t id, enum probe_
                              uint64_t after_ns)
 {
     uint64_t clock_ns = probes_of(world, id)->clock_ns;
-    uint64_t period_ns = setting(world, id, type, PROBE_PERIOD);
-    uint64_t min_ns = restart_of(world, id)->started_ns + setting(world, id, type, PROBE_DELAY);
+    uint64_t period_ns = get_probe_setting(world, id, type, PROBE_PERIOD);
+    uint64_t min_ns =
+        restart_of(world, id)->started_ns + get_probe_setting(world, id, type, PROBE_DELAY);
     min_ns = min_ns > after_ns ? min_ns : after_ns + 1;
     uint64_t ticks = (min_ns - clock_ns + period_ns - 1) / period_ns;
     return clock_ns + ticks * period_ns;
@@ -84,15 +86,15 @@ static uint64_t next_tick_ns(const struct world *world, uint32_t id, enum probe_
 static uint64_t first_probe_ns(const struct world *world, uint32_t id, enum probe_type type)
 {
     uint64_t started_ns = restart_of(world, id)->started_ns;
-    if (type == PROBE_READINESS && part_is_unready(world, id) &&
-        world->now_ns >= started_ns + setting(world, id, type, PROBE_DELAY))
-        return started_ns + FIRST_NS;
+    if (type == PROBE_READINESS && component_is_unready(world, id) &&
+        world->now_ns >= started_ns + get_probe_setting(world, id, type, PROBE_DELAY))
+        return started_ns + FIRST_PROBE_DELAY_NS;
     return next_tick_ns(world, id, type, world->now_ns);
 }
 
 /* Cancels the worker's timer and any probe in progress. A socket from before a power cut must
  * not be closed, because it is gone and its index may have been reused. */
-static void rest(struct world *world, uint32_t id, enum probe_type type)
+static void stop_probe_worker(struct world *world, uint32_t id, enum probe_type type)
 {
     struct worker *worker = &probes_of(world, id)->workers[type];
     const struct component *machine = component_at(world, machine_of(world, id));
@@ -100,40 +102,40 @@ static void rest(struct world *world, uint32_t id, enum probe_type type)
     if (worker->socket != 0 && machine->up && machine->stopped_ns < worker->began_ns)
         tcp_close(world, worker->socket, machine_of(world, id));
     worker->event = 0;
-    worker->socket = worker->asking = 0;
+    worker->socket = worker->in_progress = 0;
 }
 
-static void ready_set(struct world *world, uint32_t id, bool ready)
+static void set_probe_readiness(struct world *world, uint32_t id, bool ready)
 {
-    if (ready == !part_is_unready(world, id))
+    if (ready == !component_is_unready(world, id))
         return;
     restart_of(world, id)->unready = !ready;
     trace(world, id, ready ? TRACE_PROBE_READY : TRACE_PROBE_UNREADY, 0, 0);
 }
 
 /* Starts the workers that should be probing now, and stops the others. */
-static void workers_settle(struct world *world, uint32_t id)
+static void update_probe_workers(struct world *world, uint32_t id)
 {
     struct probes *probes = probes_of(world, id);
     bool up = component_at(world, id)->up;
     probes->started |= restart_probe(world, id, PROBE_STARTUP) == NULL;
     for (enum probe_type type = 0; type < PROBE_TYPES; type++) {
-        bool asks = up && restart_probe(world, id, type) &&
-                    (type == PROBE_STARTUP) != probes->started &&
-                    (type == PROBE_READINESS || !probes->killed);
-        if (!asks) {
-            rest(world, id, type);
-            probes->workers[type].in_a_row = 0;
+        bool should_run = up && restart_probe(world, id, type) &&
+                          (type == PROBE_STARTUP) != probes->started &&
+                          (type == PROBE_READINESS || !probes->killed);
+        if (!should_run) {
+            stop_probe_worker(world, id, type);
+            probes->workers[type].consecutive = 0;
         } else if (probes->workers[type].event == 0) {
-            event_set(world, id, type, first_probe_ns(world, id, type));
+            schedule_probe_event(world, id, type, first_probe_ns(world, id, type));
         }
     }
     if (up && probes->started && !restart_probe(world, id, PROBE_READINESS))
-        ready_set(world, id, true);
+        set_probe_readiness(world, id, true);
 }
 
 /* Updates the workers after the process has started or exited, or its probes have changed. */
-static void follow(struct world *world, uint32_t id)
+static void sync_probes_with_process(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
     if (restart->probes == 0) {
@@ -143,7 +145,7 @@ static void follow(struct world *world, uint32_t id)
     }
     if (probes_of(world, id)->life != component_at(world, id)->life) {
         for (enum probe_type type = 0; type < PROBE_TYPES; type++)
-            rest(world, id, type);
+            stop_probe_worker(world, id, type);
         const struct component *process = component_at(world, id);
         const struct pod *pod = pod_of(world, id);
         /* A newly added component counts as started.  A pod that a fleet created has a due_ns. */
@@ -152,7 +154,7 @@ static void follow(struct world *world, uint32_t id)
             .life = process->life,
             .started = process->life == 1};
     }
-    workers_settle(world, id);
+    update_probe_workers(world, id);
 }
 
 void probe_was_set(struct world *world, uint32_t id, const bool *given)
@@ -165,14 +167,15 @@ void probe_was_set(struct world *world, uint32_t id, const bool *given)
     if (!any || (!restart_is_probed(world, id) && restart_of(world, id)->probes == 0))
         return;
     for (enum probe_type type = 0; type < PROBE_TYPES && restart_of(world, id)->probes; type++)
-        if (!probes_of(world, id)->workers[type].asking)
-            rest(world, id, type); /* The worker is rescheduled with the new settings. */
-    follow(world, id);
+        if (!probes_of(world, id)->workers[type].in_progress)
+            stop_probe_worker(world, id,
+                              type); /* The worker is rescheduled with the new settings. */
+    sync_probes_with_process(world, id);
 }
 
 /* --- Probe results ---------------------------------------------------------------------------- */
 
-static void address_add(struct text *text, const struct world *world, uint32_t id)
+static void append_probe_address(struct text *text, const struct world *world, uint32_t id)
 {
     uint32_t address = tcp_address(world, machine_of(world, id));
     for (int shift = 24; shift >= 0; shift -= 8)
@@ -181,20 +184,20 @@ static void address_add(struct text *text, const struct world *world, uint32_t i
 }
 
 /* Logs a failed probe. An @ in `why` is replaced by the component's address. */
-static void say_failed(struct world *world, uint32_t id, enum probe_type type, const char *why,
-                       uint32_t status)
+static void log_probe_failure(struct world *world, uint32_t id, enum probe_type type,
+                              const char *why, uint32_t status)
 {
     char line[240];
     struct text text = TEXT(line);
-    text_printf(&text, "kubelet: %s probe failed: ", type_words[type]);
-    if (status == 0 && asks_page(world, id, type)) {
+    text_printf(&text, "kubelet: %s probe failed: ", probe_type_names[type]);
+    if (status == 0 && is_http_probe(world, id, type)) {
         text_add(&text, "Get \"http://");
-        address_add(&text, world, id);
+        append_probe_address(&text, world, id);
         text_printf(&text, "%s\": ", restart_probe(world, id, type));
     }
     for (; *why; why++)
         if (*why == '@')
-            address_add(&text, world, id);
+            append_probe_address(&text, world, id);
         else
             text_add_char(&text, *why);
     if (status != 0)
@@ -202,58 +205,60 @@ static void say_failed(struct world *world, uint32_t id, enum probe_type type, c
     component_log_often(world, id, line);
 }
 
-static void unhealthy(struct world *world, uint32_t id, enum probe_type type)
+static void kill_unhealthy_container(struct world *world, uint32_t id, enum probe_type type)
 {
     struct payload payload = {.u32 = {id, component_at(world, id)->life}};
     log_printf(world, id, "kubelet: Container %s failed %s probe, will be restarted",
                component_at(world, id)->name, type == PROBE_STARTUP ? "startup" : "liveness");
-    trace(world, id, TRACE_PROBE_KILLS, probes_of(world, id)->workers[type].in_a_row, type);
+    trace(world, id, TRACE_PROBE_KILLS, probes_of(world, id)->workers[type].consecutive, type);
     probes_of(world, id)->killed = 1;
-    workers_settle(world, id);
+    update_probe_workers(world, id);
     world_after(world, restart_probe_setting(world, id, PROBE_ROW_GRACE), world->self,
                 PROBE_EVENT_GRACE, &payload);
     restart_unhealthy(world, id);
 }
 
 /* Records the result of a probe. `why` is NULL if it passed. */
-static void result(struct world *world, uint32_t id, enum probe_type type, const char *why,
-                   uint32_t status)
+static void record_probe_result(struct world *world, uint32_t id, enum probe_type type,
+                                const char *why, uint32_t status)
 {
     struct worker *worker = &probes_of(world, id)->workers[type];
     bool passed = why == NULL;
-    rest(world, id, type);
-    event_set(world, id, type, next_tick_ns(world, id, type, worker->began_ns));
-    worker->in_a_row = worker->passed == passed ? worker->in_a_row + 1 : 1;
+    stop_probe_worker(world, id, type);
+    schedule_probe_event(world, id, type, next_tick_ns(world, id, type, worker->began_ns));
+    worker->consecutive = worker->passed == passed ? worker->consecutive + 1 : 1;
     worker->passed = passed;
     if (!passed) {
         restart_of(world, id)->probe_failures++;
-        say_failed(world, id, type, why, status);
+        log_probe_failure(world, id, type, why, status);
     }
     if (passed && type == PROBE_STARTUP) {
         probes_of(world, id)->started = 1;
-        workers_settle(world, id);
+        update_probe_workers(world, id);
     }
-    if (worker->in_a_row < setting(world, id, type, passed ? PROBE_SUCCESSES : PROBE_FAILURES))
+    if (worker->consecutive <
+        get_probe_setting(world, id, type, passed ? PROBE_SUCCESSES : PROBE_FAILURES))
         return;
     if (type == PROBE_READINESS)
-        ready_set(world, id, passed);
+        set_probe_readiness(world, id, passed);
     /* Probes do not kill a manually stopped process. */
     else if (!passed && !restart_of(world, id)->by_hand)
-        unhealthy(world, id, type);
+        kill_unhealthy_container(world, id, type);
 }
 
 /* --- Running a probe -------------------------------------------------------------------------- */
 
-static void begin(struct world *world, uint32_t id, enum probe_type type)
+static void start_probe(struct world *world, uint32_t id, enum probe_type type)
 {
     static const struct tcp_options options = {.nodelay = true};
     struct worker *worker = &probes_of(world, id)->workers[type];
     worker->began_ns = world->now_ns;
-    worker->asking = 1;
-    event_set(world, id, type, world->now_ns + setting(world, id, type, PROBE_TIMEOUT));
+    worker->in_progress = 1;
+    schedule_probe_event(world, id, type,
+                         world->now_ns + get_probe_setting(world, id, type, PROBE_TIMEOUT));
     if (component_port(world, id) == 0) {
         if (!component_at(world, id)->paused)
-            result(world, id, type, NULL, 0);
+            record_probe_result(world, id, type, NULL, 0);
         return;
     }
     worker->socket = tcp_connect(world, machine_of(world, id), id, &options);
@@ -262,7 +267,8 @@ static void begin(struct world *world, uint32_t id, enum probe_type type)
                        PROBE_COOKIE << 32 | (id * PROBE_TYPES + type));
 }
 
-static void ask(struct world *world, uint32_t id, enum probe_type type, uint32_t connection)
+static void send_probe_request(struct world *world, uint32_t id, enum probe_type type,
+                               uint32_t connection)
 {
     bool own = restart_probe(world, id, type)[1] != 0;
     const struct message request = {.bytes = http_request_bytes(HTTP_1_1, HTTP_CLOSE, true) + own,
@@ -273,14 +279,16 @@ static void ask(struct world *world, uint32_t id, enum probe_type type, uint32_t
     tcp_send(world, connection, machine_of(world, id), &request);
 }
 
-static void hear(struct world *world, uint32_t id, enum probe_type type, uint32_t connection)
+static void receive_probe_response(struct world *world, uint32_t id, enum probe_type type,
+                                   uint32_t connection)
 {
-    struct message answer;
-    while (tcp_receive(world, connection, machine_of(world, id), &answer))
-        if (answer.type == HTTP_RESPONSE) {
-            result(world, id, type,
-                   answer.http.status < 400 ? NULL : "HTTP probe failed with statuscode: ",
-                   answer.http.status);
+    struct message response;
+    while (tcp_receive(world, connection, machine_of(world, id), &response))
+        if (response.type == HTTP_RESPONSE) {
+            record_probe_result(world, id, type,
+                                response.http.status < 400 ? NULL
+                                                           : "HTTP probe failed with statuscode: ",
+                                response.http.status);
             return;
         }
 }
@@ -296,38 +304,39 @@ void probe_socket(struct world *world, uint32_t machine, uint32_t connection,
         return;
     if (what == SOCKET_FAILED || what == SOCKET_RESET)
         probes_of(world, id)->workers[type].socket = 0;
-    if (what == SOCKET_CONNECTED && asks_page(world, id, type))
-        ask(world, id, type, connection);
+    if (what == SOCKET_CONNECTED && is_http_probe(world, id, type))
+        send_probe_request(world, id, type, connection);
     else if (what == SOCKET_CONNECTED)
-        result(world, id, type, NULL, 0);
+        record_probe_result(world, id, type, NULL, 0);
     else if (what == SOCKET_READABLE)
-        hear(world, id, type, connection);
+        receive_probe_response(world, id, type, connection);
     else if (what == SOCKET_CLOSED)
-        result(world, id, type, "EOF", 0);
+        record_probe_result(world, id, type, "EOF", 0);
     else if (what == SOCKET_RESET)
-        result(world, id, type, "read tcp @: read: connection reset by peer", 0);
+        record_probe_result(world, id, type, "read tcp @: read: connection reset by peer", 0);
     else if (what == SOCKET_FAILED)
-        result(world, id, type, "dial tcp @: connect: connection refused", 0);
+        record_probe_result(world, id, type, "dial tcp @: connect: connection refused", 0);
 }
 
-static const char *timed_out_words(const struct world *world, uint32_t id, enum probe_type type)
+static const char *probe_timeout_message(const struct world *world, uint32_t id,
+                                         enum probe_type type)
 {
-    if (asks_page(world, id, type))
+    if (is_http_probe(world, id, type))
         return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
     return component_port(world, id) != 0 ? "dial tcp @: i/o timeout" : "command timed out";
 }
 
-static void due(struct world *world, uint32_t id, enum probe_type type)
+static void handle_probe_timer(struct world *world, uint32_t id, enum probe_type type)
 {
     const struct component *part = component_at(world, id);
     struct worker *worker = &probes_of(world, id)->workers[type];
     worker->event = 0;
     if (!part->up) {
-        rest(world, id, type); /* The host has lost power. */
-    } else if (worker->asking) {
-        result(world, id, type, timed_out_words(world, id, type), 0);
+        stop_probe_worker(world, id, type); /* The host has lost power. */
+    } else if (worker->in_progress) {
+        record_probe_result(world, id, type, probe_timeout_message(world, id, type), 0);
     } else {
-        begin(world, id, type);
+        start_probe(world, id, type);
     }
 }
 
@@ -335,17 +344,17 @@ void probe_event(struct world *world, const struct event *event)
 {
     uint32_t id = event->payload.u32[0];
     const struct component *part = component_at(world, id);
-    bool same_life = part->kind != KIND_NONE && part->life == event->payload.u32[1];
+    bool same_generation = part->kind != KIND_NONE && part->life == event->payload.u32[1];
     switch (event_what(event)) {
     case PROBE_EVENT_DUE:
-        due(world, id, (enum probe_type)event->payload.u32[1]);
+        handle_probe_timer(world, id, (enum probe_type)event->payload.u32[1]);
         break;
     case PROBE_EVENT_GRACE:
-        if (same_life)
+        if (same_generation)
             component_signal(world, id, SIGNAL_KILL);
         break;
     default:
         if (part->kind != KIND_NONE)
-            follow(world, id);
+            sync_probes_with_process(world, id);
     }
 }

@@ -5,12 +5,12 @@
 
 /* A frame adds 8 bytes to its payload, and a method payload begins with a 4-byte header (AMQP
  * 0-9-1, 4.2.3). */
-#define FRAME        8u
-#define METHOD       (FRAME + 4u)
-#define PROPERTIES   (FRAME + 12u + 2u + 1u) /* A content header with a delivery mode. */
-#define QUEUE_NAME   5u                      /* A length byte and four characters. */
-#define CONSUMER_TAG 32u
-#define GIVEN_NAME   31u /* "amq.gen-" and 22 characters. */
+#define FRAME                8u
+#define METHOD               (FRAME + 4u)
+#define PROPERTIES           (FRAME + 12u + 2u + 1u) /* A content header with a delivery mode. */
+#define QUEUE_NAME           5u                      /* A length byte and four characters. */
+#define CONSUMER_TAG         32u
+#define GENERATED_QUEUE_NAME 31u /* "amq.gen-" and 22 characters. */
 
 uint32_t amqp_publish_bytes(uint64_t body)
 {
@@ -47,14 +47,14 @@ static const uint16_t lengths[] = {
     [AMQP_NODE_FORWARD & 0xff] = 90,
     [AMQP_NODE_SNAPSHOT & 0xff] = 200,
     [AMQP_NODE_TABLE & 0xff] = 300,
-    [AMQP_NODE_SEES & 0xff] = 90,
+    [AMQP_NODE_CHECK_PARTITION & 0xff] = 90,
     [AMQP_NODE_HEAL & 0xff] = 90,
     [AMQP_EXCHANGE_DECLARE & 0xff] = METHOD + 2 + QUEUE_NAME + 7 + 1 + 4,
     [AMQP_EXCHANGE_OK & 0xff] = METHOD,
     [AMQP_QUEUE_DECLARE & 0xff] = METHOD + 2 + 1 + 1 + 4,
-    [AMQP_QUEUE_OK & 0xff] = METHOD + GIVEN_NAME + 8,
-    [AMQP_QUEUE_BIND & 0xff] =
-        METHOD + 2 + GIVEN_NAME + QUEUE_NAME + 1 + 1 + 4 + METHOD + 2 + GIVEN_NAME + 1 + 1 + 4,
+    [AMQP_QUEUE_OK & 0xff] = METHOD + GENERATED_QUEUE_NAME + 8,
+    [AMQP_QUEUE_BIND & 0xff] = METHOD + 2 + GENERATED_QUEUE_NAME + QUEUE_NAME + 1 + 1 + 4 + METHOD +
+                               2 + GENERATED_QUEUE_NAME + 1 + 1 + 4,
     [AMQP_BIND_OK & 0xff] = METHOD + METHOD + CONSUMER_TAG,
 };
 
@@ -63,20 +63,20 @@ struct message amqp_message(enum amqp_type type)
     return (struct message){.bytes = lengths[type & 0xff], .type = (uint16_t)type};
 }
 
-bool amqp_next(enum amqp_type heard, struct message *answer)
+bool amqp_handshake_reply(enum amqp_type received, struct message *reply)
 {
-    static const uint16_t answers[] = {[AMQP_START & 0xff] = AMQP_START_OK,
+    static const uint16_t replies[] = {[AMQP_START & 0xff] = AMQP_START_OK,
                                        [AMQP_TUNE & 0xff] = AMQP_TUNE_OK,
                                        [AMQP_OPEN_OK & 0xff] = AMQP_CHANNEL_OPEN};
-    if (heard > AMQP_OPEN_OK)
+    if (received > AMQP_OPEN_OK)
         return false;
-    *answer = amqp_message((enum amqp_type)answers[heard & 0xff]);
+    *reply = amqp_message((enum amqp_type)replies[received & 0xff]);
     return true;
 }
 
 /* --- Describing messages to the user ---------------------------------------------------------- */
 
-static void key_words(struct text *text, const struct message *message)
+static void describe_amqp_write(struct text *text, const struct message *message)
 {
     if ((message->flags & AMQP_FANOUT) != 0)
         return;
@@ -84,50 +84,53 @@ static void key_words(struct text *text, const struct message *message)
 }
 
 /* AMQP is a binary protocol, so only its protocol header is shown as text. */
-static void frame_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_amqp_frame(struct spelling *to, const struct message *message,
+                                 const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
-#define ASKS(type, name, more)    [(type)&0xff] = {name, MESSAGE_ASKS, more, frame_spell, ""}
-#define ANSWERS(type, name, more) [(type)&0xff] = {name, MESSAGE_ANSWERS, more, frame_spell, ""}
+#define AMQP_REQUEST_ROW(type, name, more)                                                         \
+    [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, serialize_amqp_frame, ""}
+#define AMQP_RESPONSE_ROW(type, name, more)                                                        \
+    [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, serialize_amqp_frame, ""}
 
 static const struct message_row rows[] = {
-    [AMQP_HEADER & 0xff] = {"AMQP 0-9-1", MESSAGE_ASKS, NULL, frame_spell, "AMQP"},
-    ANSWERS(AMQP_START, "connection.start", NULL),
-    ASKS(AMQP_START_OK, "connection.start-ok", NULL),
-    ANSWERS(AMQP_TUNE, "connection.tune", NULL),
-    ASKS(AMQP_TUNE_OK, "connection.open", NULL),
-    ANSWERS(AMQP_OPEN_OK, "connection.open-ok", NULL),
-    ASKS(AMQP_CHANNEL_OPEN, "channel.open", NULL),
-    ANSWERS(AMQP_CHANNEL_OPEN_OK, "channel.open-ok", NULL),
-    ASKS(AMQP_SELECT, "confirm.select", NULL),
-    ASKS(AMQP_CONSUME, "basic.consume", NULL),
-    ASKS(AMQP_PUBLISH, "basic.publish", key_words),
-    ANSWERS(AMQP_CONFIRM, "confirm", key_words),
-    ANSWERS(AMQP_NACK, "nack", key_words),
-    ANSWERS(AMQP_DELIVER, "basic.deliver", key_words),
-    ASKS(AMQP_ACK, "basic.ack", key_words),
-    [AMQP_CLOSE & 0xff] = {"channel.close", MESSAGE_EITHER, NULL, frame_spell, ""},
-    [AMQP_HEARTBEAT & 0xff] = {"heartbeat", MESSAGE_EITHER, NULL, frame_spell, ""},
-    ASKS(AMQP_NODE_ALIVE, "alive", NULL),
-    ASKS(AMQP_NODE_APPEND, "append_entries", NULL),
-    ASKS(AMQP_NODE_APPENDED, "append_entries reply", NULL),
-    ASKS(AMQP_NODE_VOTE, "request_vote", NULL),
-    ASKS(AMQP_NODE_VOTED, "request_vote reply", NULL),
-    ASKS(AMQP_NODE_FORWARD, "command", NULL),
-    ASKS(AMQP_NODE_SNAPSHOT, "install_snapshot", NULL),
-    ASKS(AMQP_NODE_TABLE, "mnesia commit", NULL),
-    ASKS(AMQP_NODE_SEES, "check_partial_partition", NULL),
-    ASKS(AMQP_NODE_HEAL, "autoheal", NULL),
-    ASKS(AMQP_EXCHANGE_DECLARE, "exchange.declare", NULL),
-    ANSWERS(AMQP_EXCHANGE_OK, "exchange.declare-ok", NULL),
-    ASKS(AMQP_QUEUE_DECLARE, "queue.declare", NULL),
-    ANSWERS(AMQP_QUEUE_OK, "queue.declare-ok", NULL),
-    ASKS(AMQP_QUEUE_BIND, "queue.bind, basic.consume", NULL),
-    ANSWERS(AMQP_BIND_OK, "queue.bind-ok, basic.consume-ok", NULL),
-    ASKS(AMQP_REJECT, "basic.nack", key_words),
+    [AMQP_HEADER & 0xff] = {"AMQP 0-9-1", MESSAGE_IS_REQUEST, NULL, serialize_amqp_frame, "AMQP"},
+    AMQP_RESPONSE_ROW(AMQP_START, "connection.start", NULL),
+    AMQP_REQUEST_ROW(AMQP_START_OK, "connection.start-ok", NULL),
+    AMQP_RESPONSE_ROW(AMQP_TUNE, "connection.tune", NULL),
+    AMQP_REQUEST_ROW(AMQP_TUNE_OK, "connection.open", NULL),
+    AMQP_RESPONSE_ROW(AMQP_OPEN_OK, "connection.open-ok", NULL),
+    AMQP_REQUEST_ROW(AMQP_CHANNEL_OPEN, "channel.open", NULL),
+    AMQP_RESPONSE_ROW(AMQP_CHANNEL_OPEN_OK, "channel.open-ok", NULL),
+    AMQP_REQUEST_ROW(AMQP_SELECT, "confirm.select", NULL),
+    AMQP_REQUEST_ROW(AMQP_CONSUME, "basic.consume", NULL),
+    AMQP_REQUEST_ROW(AMQP_PUBLISH, "basic.publish", describe_amqp_write),
+    AMQP_RESPONSE_ROW(AMQP_CONFIRM, "confirm", describe_amqp_write),
+    AMQP_RESPONSE_ROW(AMQP_NACK, "nack", describe_amqp_write),
+    AMQP_RESPONSE_ROW(AMQP_DELIVER, "basic.deliver", describe_amqp_write),
+    AMQP_REQUEST_ROW(AMQP_ACK, "basic.ack", describe_amqp_write),
+    [AMQP_CLOSE & 0xff] = {"channel.close", MESSAGE_EITHER, NULL, serialize_amqp_frame, ""},
+    [AMQP_HEARTBEAT & 0xff] = {"heartbeat", MESSAGE_EITHER, NULL, serialize_amqp_frame, ""},
+    AMQP_REQUEST_ROW(AMQP_NODE_ALIVE, "alive", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_APPEND, "append_entries", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_APPENDED, "append_entries reply", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_VOTE, "request_vote", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_VOTED, "request_vote reply", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_FORWARD, "command", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_SNAPSHOT, "install_snapshot", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_TABLE, "mnesia commit", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_CHECK_PARTITION, "check_partial_partition", NULL),
+    AMQP_REQUEST_ROW(AMQP_NODE_HEAL, "autoheal", NULL),
+    AMQP_REQUEST_ROW(AMQP_EXCHANGE_DECLARE, "exchange.declare", NULL),
+    AMQP_RESPONSE_ROW(AMQP_EXCHANGE_OK, "exchange.declare-ok", NULL),
+    AMQP_REQUEST_ROW(AMQP_QUEUE_DECLARE, "queue.declare", NULL),
+    AMQP_RESPONSE_ROW(AMQP_QUEUE_OK, "queue.declare-ok", NULL),
+    AMQP_REQUEST_ROW(AMQP_QUEUE_BIND, "queue.bind, basic.consume", NULL),
+    AMQP_RESPONSE_ROW(AMQP_BIND_OK, "queue.bind-ok, basic.consume-ok", NULL),
+    AMQP_REQUEST_ROW(AMQP_REJECT, "basic.nack", describe_amqp_write),
 };
 
 const struct protocol amqp_protocol = {PROTOCOL_OF(KIND_RABBITMQ), false,

@@ -54,7 +54,7 @@ enum amqp_type {
     /* Checks for a partial partition. key: the lost node. write: the node that lost it. tag: 1
      * if the lost node is alive. body_bytes: how many times the relaying node has connected to
      * it. */
-    AMQP_NODE_SEES,
+    AMQP_NODE_CHECK_PARTITION,
     AMQP_NODE_HEAL, /* key: a set of nodes. tag: the autoheal step (partition.c). */
     AMQP_NODE_END = AMQP_NODE_HEAL,
     /* Fanout exchanges and exclusive queues (sim/rabbitmq/amqp_exchange.h). */
@@ -108,9 +108,9 @@ uint32_t amqp_deliver_bytes(uint64_t body);
 
 /* Builds the client's reply to a handshake message. Returns false if the handshake is complete
  * and the channel is open. */
-bool amqp_next(enum amqp_type heard, struct message *answer);
+bool amqp_handshake_reply(enum amqp_type received, struct message *reply);
 
-static inline bool amqp_is_of_nodes(const struct message *message)
+static inline bool amqp_is_cluster_message(const struct message *message)
 {
     return message->type >= AMQP_NODE_ALIVE && message->type <= AMQP_NODE_END;
 }

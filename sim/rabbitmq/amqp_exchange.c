@@ -7,7 +7,7 @@
 #include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 
-static uint64_t number_of(const char *name)
+static uint64_t hash_exchange_name(const char *name)
 {
     return hash_add_bytes(HASH_START, name, strlen(name));
 }
@@ -15,8 +15,9 @@ static uint64_t number_of(const char *name)
 void exchange_open(struct world *world, const struct connecting *by, const char *exchange,
                    bool subscribes, struct exchange_link *link)
 {
-    *link = (struct exchange_link){
-        .exchange = number_of(exchange), .state = EXCHANGE_CONNECTS, .subscribes = subscribes};
+    *link = (struct exchange_link){.exchange = hash_exchange_name(exchange),
+                                   .state = EXCHANGE_CONNECTING,
+                                   .subscribes = subscribes};
     connector_open(world, by, &link->on);
     if (link->on.socket == 0)
         link->state = EXCHANGE_CLOSED;
@@ -52,26 +53,26 @@ bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *lin
 }
 
 /* Sends the next setup step after this response. Returns false if the setup is complete. */
-static bool next_step(struct world *world, uint32_t id, struct exchange_link *link,
-                      const struct message *heard)
+static bool send_next_setup_step(struct world *world, uint32_t id, struct exchange_link *link,
+                                 const struct message *received)
 {
     const struct message select = amqp_message(AMQP_SELECT);
     struct message step;
-    if (heard->type == AMQP_CHANNEL_OPEN_OK) {
+    if (received->type == AMQP_CHANNEL_OPEN_OK) {
         /* The tag is the broker's heartbeat timeout. The connection ends if sent data stays
          * unacknowledged for twice that time. */
-        if (heard->amqp.tag != 0)
+        if (received->amqp.tag != 0)
             tcp_set_option(world, link->on.socket, id, TCP_OPTION_USER_TIMEOUT,
-                           2 * heard->amqp.tag);
-        link->heartbeat_ns = heard->amqp.tag;
+                           2 * received->amqp.tag);
+        link->heartbeat_ns = received->amqp.tag;
         link->sent_ns = world->now_ns;
         tcp_send(world, link->on.socket, id, &select);
         step = amqp_message(AMQP_EXCHANGE_DECLARE);
-    } else if (heard->type == AMQP_EXCHANGE_OK && link->subscribes != 0) {
+    } else if (received->type == AMQP_EXCHANGE_OK && link->subscribes != 0) {
         step = amqp_message(AMQP_QUEUE_DECLARE);
-    } else if (heard->type == AMQP_QUEUE_OK) {
+    } else if (received->type == AMQP_QUEUE_OK) {
         step = amqp_message(AMQP_QUEUE_BIND);
-    } else if (!amqp_next((enum amqp_type)heard->type, &step)) {
+    } else if (!amqp_handshake_reply((enum amqp_type)received->type, &step)) {
         return false;
     }
     step.amqp.key = link->exchange;
@@ -79,28 +80,28 @@ static bool next_step(struct world *world, uint32_t id, struct exchange_link *li
     return true;
 }
 
-bool exchange_hear(struct world *world, uint32_t id, struct exchange_link *link,
-                   struct exchange_news *news)
+bool exchange_receive(struct world *world, uint32_t id, struct exchange_link *link,
+                      struct exchange_link_event *event)
 {
-    struct message heard;
-    while (link->on.socket != 0 && tcp_receive(world, link->on.socket, id, &heard)) {
+    struct message received;
+    while (link->on.socket != 0 && tcp_receive(world, link->on.socket, id, &received)) {
         link->received_ns = world->now_ns;
-        news->word =
-            (struct exchange_word){heard.amqp.key, heard.amqp.body_bytes, bus_message_of(&heard)};
-        switch ((enum amqp_type)heard.type) {
+        event->word = (struct exchange_message){received.amqp.key, received.amqp.body_bytes,
+                                                bus_message_of(&received)};
+        switch ((enum amqp_type)received.type) {
         case AMQP_HEARTBEAT:
             break;
         case AMQP_DELIVER:
-            news->what = EXCHANGE_WORD;
+            event->what = EXCHANGE_MESSAGE;
             return true;
         case AMQP_CONFIRM:
-            news->what = EXCHANGE_CONFIRMED;
+            event->what = EXCHANGE_CONFIRMED;
             return true;
         default:
-            if (link->state == EXCHANGE_OPEN || next_step(world, id, link, &heard))
+            if (link->state == EXCHANGE_OPEN || send_next_setup_step(world, id, link, &received))
                 break;
             link->state = EXCHANGE_OPEN;
-            news->what = EXCHANGE_READY;
+            event->what = EXCHANGE_READY;
             return true;
         }
     }
@@ -131,7 +132,7 @@ bool exchange_heartbeat(struct world *world, uint32_t id, struct exchange_link *
 }
 
 bool exchange_publish(struct world *world, uint32_t id, const struct exchange_link *link,
-                      const struct exchange_word *word)
+                      const struct exchange_message *word)
 {
     struct message publish = {.bytes = amqp_publish_bytes(word->bytes),
                               .type = AMQP_PUBLISH,

@@ -37,7 +37,7 @@
 #include "sim/net/connector.h"
 #include "sim/rabbitmq/amqp.h"
 
-enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTS, EXCHANGE_OPEN };
+enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTING, EXCHANGE_OPEN };
 
 struct exchange_link {
     struct connector on;
@@ -48,7 +48,7 @@ struct exchange_link {
     uint64_t received_ns, sent_ns; /* The last frame received and the last heartbeat sent. */
 };
 
-struct exchange_word {
+struct exchange_message {
     uint64_t id;
     uint64_t bytes; /* The size of the body. */
     /* The chat message, or 0. For a received message, it is valid until the end of the current
@@ -56,10 +56,10 @@ struct exchange_word {
     ref post;
 };
 
-enum exchange_what { EXCHANGE_READY, EXCHANGE_WORD, EXCHANGE_CONFIRMED };
-struct exchange_news {
-    enum exchange_what what;
-    struct exchange_word word;
+enum exchange_event_type { EXCHANGE_READY, EXCHANGE_MESSAGE, EXCHANGE_CONFIRMED };
+struct exchange_link_event {
+    enum exchange_event_type what;
+    struct exchange_message word;
 };
 
 /* Opens a connection that subscribes or only publishes. link->on.socket is 0 if the broker does
@@ -75,13 +75,13 @@ bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *lin
 
 /* Gets the next event, or returns false if there is none. The socket is only read here, so if
  * the owner stops calling this, the TCP window closes and messages wait at the broker. */
-bool exchange_hear(struct world *world, uint32_t id, struct exchange_link *link,
-                   struct exchange_news *news);
+bool exchange_receive(struct world *world, uint32_t id, struct exchange_link *link,
+                      struct exchange_link_event *event);
 
 /* Returns false if the link is not ready or the send buffer is full, as happens during a broker
  * alarm. SOCKET_WRITABLE follows when the buffer has room again. */
 bool exchange_publish(struct world *world, uint32_t id, const struct exchange_link *link,
-                      const struct exchange_word *word);
+                      const struct exchange_message *word);
 
 /* Sends a heartbeat if one is due. Returns false if the broker has been silent for two heartbeat
  * timeouts. The owner calls it at the time that exchange_heartbeat_due returns. */

@@ -14,7 +14,7 @@
 
 /* Updates the process's memory use. This must be the last step of every event, because the
  * kernel may kill the process here. */
-static void memory_settle(struct world *world, uint32_t id)
+static void broker_update_memory(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     uint64_t before = b->memory, now = IDLE_BYTES + b->content_bytes + b->copy_bytes +
@@ -30,11 +30,11 @@ static void memory_settle(struct world *world, uint32_t id)
 
 /* --- Startup ---------------------------------------------------------------------------------- */
 
-static void opens(struct world *world, uint32_t id)
+static void broker_begin_serving(struct world *world, uint32_t id)
 {
     broker_of(world, id)->state = BROKER_UP;
     tcp_listen(world, id, BACKLOG);
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         raft_start(world, id);
     else
         ledger_service(world, id, true, LOST_CAUSES);
@@ -48,18 +48,18 @@ void broker_start_app(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     const struct payload life = life_of(world, id);
-    b->state = BROKER_BOOTS;
+    b->state = BROKER_BOOTING;
     b->started_ns = world->now_ns;
     b->starts++;
     b->awaits = AWAITS_NOTHING;
     raft_declare(world, id);
     tables_open(world, id);
-    if (!raft_is(world, id)) {
+    if (!raft_is_quorum_node(world, id)) {
         index_open(world, id);
         queue_load(world, id);
     }
     if (b->starts == 1)
-        opens(world, id);
+        broker_begin_serving(world, id);
     else
         world_after(world, parameter_get(world, id, BROKER_STARTUP), id, BROKER_EVENT_BOOTED,
                     &life);
@@ -72,35 +72,35 @@ static void starts(struct world *world, uint32_t id)
     broker_start_app(world, id);
 }
 
-void broker_look(struct world *world, uint32_t id)
+void broker_try_finish_boot(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    if (b->state != BROKER_WAITS || !tables_load(world, id))
+    if (b->state != BROKER_WAITING || !tables_load(world, id))
         return;
-    opens(world, id);
+    broker_begin_serving(world, id);
     trace(world, id, TRACE_QUEUE_READY, world->now_ns - b->started_ns, b->ready_count);
     component_log(world, id, "Server startup complete");
 }
 
-COLD static void booted(struct world *world, uint32_t id)
+COLD static void broker_boot_delay_elapsed(struct world *world, uint32_t id)
 {
-    broker_of(world, id)->state = BROKER_WAITS;
+    broker_of(world, id)->state = BROKER_WAITING;
     tables_begin(world, id);
-    broker_look(world, id);
+    broker_try_finish_boot(world, id);
     if (!broker_serves(broker_of(world, id)))
         tables_wait(world, id);
 }
 
 /* --- Shutdown --------------------------------------------------------------------------------- */
 
-static void app_gone(struct world *world, uint32_t id, enum ledger_cause cause)
+static void broker_app_stopped(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    if (raft_is(world, id)) {
-        raft_gone(world, id, cause);
+    if (raft_is_quorum_node(world, id)) {
+        raft_stopped(world, id, cause);
     } else {
         ledger_service(world, id, false, cause);
-        index_sift(world, id, cause);
+        index_discard_unpersisted(world, id, cause);
     }
     remote_forget(world, id);
     world_cancel_timer(world, &b->expires);
@@ -109,13 +109,13 @@ static void app_gone(struct world *world, uint32_t id, enum ledger_cause cause)
     disk_forget(world, id);
 }
 
-static void gone(struct world *world, uint32_t id, enum ledger_cause cause)
+static void broker_process_exited(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     if (cause != LOST_POWER)
         tcp_process_ended(world, id);
     b->state = BROKER_DOWN;
-    app_gone(world, id, cause);
+    broker_app_stopped(world, id, cause);
     mesh_forget(world, id);
     channels_forget(world, id);
     b->owed_ns = 0;
@@ -126,77 +126,78 @@ static void gone(struct world *world, uint32_t id, enum ledger_cause cause)
     memory_give_all(world, id);
 }
 
-COLD static void exits(struct world *world, uint32_t id, uint64_t status)
+COLD static void broker_exit_with_status(struct world *world, uint32_t id, uint64_t status)
 {
     component_exit(world, id, status);
-    gone(world, id, LOST_SHUTDOWN);
+    broker_process_exited(world, id, LOST_SHUTDOWN);
 }
 
-static void pauses(struct world *world, uint32_t id)
+static void broker_enter_pause(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     remote_home_gone(world, id);
-    letters_leave(world, id, 0);
-    app_gone(world, id, LOST_SHUTDOWN);
+    letters_disconnect(world, id, 0);
+    broker_app_stopped(world, id, LOST_SHUTDOWN);
     b->state = BROKER_PAUSED;
     b->stopped_ns = world->now_ns;
-    mesh_tell(world, id);
+    mesh_broadcast_state(world, id);
 }
 
-COLD static void exits_when_written(struct world *world, uint32_t id)
+COLD static void broker_stop_when_flushed(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    if (b->state != BROKER_ENDS)
+    if (b->state != BROKER_STOPPING)
         return;
     queue_turn(world, id); /* Process the messages that have already arrived. */
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         raft_log_sync(world, id);
     else if (b->syncs != 0 || index_flush(world, id))
         return;
     if (b->stays != 0)
-        pauses(world, id);
+        broker_enter_pause(world, id);
     else
-        exits(world, id, 0);
+        broker_exit_with_status(world, id, 0);
 }
 
 /* Stops the application gracefully, which closes the connections and writes the index. */
-static void app_ends(struct world *world, uint32_t id, bool stays)
+static void broker_begin_shutdown(struct world *world, uint32_t id, bool stays)
 {
     struct broker *b = broker_of(world, id);
-    b->state = BROKER_ENDS;
+    b->state = BROKER_STOPPING;
     b->stays = stays;
     tcp_unlisten(world, id);
     if (stays)
         tcp_listen_at(world, id, BACKLOG, NODE_PORT);
     channels_close_from(world, id, 0, stays ? component_port(world, id) : 0);
-    mesh_tell(world, id);
-    exits_when_written(world, id);
+    mesh_broadcast_state(world, id);
+    broker_stop_when_flushed(world, id);
 }
 
 void broker_stop_app(struct world *world, uint32_t id)
 {
     if (broker_serves(broker_of(world, id)))
-        app_ends(world, id, true);
+        broker_begin_shutdown(world, id, true);
 }
 
-static void ends(struct world *world, uint32_t id)
+static void broker_handle_sigterm(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     if (!component_at(world, id)->up)
         return;
-    if (b->state == BROKER_ENDS)
+    if (b->state == BROKER_STOPPING)
         b->stays = 0;
     else if (broker_serves(b))
-        app_ends(world, id, false);
+        broker_begin_shutdown(world, id, false);
     else
-        exits(world, id, 0);
+        broker_exit_with_status(world, id, 0);
 }
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+static void broker_dispatch_event(struct world *world, uint32_t id, unsigned what,
+                                  const struct payload *payload)
 {
-    bool lives = payload->u32[0] == component_at(world, id)->life;
+    bool same_generation = payload->u32[0] == component_at(world, id)->life;
     switch ((enum broker_event)what) {
     case BROKER_EVENT_READ:
         channels_read(world, id, payload);
@@ -204,28 +205,28 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
     case BROKER_EVENT_SYNCED:
         index_synced(world, id, payload);
         queue_turn(world, id);
-        exits_when_written(world, id);
+        broker_stop_when_flushed(world, id);
         break;
     case BROKER_EVENT_IDLE:
         index_idle(world, id);
         break;
     case BROKER_EVENT_BOOTED:
-        if (lives && broker_of(world, id)->state == BROKER_BOOTS)
-            booted(world, id);
+        if (same_generation && broker_of(world, id)->state == BROKER_BOOTING)
+            broker_boot_delay_elapsed(world, id);
         break;
     case BROKER_EVENT_MEMORY:
-        if (lives && broker_serves(broker_of(world, id)))
+        if (same_generation && broker_serves(broker_of(world, id)))
             alarm_memory(world, id);
         break;
     case BROKER_EVENT_DISK:
-        if (lives && broker_serves(broker_of(world, id)))
+        if (same_generation && broker_serves(broker_of(world, id)))
             alarm_disk(world, id);
         break;
     case BROKER_EVENT_EXPIRES:
         queue_expired(world, id);
         break;
     case BROKER_EVENT_BEAT:
-        channels_beat(world, id, payload);
+        channels_heartbeat(world, id, payload);
         break;
     case BROKER_EVENT_TICK:
         channels_tick(world, id, payload);
@@ -240,17 +241,18 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
         raft_log_flushed(world, id);
         break;
     case BROKER_EVENT_ELECT:
-        if (lives && broker_serves(broker_of(world, id)))
+        if (same_generation && broker_serves(broker_of(world, id)))
             raft_elect(world, id, payload->u32[1]);
         break;
     case BROKER_EVENT_POLL:
-        if (lives &&
-            (broker_of(world, id)->state != BROKER_ENDS || broker_of(world, id)->stays != 0))
-            mesh_look(world, id);
+        if (same_generation &&
+            (broker_of(world, id)->state != BROKER_STOPPING || broker_of(world, id)->stays != 0))
+            mesh_poll(world, id);
         break;
     case BROKER_EVENT_TABLES:
-        if (lives && broker_of(world, id)->state == BROKER_WAITS && !tables_tried(world, id))
-            exits(world, id, 1);
+        if (same_generation && broker_of(world, id)->state == BROKER_WAITING &&
+            !tables_retry_load(world, id))
+            broker_exit_with_status(world, id, 1);
         break;
     }
 }
@@ -261,8 +263,8 @@ static void broker_event(struct world *world, uint32_t id, const struct event *e
         late_keep(world, &broker_of(world, id)->missed, event);
         return;
     }
-    happens(world, id, event_what(event), &event->payload);
-    memory_settle(world, id);
+    broker_dispatch_event(world, id, event_what(event), &event->payload);
+    broker_update_memory(world, id);
 }
 
 static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
@@ -271,14 +273,14 @@ static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
     if (!channels_socket(world, id, connection, what) &&
         !letters_socket(world, id, connection, what) && !mesh_socket(world, id, connection, what))
         remote_socket(world, id, connection, what);
-    memory_settle(world, id);
+    broker_update_memory(world, id);
 }
 
 /* Handles SIGCONT by running, in order, the events that came due during the pause. */
-static void thaws(struct world *world, uint32_t id)
+static void broker_resume_process(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &broker_of(world, id)->missed, happens);
+    late_happen(world, id, &broker_of(world, id)->missed, broker_dispatch_event);
 }
 
 static void broker_signal(struct world *world, uint32_t id, enum signal signal)
@@ -288,22 +290,22 @@ static void broker_signal(struct world *world, uint32_t id, enum signal signal)
         starts(world, id);
         break;
     case SIGNAL_KILL:
-        gone(world, id, LOST_KILL);
+        broker_process_exited(world, id, LOST_KILL);
         break;
     case SIGNAL_POWER:
-        gone(world, id, LOST_POWER);
+        broker_process_exited(world, id, LOST_POWER);
         break;
     case SIGNAL_TERM:
-        ends(world, id);
+        broker_handle_sigterm(world, id);
         break;
     case SIGNAL_STOP:
         process_pause(world, id);
         break;
     case SIGNAL_CONT:
-        thaws(world, id);
+        broker_resume_process(world, id);
         break;
     }
-    memory_settle(world, id);
+    broker_update_memory(world, id);
 }
 
 /* A quorum queue's settings are those of its first broker. The other brokers may only repeat
@@ -320,7 +322,7 @@ static bool quorum_check(const struct world *world, uint32_t id, const uint64_t 
         return true; /* The first broker was removed after this one had joined it. */
     if (join[0] != 0 && (to == 0 || to == id || component_at(world, to)->kind != KIND_RABBITMQ ||
                          parameter_text(world, to, BROKER_JOIN)[0] != 0 ||
-                         (values[BROKER_TYPE] == BROKER_QUORUM && !raft_is(world, to))))
+                         (values[BROKER_TYPE] == BROKER_QUORUM && !raft_is_quorum_node(world, to))))
         return error_set(error, ERROR_NO_QUORUM, BROKER_JOIN, join);
     if (values[BROKER_TYPE] == BROKER_QUORUM && values[BROKER_DURABLE] == 0)
         return error_set(error, ERROR_CLASSIC_ONLY, BROKER_DURABLE, "durable=no");
@@ -365,7 +367,7 @@ static void broker_changed(struct world *world, uint32_t id, unsigned parameter)
         return; /* The parameter will be read when it is needed. */
     alarm_changed(world, id, parameter);
     queue_turn(world, id);
-    memory_settle(world, id);
+    broker_update_memory(world, id);
 }
 
 static void broker_removed(struct world *world, uint32_t id)
@@ -428,7 +430,7 @@ const struct kind broker_kind = {
     .socket = broker_socket,
     .changed = broker_changed,
     .removed = broker_removed,
-    .tell = broker_tell,
+    .tell = broker_admin_command,
     .tells = "rabbitmqctl list_queues|rabbitmqctl cluster_status|rabbitmqctl stop_app|"
              "rabbitmqctl start_app|rabbitmqctl force_boot",
     .keeps = &message_tracking_keeper,

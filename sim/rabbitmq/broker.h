@@ -137,14 +137,14 @@ struct segment {
 enum alarm { ALARM_MEMORY = 1, ALARM_DISK = 2 };
 enum broker_state {
     BROKER_DOWN,
-    BROKER_BOOTS,
-    BROKER_WAITS, /* Waiting for its Mnesia tables (tables.c). */
+    BROKER_BOOTING,
+    BROKER_WAITING, /* Waiting for its Mnesia tables (tables.c). */
     BROKER_UP,
-    BROKER_ENDS,
+    BROKER_STOPPING,
     BROKER_PAUSED /* RabbitMQ is stopped, but its Erlang node keeps running. */
 };
 /* The condition that ends a pause (partition.c). */
-enum broker_awaits { AWAITS_NOTHING, AWAITS_MOST, AWAITS_ALL, AWAITS_START };
+enum broker_awaits { AWAITS_NOTHING, AWAITS_MAJORITY, AWAITS_ALL, AWAITS_START };
 
 struct broker {
     uint64_t published, redelivered, dropped;
@@ -284,7 +284,7 @@ static inline bool broker_serves(const struct broker *b)
  * is waiting for them. */
 static inline bool broker_runs(uint32_t state)
 {
-    return state == BROKER_WAITS || state == BROKER_UP;
+    return state == BROKER_WAITING || state == BROKER_UP;
 }
 
 /* Returns a payload with the process generation, for events that must be ignored after a
@@ -304,15 +304,15 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struc
 /* Processes the mailbox, delivers what it can, and flushes the index if necessary. */
 void queue_turn(struct world *world, uint32_t id);
 /* Requeues all of the channel's unacked messages at their original positions. */
-void queue_take_back(struct world *world, uint32_t id, uint32_t channel);
+void queue_requeue_unacked(struct world *world, uint32_t id, uint32_t channel);
 /* Records that `count` messages of a consumer were requeued. A count of 0 means that it has
  * subscribed again. */
 void queue_note_return(struct world *world, uint32_t id, uint32_t consumer, uint32_t count);
-void queue_put(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint);
+void queue_insert_ready(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint);
 /* Removes the entry from the ready list. */
-void queue_pull(struct world *world, struct broker *b, uint32_t entry);
+void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry);
 /* Returns a free entry, or 0 if the region is full. */
-uint32_t queue_row(struct world *world, struct broker *b);
+uint32_t queue_alloc_entry(struct world *world, struct broker *b);
 void queue_free(struct world *world, struct broker *b, uint32_t entry);
 uint32_t queue_message_bytes(uint64_t body); /* Returns the memory that a message uses. */
 /* Updates the memory charged for the entry. */
@@ -341,14 +341,14 @@ void channel_release_prefetch_slot(const struct world *world, struct channel *c,
 bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void channels_read(struct world *world, uint32_t id, const struct payload *payload);
 /* Resumes the channels that had stopped reading. */
-void channels_go_on(struct world *world, uint32_t id);
-void channels_beat(struct world *world, uint32_t id, const struct payload *payload);
+void channels_resume_reading(struct world *world, uint32_t id);
+void channels_heartbeat(struct world *world, uint32_t id, const struct payload *payload);
 void channels_tick(struct world *world, uint32_t id, const struct payload *payload);
-void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t entry);
+void channels_assign_delivery(struct world *world, uint32_t id, uint32_t channel, uint32_t entry);
 /* Sends a message to the consumer on this socket. Returns false if the send buffer is full. */
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry);
-void channels_answer(struct world *world, uint32_t id, const struct confirm *to,
-                     enum amqp_type type);
+void channels_send_confirm(struct world *world, uint32_t id, const struct confirm *to,
+                           enum amqp_type type);
 /* Returns the number of connected clients. */
 uint32_t channels_clients(const struct world *world, uint32_t id);
 void channels_forget(struct world *world, uint32_t id); /* Called at process exit. */
@@ -362,7 +362,8 @@ void channels_close_from(struct world *world, uint32_t id, uint32_t component, u
 
 /* Returns the number of message payloads that the process is holding. */
 uint64_t channels_payloads(const struct world *world, uint32_t id);
-void exclusive_hear(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
+void exclusive_handle_message(struct world *world, uint32_t id, uint32_t channel,
+                              const struct message *what);
 /* Routes the message to every queue that is bound to the channel's exchange. */
 void exclusive_publish(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 /* Sends waiting messages until the send buffer is full. */
@@ -372,7 +373,7 @@ void exclusive_forget(struct world *world, uint32_t id); /* Called when the proc
 
 /* --- broker_remote.c: forwarding to a classic queue on another node --------------------------- */
 
-static inline bool remote_is(const struct world *world, uint32_t id)
+static inline bool remote_hosts_queue(const struct world *world, uint32_t id)
 {
     return broker_of(world, id)->quorum == 0 && parameter_text(world, id, BROKER_JOIN)[0] != 0;
 }
@@ -381,13 +382,13 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
 void remote_consume(struct world *world, uint32_t id, uint32_t channel);
 void remote_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack);
 /* Relays deliveries until the send buffer is full. */
-void remote_pass(struct world *world, uint32_t id, uint32_t channel);
-void remote_leave(struct world *world, uint32_t id, uint32_t channel);
+void remote_relay_deliveries(struct world *world, uint32_t id, uint32_t channel);
+void remote_close_relay(struct world *world, uint32_t id, uint32_t channel);
 /* Called when the broker that hosts the queue is down. */
 void remote_home_gone(struct world *world, uint32_t id);
 /* Called when this broker abandons a connection that it opened to another broker. Messages in
  * the socket are lost unless the other broker is still reading it. */
-void remote_way_over(struct world *world, uint32_t id, uint32_t socket);
+void remote_connection_abandoned(struct world *world, uint32_t id, uint32_t socket);
 /* Returns false if the socket is not used for forwarding. */
 bool remote_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void remote_forget(struct world *world, uint32_t id); /* Called when the process has exited. */
@@ -400,16 +401,16 @@ void tables_begin(struct world *world, uint32_t id);
 bool tables_load(struct world *world, uint32_t id); /* Returns false if the node has to wait. */
 void tables_wait(struct world *world, uint32_t id);
 /* Handles a timed-out attempt. Returns false if the node gives up. */
-bool tables_tried(struct world *world, uint32_t id);
+bool tables_retry_load(struct world *world, uint32_t id);
 void tables_serve(struct world *world, uint32_t id);
-void tables_node_here(struct world *world, uint32_t id, uint32_t node);
-void tables_node_gone(struct world *world, uint32_t id, uint32_t node);
-void tables_hear(struct world *world, uint32_t id, const struct mesh_peer *from,
-                 const struct message *what);
+void tables_node_up(struct world *world, uint32_t id, uint32_t node);
+void tables_node_down(struct world *world, uint32_t id, uint32_t node);
+void tables_handle_message(struct world *world, uint32_t id, const struct mesh_peer *from,
+                           const struct message *what);
 /* tables_shared returns true if both nodes have the same tables. tables_are_partitioned returns
  * true if the nodes can reach each other but their tables have diverged. */
 bool tables_shared(const struct world *world, uint32_t id, uint32_t node);
-bool tables_parted(const struct world *world, uint32_t id, uint32_t node);
+bool tables_are_partitioned(const struct world *world, uint32_t id, uint32_t node);
 /* Logs a line with the node's name between `before` and `after`. */
 void tables_log(struct world *world, uint32_t id, const char *before, uint32_t node,
                 const char *after);
@@ -424,14 +425,14 @@ bool partition_has(const struct world *world, uint32_t id, uint64_t nodes);
 /* Called when the connection to a node is lost. */
 void partition_lost(struct world *world, uint32_t id);
 /* Handles a partial partition. Returns true if the node pauses. */
-bool partition_pauses(struct world *world, uint32_t id);
-void partition_hear(struct world *world, uint32_t id, const struct message *what);
-void partition_look(struct world *world, uint32_t id); /* Called every second. */
+bool partition_pause_if_configured(struct world *world, uint32_t id);
+void partition_handle_message(struct world *world, uint32_t id, const struct message *what);
+void partition_poll(struct world *world, uint32_t id); /* Called every second. */
 
 /* --- broker.c --------------------------------------------------------------------------------- */
 
 /* Completes the boot if the tables that the broker is waiting for are available. */
-void broker_look(struct world *world, uint32_t id);
+void broker_try_finish_boot(struct world *world, uint32_t id);
 /* These stop and start the RabbitMQ application inside its Erlang node. */
 void broker_stop_app(struct world *world, uint32_t id);
 void broker_start_app(struct world *world, uint32_t id);
@@ -439,16 +440,16 @@ void broker_start_app(struct world *world, uint32_t id);
 /* --- broker_dead_letters.c: dead-lettering ---------------------------------------------------- */
 
 /* Returns true if a dead-letter queue is configured. */
-bool letters_wanted(const struct world *world, uint32_t id);
+bool letters_are_enabled(const struct world *world, uint32_t id);
 /* Drops the message instead if it would complete a cycle without a rejection. */
 void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
 void letters_write(struct world *world, uint32_t id); /* Sends those that wait. */
 /* Closes the dead-letter connection if it leads to `node`, or if `node` is 0. */
-void letters_leave(struct world *world, uint32_t id, uint32_t node);
+void letters_disconnect(struct world *world, uint32_t id, uint32_t node);
 /* Returns false if the socket is not the dead-letter connection. */
 bool letters_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 /* Requeues the unsent dead letters when the process has exited. */
-void letters_take_back(struct world *world, uint32_t id);
+void letters_requeue(struct world *world, uint32_t id);
 /* Drops the unsent dead letters when the process has exited. */
 void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause);
 
@@ -463,17 +464,17 @@ void broker_list_destroyed_messages(const struct world *world, uint32_t id,
                                     struct destroyed_copies *copies);
 void index_open(struct world *world, uint32_t id); /* Opens the index files at startup. */
 void index_published(struct world *world, uint32_t id, struct entry *entry);
-void index_given(struct world *world, uint32_t id, const struct entry *entry);
+void index_delivered(struct world *world, uint32_t id, const struct entry *entry);
 /* Records the entry's ack. Returns false if the entry was never in the index. */
 bool index_acked(struct world *world, uint32_t id, struct entry *entry);
 /* Flushes now or sets the idle timer. Called when the queue has nothing else to do. */
-void index_see_to(struct world *world, uint32_t id);
+void index_flush_if_needed(struct world *world, uint32_t id);
 bool index_flush(struct world *world, uint32_t id); /* Returns false if no flush was started. */
 void index_synced(struct world *world, uint32_t id, const struct payload *payload);
 void index_idle(struct world *world, uint32_t id);
 /* Discards everything that is not in the files, after the process has exited or the power has
  * failed. */
-void index_sift(struct world *world, uint32_t id, enum ledger_cause cause);
+void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cause cause);
 
 /* --- broker_alarm.c --------------------------------------------------------------------------- */
 
@@ -486,8 +487,8 @@ void alarm_changed(struct world *world, uint32_t id, unsigned parameter);
 /* --- broker_admin.c ----------------------------------------------------------------------------
  */
 
-bool broker_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
-                 struct error *error);
+bool broker_admin_command(struct world *world, uint32_t id, const struct command *words,
+                          struct text *answer, struct error *error);
 
 /* --- raft_nodes.c: names in to= and from= -------------------------------------------------------
  */

@@ -16,8 +16,8 @@ static uint64_t consumers(const struct world *world, const struct broker *b)
 }
 
 /* Returns false if there is no such column. */
-static bool column_add(const struct world *world, uint32_t id, const char *name,
-                       struct text *answer)
+static bool append_queue_column(const struct world *world, uint32_t id, const char *name,
+                                struct text *output)
 {
     const struct broker *b = broker_of(world, id);
     const struct {
@@ -29,113 +29,114 @@ static bool column_add(const struct world *world, uint32_t id, const char *name,
                 {"consumers", consumers(world, b)},
                 {"memory", b->content_bytes}};
     if (strcmp(name, "name") == 0) {
-        text_add(answer, component_at(world, id)->name);
+        text_add(output, component_at(world, id)->name);
         return true;
     }
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (strcmp(name, rows[i].name) != 0)
             continue;
-        text_add_u64(answer, rows[i].number);
+        text_add_u64(output, rows[i].number);
         return true;
     }
     return false;
 }
 
 /* `words` lists the columns to print. */
-static bool queues_tell(const struct world *world, uint32_t id, const struct command *words,
-                        struct text *answer, struct error *error)
+static bool rabbitmqctl_list_queues(const struct world *world, uint32_t id,
+                                    const struct command *words, struct text *output,
+                                    struct error *error)
 {
-    static const char *const usual[] = {"name", "messages"};
+    static const char *const default_columns[] = {"name", "messages"};
     unsigned count = words->count;
-    text_add(answer, "Listing queues for vhost / ...\n");
+    text_add(output, "Listing queues for vhost / ...\n");
     for (unsigned i = 0; i < (count != 0 ? count : 2); i++) {
-        text_add(answer, i != 0 ? "\t" : "");
-        text_add(answer, count != 0 ? command_word(words, i) : usual[i]);
+        text_add(output, i != 0 ? "\t" : "");
+        text_add(output, count != 0 ? command_word(words, i) : default_columns[i]);
     }
-    text_add_char(answer, '\n');
+    text_add_char(output, '\n');
     for (unsigned i = 0; i < (count != 0 ? count : 2); i++) {
-        const char *name = count != 0 ? command_word(words, i) : usual[i];
-        text_add(answer, i != 0 ? "\t" : "");
-        if (!column_add(world, id, name, answer))
+        const char *name = count != 0 ? command_word(words, i) : default_columns[i];
+        text_add(output, i != 0 ? "\t" : "");
+        if (!append_queue_column(world, id, name, output))
             return error_set(error, ERROR_NOT_A_CHOICE, (uint16_t)i, name, COLUMNS);
     }
-    text_add_char(answer, '\n');
+    text_add_char(output, '\n');
     return true;
 }
 
 /* --- Cluster commands ------------------------------------------------------------------------- */
 
-static void node_line(const struct world *world, uint32_t node, struct text *answer)
+static void append_rabbit_node_name(const struct world *world, uint32_t node, struct text *output)
 {
-    text_printf(answer, "rabbit@%s\n", component_at(world, node)->name);
+    text_printf(output, "rabbit@%s\n", component_at(world, node)->name);
 }
 
 /* Prints only this node's view, whereas the real command also queries the other nodes. */
-static void cluster_tell(struct world *world, uint32_t id, struct text *answer)
+static void rabbitmqctl_cluster_status(struct world *world, uint32_t id, struct text *output)
 {
     const char *none = "(none)\n";
-    text_printf(answer, "Cluster status of node rabbit@%s ...\n\nDisk Nodes\n\n",
+    text_printf(output, "Cluster status of node rabbit@%s ...\n\nDisk Nodes\n\n",
                 component_at(world, id)->name);
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
-        if (mesh_together(world, id, i))
-            node_line(world, i, answer);
-    text_add(answer, "\nRunning Nodes\n\n");
+        if (mesh_same_cluster(world, id, i))
+            append_rabbit_node_name(world, i, output);
+    text_add(output, "\nRunning Nodes\n\n");
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
         if (i == id || tables_shared(world, id, i))
-            node_line(world, i, answer);
-    text_add(answer, "\nNetwork Partitions\n\n");
+            append_rabbit_node_name(world, i, output);
+    text_add(output, "\nNetwork Partitions\n\n");
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;) {
-        if (!tables_parted(world, id, i))
+        if (!tables_are_partitioned(world, id, i))
             continue;
-        text_add(answer, none[0] != 0 ? "Node rabbit@" : ", ");
-        text_add(answer, none[0] != 0 ? component_at(world, id)->name : "");
-        text_add(answer, none[0] != 0 ? " cannot communicate with rabbit@" : "rabbit@");
-        text_add(answer, component_at(world, i)->name);
+        text_add(output, none[0] != 0 ? "Node rabbit@" : ", ");
+        text_add(output, none[0] != 0 ? component_at(world, id)->name : "");
+        text_add(output, none[0] != 0 ? " cannot communicate with rabbit@" : "rabbit@");
+        text_add(output, component_at(world, i)->name);
         none = "";
     }
-    text_add(answer, none[0] != 0 ? none : "\n");
+    text_add(output, none[0] != 0 ? none : "\n");
 }
 
-static void force_boot_tell(struct world *world, uint32_t id, struct text *answer)
+static void rabbitmqctl_force_boot(struct world *world, uint32_t id, struct text *output)
 {
     struct broker *b = broker_of(world, id);
     b->forced = !broker_serves(b);
     if (b->forced == 0)
-        text_add(answer, "Error:\nthis command requires the 'rabbit' app to be stopped on the "
+        text_add(output, "Error:\nthis command requires the 'rabbit' app to be stopped on the "
                          "target node. Stop it with 'rabbitmqctl stop_app'.\n");
 }
 
-static void stop_app_tell(struct world *world, uint32_t id, struct text *answer)
+static void rabbitmqctl_stop_app(struct world *world, uint32_t id, struct text *output)
 {
-    text_printf(answer, "Stopping rabbit application on node rabbit@%s ...\n",
+    text_printf(output, "Stopping rabbit application on node rabbit@%s ...\n",
                 component_at(world, id)->name);
     broker_stop_app(world, id);
 }
 
-static void start_app_tell(struct world *world, uint32_t id, struct text *answer)
+static void rabbitmqctl_start_app(struct world *world, uint32_t id, struct text *output)
 {
-    text_printf(answer, "Starting node rabbit@%s ...\n", component_at(world, id)->name);
+    text_printf(output, "Starting node rabbit@%s ...\n", component_at(world, id)->name);
     if (broker_of(world, id)->state == BROKER_PAUSED)
         broker_start_app(world, id);
 }
 
-bool broker_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
-                 struct error *error)
+bool broker_admin_command(struct world *world, uint32_t id, const struct command *words,
+                          struct text *output, struct error *error)
 {
     static const struct {
         const char *name;
-        void (*tell)(struct world *world, uint32_t id, struct text *answer);
-    } rows[] = {{"cluster_status", cluster_tell},
-                {"force_boot", force_boot_tell},
-                {"stop_app", stop_app_tell},
-                {"start_app", start_app_tell}};
+        void (*tell)(struct world *world, uint32_t id, struct text *output);
+    } rows[] = {{"cluster_status", rabbitmqctl_cluster_status},
+                {"force_boot", rabbitmqctl_force_boot},
+                {"stop_app", rabbitmqctl_stop_app},
+                {"start_app", rabbitmqctl_start_app}};
     uint16_t at = words->count > 0 && strcmp(command_word(words, 0), "rabbitmqctl") == 0;
     const char *name = words->count > at ? command_word(words, at) : "";
     struct command columns;
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (strcmp(name, rows[i].name) != 0)
             continue;
-        rows[i].tell(world, id, answer);
+        rows[i].tell(world, id, output);
         return true;
     }
     if (strcmp(name, "list_queues") != 0)
@@ -143,7 +144,7 @@ bool broker_tell(struct world *world, uint32_t id, const struct command *words, 
                          "list_queues name messages_ready messages_unacknowledged, cluster_status, "
                          "stop_app, start_app, force_boot");
     command_tail(&columns, words, at + 1u);
-    if (queues_tell(world, id, &columns, answer, error))
+    if (rabbitmqctl_list_queues(world, id, &columns, output, error))
         return true;
     error->word = (uint16_t)(error->word + at + 1);
     return false;

@@ -8,10 +8,10 @@
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define MEMORY_EVERY_NS SECOND_NS /* DEFAULT_MEMORY_CHECK_INTERVAL */
-#define DISK_SELDOM_NS  (10 * SECOND_NS)
-#define DISK_OFTEN_NS   (100 * MS_NS)
-#define FAST_RATE       250000u /* The assumed fill rate, in bytes per millisecond. */
+#define MEMORY_CHECK_INTERVAL_NS SECOND_NS /* DEFAULT_MEMORY_CHECK_INTERVAL */
+#define DISK_CHECK_MAX_NS        (10 * SECOND_NS)
+#define DISK_CHECK_MIN_NS        (100 * MS_NS)
+#define FAST_RATE                250000u /* The assumed fill rate, in bytes per millisecond. */
 
 static void alarm_set(struct world *world, uint32_t id, enum alarm alarm, bool on)
 {
@@ -31,7 +31,7 @@ static void alarm_set(struct world *world, uint32_t id, enum alarm alarm, bool o
     channels_block(world, id, on);
 }
 
-static void memory_look(struct world *world, uint32_t id)
+static void check_memory_alarm(struct world *world, uint32_t id)
 {
     uint64_t ram = parameter_get(world, component_at(world, id)->machine, MACHINE_RAM);
     uint64_t limit = ram / FACTOR_ONE * parameter_get(world, id, BROKER_WATERMARK);
@@ -41,20 +41,20 @@ static void memory_look(struct world *world, uint32_t id)
 void alarm_memory(struct world *world, uint32_t id)
 {
     const struct payload life = life_of(world, id);
-    memory_look(world, id);
-    world_after(world, MEMORY_EVERY_NS, id, BROKER_EVENT_MEMORY, &life);
+    check_memory_alarm(world, id);
+    world_after(world, MEMORY_CHECK_INTERVAL_NS, id, BROKER_EVENT_MEMORY, &life);
 }
 
 static uint64_t disk_next_ns(uint64_t left, uint64_t limit)
 {
-    uint64_t ideal_ns = left <= limit ? DISK_SELDOM_NS : 2 * (left - limit) / FAST_RATE * MS_NS;
-    return ideal_ns < DISK_OFTEN_NS    ? DISK_OFTEN_NS
-           : ideal_ns > DISK_SELDOM_NS ? DISK_SELDOM_NS
-                                       : ideal_ns;
+    uint64_t ideal_ns = left <= limit ? DISK_CHECK_MAX_NS : 2 * (left - limit) / FAST_RATE * MS_NS;
+    return ideal_ns < DISK_CHECK_MIN_NS   ? DISK_CHECK_MIN_NS
+           : ideal_ns > DISK_CHECK_MAX_NS ? DISK_CHECK_MAX_NS
+                                          : ideal_ns;
 }
 
 /* Checks the free disk space, and returns the delay until the next check. */
-static uint64_t disk_look(struct world *world, uint32_t id)
+static uint64_t check_disk_alarm(struct world *world, uint32_t id)
 {
     uint32_t machine = component_at(world, id)->machine;
     const struct machine_state *state = component_state(world, machine);
@@ -68,15 +68,15 @@ static uint64_t disk_look(struct world *world, uint32_t id)
 void alarm_disk(struct world *world, uint32_t id)
 {
     const struct payload life = life_of(world, id);
-    world_after(world, disk_look(world, id), id, BROKER_EVENT_DISK, &life);
+    world_after(world, check_disk_alarm(world, id), id, BROKER_EVENT_DISK, &life);
 }
 
 void alarm_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (parameter == BROKER_WATERMARK)
-        memory_look(world, id);
+        check_memory_alarm(world, id);
     else if (parameter == BROKER_DISK_FREE_LIMIT)
-        disk_look(world, id);
+        check_disk_alarm(world, id);
 }
 
 void alarm_start(struct world *world, uint32_t id)

@@ -16,21 +16,21 @@
 /* The CPU time to publish a message, and to deliver or ack one. The latter is taken to be the
  * cost of one additional queue (rabbit.fanout.1: 88 us with one queue, 13 us for each further
  * one). */
-#define PUBLISH_NS  (88 * US_NS)
-#define DELIVER_NS  (13 * US_NS)
-#define READ_MOST   64u
-#define TICK_NS     (60 * SECOND_NS) /* channel_tick_interval */
-#define SILENT_MOST 2u
+#define PUBLISH_NS             (88 * US_NS)
+#define DELIVER_NS             (13 * US_NS)
+#define CHANNEL_READ_BATCH_MAX 64u
+#define TICK_NS                (60 * SECOND_NS) /* channel_tick_interval */
+#define MISSED_HEARTBEATS_MAX  2u
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
 
-static struct payload name_of(const struct channel *c, uint32_t channel)
+static struct payload channel_event_payload(const struct channel *c, uint32_t channel)
 {
     return (struct payload){.u32 = {channel, c->serial}};
 }
 
-static bool is_it(const struct world *world, const struct broker *b, uint32_t channel,
-                  uint32_t serial)
+static bool channel_is_current(const struct world *world, const struct broker *b, uint32_t channel,
+                               uint32_t serial)
 {
     return channel != 0 && channel <= b->channels.count &&
            channel_at(world, b, channel)->socket != 0 &&
@@ -52,7 +52,7 @@ COLD static void channel_open(struct world *world, uint32_t id, uint32_t socket)
 }
 
 /* Releases the held message, which stays valid until the end of the current event. */
-static void held_drop(struct world *world, struct channel *c)
+static void release_held_message(struct world *world, struct channel *c)
 {
     if ((c->flags & CHANNEL_HOLDS) != 0)
         payload_drop(world, &c->held);
@@ -71,22 +71,22 @@ uint64_t channels_payloads(const struct world *world, uint32_t id)
 }
 
 /* Cleans up a channel whose socket is closed or about to be closed. */
-COLD static void channel_gone(struct world *world, uint32_t id, uint32_t channel)
+COLD static void channel_cleanup(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    message_tracking_over(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
-    queue_take_back(world, id, channel);
+    message_tracking_reader_closed(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
+    queue_requeue_unacked(world, id, channel);
     exclusive_end(world, id, channel);
-    held_drop(world, c);
-    remote_leave(world, id, channel);
+    release_held_message(world, c);
+    remote_close_relay(world, id, channel);
     *c = (struct channel){0};
 }
 
 COLD static void channel_close(struct world *world, uint32_t id, uint32_t channel)
 {
     uint32_t socket = channel_at(world, broker_of(world, id), channel)->socket;
-    channel_gone(world, id, channel);
+    channel_cleanup(world, id, channel);
     tcp_close(world, socket, id);
 }
 
@@ -119,11 +119,11 @@ void channels_forget(struct world *world, uint32_t id)
     struct broker *b = broker_of(world, id);
     exclusive_forget(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
-        held_drop(world, channel_at(world, b, i));
+        release_held_message(world, channel_at(world, b, i));
         vector_clear(&world->region, &channel_at(world, b, i)->unacked_counts);
         if (channel_at(world, b, i)->socket != 0)
-            message_tracking_over(world, channel_at(world, b, i)->socket,
-                                  MESSAGE_TRACKING_TO_BROKER);
+            message_tracking_reader_closed(world, channel_at(world, b, i)->socket,
+                                           MESSAGE_TRACKING_TO_BROKER);
     }
     vector_clear(&world->region, &b->channels);
     vector_clear(&world->region, &b->returns);
@@ -131,18 +131,18 @@ void channels_forget(struct world *world, uint32_t id)
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-void channels_answer(struct world *world, uint32_t id, const struct confirm *to,
-                     enum amqp_type type)
+void channels_send_confirm(struct world *world, uint32_t id, const struct confirm *to,
+                           enum amqp_type type)
 {
     struct broker *b = broker_of(world, id);
-    struct message answer = amqp_message(type);
-    if (!is_it(world, b, to->channel, to->serial))
+    struct message reply = amqp_message(type);
+    if (!channel_is_current(world, b, to->channel, to->serial))
         return;
-    answer.flags = type == AMQP_NACK ? REFUSED_ERROR : 0;
-    answer.amqp.key = to->key;
-    answer.amqp.write = to->write;
-    answer.amqp.tag = to->tag;
-    tcp_send(world, channel_at(world, b, to->channel)->socket, id, &answer);
+    reply.flags = type == AMQP_NACK ? REFUSED_ERROR : 0;
+    reply.amqp.key = to->key;
+    reply.amqp.write = to->write;
+    reply.amqp.tag = to->tag;
+    tcp_send(world, channel_at(world, b, to->channel)->socket, id, &reply);
 }
 
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry)
@@ -156,7 +156,7 @@ bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_
     if (!tcp_send(world, socket, id, &deliver))
         return false;
     message_tracking_copy(world, e->write);
-    message_tracking_put(world, socket, MESSAGE_TRACKING_TO_WORKER, e->write);
+    message_tracking_sent(world, socket, MESSAGE_TRACKING_TO_WORKER, e->write);
     trace(world, id, TRACE_HANDED_OUT, e->write, tcp_peer(world, socket, id));
     return true;
 }
@@ -179,7 +179,7 @@ static void channel_write(struct world *world, uint32_t id, uint32_t channel)
     }
 }
 
-void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t entry)
+void channels_assign_delivery(struct world *world, uint32_t id, uint32_t channel, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
@@ -188,7 +188,7 @@ void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t 
     e->given_ns = world->now_ns;
     b->redelivered += (e->flags & AMQP_REDELIVERED) != 0;
     b->owed_ns += DELIVER_NS;
-    index_given(world, id, e);
+    index_delivered(world, id, e);
     if ((c->flags & CHANNEL_NO_ACK) != 0) {
         e->state = ENTRY_WRITING;
     } else {
@@ -220,8 +220,8 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
         }
         return;
     }
-    struct payload payload = name_of(c, channel);
-    payload.u32[2] = waiting < READ_MOST ? waiting : READ_MOST;
+    struct payload payload = channel_event_payload(c, channel);
+    payload.u32[2] = waiting < CHANNEL_READ_BATCH_MAX ? waiting : CHANNEL_READ_BATCH_MAX;
     c->flags |= CHANNEL_BUSY;
     cpu_run(world, id, payload.u32[2] * (publishes ? PUBLISH_NS : DELIVER_NS) + b->owed_ns,
             BROKER_EVENT_READ, &payload);
@@ -230,14 +230,14 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
 
 /* Returns the component that consumes from a socket. This is the peer, unless the peer is a
  * relaying broker, in which case it is that broker's consumer. */
-static uint32_t consumer_behind(const struct world *world, uint32_t peer, uint32_t socket)
+static uint32_t find_final_consumer(const struct world *world, uint32_t peer, uint32_t socket)
 {
     if (peer == 0 || component_at(world, peer)->kind != KIND_RABBITMQ)
         return peer;
-    const struct broker *between = broker_of(world, peer);
-    for (uint32_t i = 1; i <= between->channels.count; i++)
-        if (channel_at(world, between, i)->relay == socket)
-            return channel_at(world, between, i)->consumer;
+    const struct broker *relaying = broker_of(world, peer);
+    for (uint32_t i = 1; i <= relaying->channels.count; i++)
+        if (channel_at(world, relaying, i)->relay == socket)
+            return channel_at(world, relaying, i)->consumer;
     return 0;
 }
 
@@ -246,16 +246,16 @@ COLD static void consume(struct world *world, uint32_t id, uint32_t channel,
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    struct payload payload = name_of(c, channel);
-    c->consumer = consumer_behind(world, tcp_peer(world, c->socket, id), c->socket);
+    struct payload payload = channel_event_payload(c, channel);
+    c->consumer = find_final_consumer(world, tcp_peer(world, c->socket, id), c->socket);
     queue_note_return(world, id, c->consumer, 0);
     c->flags |= CHANNEL_CONSUMES | ((what->flags & AMQP_NO_ACK) != 0 ? CHANNEL_NO_ACK : 0);
     c->prefetch = (c->flags & CHANNEL_NO_ACK) != 0 ? 0 : (uint32_t)what->amqp.tag;
     c->consumer_count = what->amqp.key != 0 ? (uint16_t)what->amqp.key : 1;
     world_after(world, TICK_NS, id, BROKER_EVENT_TICK, &payload);
-    if (raft_is(world, id)) {
+    if (raft_is_quorum_node(world, id)) {
         raft_consume(world, id, channel);
-    } else if (remote_is(world, id)) {
+    } else if (remote_hosts_queue(world, id)) {
         remote_consume(world, id, channel);
     } else if (c->consumer_count > 1) {
         c->flags |= CHANNEL_SUBSCRIBING;
@@ -280,31 +280,31 @@ static void publish(struct world *world, uint32_t id, uint32_t channel, const st
         return;
     }
     bool tracked =
-        message_tracking_take(world, c->socket, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
-    if (raft_is(world, id))
+        message_tracking_received(world, c->socket, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
+    if (raft_is_quorum_node(world, id))
         raft_publish(world, id, channel, what, tracked);
-    else if (remote_is(world, id))
+    else if (remote_hosts_queue(world, id))
         remote_publish(world, id, channel, what, tracked);
     else
         queue_arrived(world, id, channel, what, tracked);
 }
 
-static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
-                         const struct message *what)
+static void channel_handle_message(struct world *world, uint32_t id, uint32_t channel,
+                                   const struct message *what)
 {
-    static const uint16_t answers[] = {[AMQP_HEADER & 0xff] = AMQP_START,
+    static const uint16_t replies[] = {[AMQP_HEADER & 0xff] = AMQP_START,
                                        [AMQP_START_OK & 0xff] = AMQP_TUNE,
                                        [AMQP_TUNE_OK & 0xff] = AMQP_OPEN_OK,
                                        [AMQP_CHANNEL_OPEN & 0xff] = AMQP_CHANNEL_OPEN_OK};
     struct channel *c = channel_at(world, broker_of(world, id), channel);
-    const struct payload payload = name_of(c, channel);
+    const struct payload payload = channel_event_payload(c, channel);
     uint64_t heartbeat_ns = parameter_get(world, id, BROKER_HEARTBEAT);
-    struct message answer;
+    struct message reply;
     c->heard++;
     if (!amqp_is(what))
         return;
-    if (amqp_is_of_nodes(what)) {
-        mesh_hear(world, id, tcp_peer(world, c->socket, id), what);
+    if (amqp_is_cluster_message(what)) {
+        mesh_handle_message(world, id, tcp_peer(world, c->socket, id), what);
         return;
     }
     switch ((enum amqp_type)what->type) {
@@ -312,9 +312,9 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
     case AMQP_START_OK:
     case AMQP_TUNE_OK:
     case AMQP_CHANNEL_OPEN:
-        answer = amqp_message((enum amqp_type)answers[what->type & 0xff]);
-        answer.amqp.tag = heartbeat_ns;
-        tcp_send(world, c->socket, id, &answer);
+        reply = amqp_message((enum amqp_type)replies[what->type & 0xff]);
+        reply.amqp.tag = heartbeat_ns;
+        tcp_send(world, c->socket, id, &reply);
         if (what->type == AMQP_CHANNEL_OPEN && heartbeat_ns != 0)
             world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_BEAT, &payload);
         break;
@@ -329,26 +329,26 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
         break;
     case AMQP_ACK:
     case AMQP_REJECT:
-        if (raft_is(world, id))
+        if (raft_is_quorum_node(world, id))
             raft_acked(world, id, channel, what);
-        else if (remote_is(world, id))
+        else if (remote_hosts_queue(world, id))
             remote_acked(world, id, channel, what);
         else
             queue_acked(world, id, channel, what);
         break;
     case AMQP_CLOSE: /* The peer closes the channel. */
-        answer = amqp_message(AMQP_CLOSE);
+        reply = amqp_message(AMQP_CLOSE);
         c->flags |= CHANNEL_CLOSED;
-        queue_take_back(world, id, channel);
+        queue_requeue_unacked(world, id, channel);
         exclusive_end(world, id, channel);
-        remote_leave(world, id, channel);
-        tcp_send(world, c->socket, id, &answer);
+        remote_close_relay(world, id, channel);
+        tcp_send(world, c->socket, id, &reply);
         break;
     case AMQP_DELIVER:
     case AMQP_EXCHANGE_DECLARE:
     case AMQP_QUEUE_DECLARE:
     case AMQP_QUEUE_BIND:
-        exclusive_hear(world, id, channel, what);
+        exclusive_handle_message(world, id, channel, what);
         break;
     default:
         break;
@@ -360,7 +360,7 @@ void channels_read(struct world *world, uint32_t id, const struct payload *paylo
     struct broker *b = broker_of(world, id);
     uint32_t channel = payload->u32[0];
     struct message what;
-    if (!is_it(world, b, channel, payload->u32[1]))
+    if (!channel_is_current(world, b, channel, payload->u32[1]))
         return;
     struct channel *c = channel_at(world, b, channel);
     c->flags &= ~(uint32_t)CHANNEL_BUSY;
@@ -368,13 +368,13 @@ void channels_read(struct world *world, uint32_t id, const struct payload *paylo
                          (b->home == 0 || b->starved == 0);
          i++)
         if (tcp_receive(world, c->socket, id, &what))
-            channel_hear(world, id, channel, &what);
+            channel_handle_message(world, id, channel, &what);
     queue_turn(world, id);
-    if (is_it(world, b, channel, payload->u32[1]))
+    if (channel_is_current(world, b, channel, payload->u32[1]))
         channel_read(world, id, channel);
 }
 
-void channels_go_on(struct world *world, uint32_t id)
+void channels_resume_reading(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++)
@@ -387,19 +387,19 @@ void channels_block(struct world *world, uint32_t id, bool block)
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         struct channel *c = channel_at(world, b, i);
-        bool is = (c->flags & CHANNEL_BLOCKED) != 0;
-        if (c->socket == 0 || (c->flags & CHANNEL_PUBLISHED) == 0 || is == block)
+        bool is_blocked = (c->flags & CHANNEL_BLOCKED) != 0;
+        if (c->socket == 0 || (c->flags & CHANNEL_PUBLISHED) == 0 || is_blocked == block)
             continue;
         c->flags ^= CHANNEL_BLOCKED;
         bool holds = (c->flags & CHANNEL_HOLDS) != 0;
-        held_drop(world, c);
+        release_held_message(world, c);
         if (holds)
             publish(world, id, i, &c->held);
         tcp_set_reading(world, c->socket, id, !block);
     }
     queue_turn(world, id);
     if (!block)
-        channels_go_on(world, id);
+        channels_resume_reading(world, id);
 }
 
 bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
@@ -423,16 +423,16 @@ bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
         channel_read(world, id, channel);
         break;
     case SOCKET_RESET:
-        channel_gone(world, id, channel);
+        channel_cleanup(world, id, channel);
         queue_turn(world, id);
         break;
     case SOCKET_WRITABLE:
-        if (raft_is(world, id))
+        if (raft_is_quorum_node(world, id))
             raft_write_out(world, id, channel);
         else
             channel_write(world, id, channel);
         exclusive_write(world, id, channel);
-        remote_pass(world, id, channel);
+        remote_relay_deliveries(world, id, channel);
         queue_turn(world, id);
         break;
     default:
@@ -445,12 +445,12 @@ bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
 
 /* Sends a heartbeat every half interval, and checks every full interval whether the peer has
  * sent anything. */
-void channels_beat(struct world *world, uint32_t id, const struct payload *payload)
+void channels_heartbeat(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct broker *b = broker_of(world, id);
     uint32_t channel = payload->u32[0];
     uint64_t heartbeat_ns = parameter_get(world, id, BROKER_HEARTBEAT);
-    if (!is_it(world, b, channel, payload->u32[1]) || heartbeat_ns == 0)
+    if (!channel_is_current(world, b, channel, payload->u32[1]) || heartbeat_ns == 0)
         return;
     struct channel *c = channel_at(world, b, channel);
     const struct message beat = amqp_message(AMQP_HEARTBEAT);
@@ -460,7 +460,7 @@ void channels_beat(struct world *world, uint32_t id, const struct payload *paylo
         c->silent = c->heard == c->heard_before ? c->silent + 1 : 0;
         c->heard_before = c->heard;
     }
-    if (c->silent == SILENT_MOST) {
+    if (c->silent == MISSED_HEARTBEATS_MAX) {
         trace(world, id, TRACE_PEER_SILENT, tcp_peer(world, c->socket, id), 0);
         channel_close(world, id, channel);
         queue_turn(world, id);
@@ -475,13 +475,13 @@ void channels_tick(struct world *world, uint32_t id, const struct payload *paylo
 {
     struct broker *b = broker_of(world, id);
     uint32_t channel = payload->u32[0];
-    if (!is_it(world, b, channel, payload->u32[1]))
+    if (!channel_is_current(world, b, channel, payload->u32[1]))
         return;
     struct channel *c = channel_at(world, b, channel);
     uint64_t timeout_ns = parameter_get(world, id, BROKER_CONSUMER_TIMEOUT);
     const struct entry *oldest = c->unacked.first ? entry_at(world, b, c->unacked.first) : NULL;
     uint64_t given_ns = oldest == NULL || oldest->state != ENTRY_UNACKED ? 0 : oldest->given_ns;
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         given_ns = raft_oldest_ns(world, id, channel);
     if (given_ns == 0 || given_ns + timeout_ns >= world->now_ns) {
         world_after(world, TICK_NS, id, BROKER_EVENT_TICK, payload);
@@ -491,6 +491,6 @@ void channels_tick(struct world *world, uint32_t id, const struct payload *paylo
     trace(world, id, TRACE_ACK_TIMEOUT, tcp_peer(world, c->socket, id), 0);
     c->flags |= CHANNEL_CLOSED;
     tcp_send(world, c->socket, id, &close);
-    queue_take_back(world, id, channel);
+    queue_requeue_unacked(world, id, channel);
     queue_turn(world, id);
 }

@@ -11,15 +11,15 @@
 #include "sim/rabbitmq/broker.h"
 #include "sim/rabbitmq/death_history.h"
 
-static const char *letters_to(const struct world *world, uint32_t id)
+static const char *dead_letter_target_name(const struct world *world, uint32_t id)
 {
-    return parameter_text(world, raft_is(world, id) ? raft_root(world, id) : id,
+    return parameter_text(world, raft_is_quorum_node(world, id) ? raft_root(world, id) : id,
                           BROKER_DEAD_LETTER);
 }
 
-bool letters_wanted(const struct world *world, uint32_t id)
+bool letters_are_enabled(const struct world *world, uint32_t id)
 {
-    return letters_to(world, id)[0] != 0;
+    return dead_letter_target_name(world, id)[0] != 0;
 }
 
 static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
@@ -50,16 +50,16 @@ static bool letter_write(struct world *world, uint32_t id, uint32_t entry, uint3
     trace(world, id, TRACE_DEAD_LETTER, write, target);
     message_tracking_copy(world, write);
     queue_settle(world, id, entry);
-    message_tracking_put(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, write);
+    message_tracking_sent(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, write);
     return true;
 }
 
-void letters_leave(struct world *world, uint32_t id, uint32_t node)
+void letters_disconnect(struct world *world, uint32_t id, uint32_t node)
 {
     struct broker *b = broker_of(world, id);
     if (b->letters_socket == 0 || (node != 0 && tcp_peer(world, b->letters_socket, id) != node))
         return;
-    remote_way_over(world, id, b->letters_socket);
+    remote_connection_abandoned(world, id, b->letters_socket);
     tcp_close(world, b->letters_socket, id);
     b->letters_socket = 0;
 }
@@ -78,17 +78,17 @@ void letters_write(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     const uint32_t target =
-        b->letters.first == 0 ? 0 : component_find(world, letters_to(world, id));
-    const struct mesh_peer *there = target == 0 ? NULL : mesh_meet(world, id, target);
-    const bool up = there != NULL && there->up != 0;
-    if (there != NULL && there->known == 0)
+        b->letters.first == 0 ? 0 : component_find(world, dead_letter_target_name(world, id));
+    const struct mesh_peer *peer = target == 0 ? NULL : mesh_add_peer(world, id, target);
+    const bool up = peer != NULL && peer->up != 0;
+    if (peer != NULL && peer->known == 0)
         /* The target's state is unknown, because it was just configured or this broker has just
          * started. */
         return;
     while (b->letters.first != 0) {
         uint32_t entry = b->letters.first;
         if (up && b->letters_socket != 0 && tcp_peer(world, b->letters_socket, id) != target)
-            letters_leave(world, id, 0);
+            letters_disconnect(world, id, 0);
         if (up && b->letters_socket == 0)
             letters_connect(world, id, target);
         if (up && !tcp_writable(world, b->letters_socket, id))
@@ -103,7 +103,7 @@ void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
-    const uint32_t target = component_find(world, letters_to(world, id));
+    const uint32_t target = component_find(world, dead_letter_target_name(world, id));
     ref history = (e->flags & AMQP_HAS_DEATHS) != 0 ? (ref)e->tag : 0;
     history = cause == LOST_REJECTED ? 0 : death_history_append(world, id, history);
     if (target != 0 && component_at(world, target)->kind == KIND_RABBITMQ &&
@@ -125,20 +125,20 @@ bool letters_socket(struct world *world, uint32_t id, uint32_t socket, enum sock
     if (socket == 0 || socket != b->letters_socket)
         return false;
     if (what == SOCKET_CLOSED || what == SOCKET_FAILED || what == SOCKET_RESET)
-        letters_leave(world, id, 0);
+        letters_disconnect(world, id, 0);
     letters_write(world, id);
     return true;
 }
 
 /* Puts the unsent dead letters back in the queue, where the next start finds them. */
-void letters_take_back(struct world *world, uint32_t id)
+void letters_requeue(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0;
     while (b->letters.first != 0) {
         uint32_t entry = b->letters.first;
         row_list_take_out(entry_links(world, b), &b->letters, entry);
-        queue_put(world, b, entry, &hint);
+        queue_insert_ready(world, b, entry, &hint);
     }
     b->letters_socket = 0;
 }

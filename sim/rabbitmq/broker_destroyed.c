@@ -11,7 +11,7 @@ static bool broker_has_lost_files(const struct world *world, uint32_t id)
     char name[48];
     if (file_gone_ns(world, id) == 0)
         return false;
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         index_name_file(world, id, &TEXT(name), "wal-", 1 + raft_of(world, id)->files);
     else
         index_name_file(world, id, &TEXT(name), "journal", 0);
@@ -35,7 +35,7 @@ static void list_destroyed_raft_messages(const struct world *world, uint32_t id,
     /* By Raft's log matching, a node that has an entry also has all entries before it.  A node that
      * has lost its files counts as well if it comes earlier, because it lists these messages. */
     for (uint32_t other = 0; (other = component_next(world, other, KIND_RABBITMQ)) != 0;) {
-        if (other == id || !raft_together(world, id, other) ||
+        if (other == id || !raft_same_queue(world, id, other) ||
             (other > id && broker_has_lost_files(world, other)))
             continue;
         for (uint32_t index = raft_last(raft); index >= first; index--)
@@ -60,7 +60,7 @@ void broker_list_destroyed_messages(const struct world *world, uint32_t id,
     const struct broker *broker = broker_of(world, id);
     if (!broker_has_lost_files(world, id))
         return;
-    if (raft_is(world, id)) {
+    if (raft_is_quorum_node(world, id)) {
         list_destroyed_raft_messages(world, id, copies);
         return;
     }

@@ -11,12 +11,12 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
-#define MORE_QUEUE_NS (13 * US_NS) /* CPU time for each additional queue (rabbit.fanout.1). */
+#define EXTRA_QUEUE_NS (13 * US_NS) /* CPU time for each additional queue (rabbit.fanout.1). */
 
 struct copy {
     uint32_t next;
     uint32_t body_bytes;
-    uint64_t word;
+    uint64_t message_id;
     ref post; /* The chat message (sim/net/bus_message.h), or 0. */
     uint32_t unused;
 };
@@ -36,7 +36,7 @@ static struct message delivery_of(const struct copy *copy)
     struct message delivery = {.bytes = amqp_deliver_bytes(copy->body_bytes),
                                .type = AMQP_DELIVER,
                                .flags = AMQP_FANOUT,
-                               .amqp = {.key = copy->word, .body_bytes = copy->body_bytes}};
+                               .amqp = {.key = copy->message_id, .body_bytes = copy->body_bytes}};
     bus_message_carry(&delivery, copy->post);
     return delivery;
 }
@@ -65,14 +65,15 @@ void exclusive_write(struct world *world, uint32_t id, uint32_t channel)
     }
 }
 
-static void copy_put(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+static void exclusive_enqueue_copy(struct world *world, uint32_t id, uint32_t channel,
+                                   const struct message *what)
 {
     struct broker *b = broker_of(world, id);
     uint32_t copy = rows_take(&world->region, &b->copies, sizeof(struct copy));
     if (copy == 0)
         return; /* The region is full, so the simulation stops. */
     *copy_at(world, b, copy) = (struct copy){.body_bytes = (uint32_t)what->amqp.body_bytes,
-                                             .word = what->amqp.key,
+                                             .message_id = what->amqp.key,
                                              .post = bus_message_of(what)};
     if (bus_message_of(what) != 0)
         bus_message_hold(world, bus_message_of(what));
@@ -84,16 +85,17 @@ static void copy_put(struct world *world, uint32_t id, uint32_t channel, const s
 }
 
 /* Copies the message to this node's queues. */
-static void route(struct world *world, uint32_t id, uint64_t exchange, const struct message *what)
+static void route_to_local_queues(struct world *world, uint32_t id, uint64_t exchange,
+                                  const struct message *what)
 {
     struct broker *b = broker_of(world, id);
     uint32_t queues = 0;
     for (uint32_t i = 1; i <= b->channels.count; i++) {
-        const struct channel *one = channel_at(world, b, i);
-        if (one->socket == 0 || one->bound == 0 || one->exchange != exchange)
+        const struct channel *subscriber = channel_at(world, b, i);
+        if (subscriber->socket == 0 || subscriber->bound == 0 || subscriber->exchange != exchange)
             continue;
-        b->owed_ns += queues++ != 0 ? MORE_QUEUE_NS : 0;
-        copy_put(world, id, i, what);
+        b->owed_ns += queues++ != 0 ? EXTRA_QUEUE_NS : 0;
+        exclusive_enqueue_copy(world, id, i, what);
     }
 }
 
@@ -105,28 +107,29 @@ void exclusive_publish(struct world *world, uint32_t id, uint32_t from, const st
     struct message forward = *what;
     forward.type = AMQP_DELIVER;
     forward.amqp.tag = c->exchange;
-    route(world, id, c->exchange, what);
+    route_to_local_queues(world, id, c->exchange, what);
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         if (peer->up != 0)
-            mesh_say(world, id, peer, &forward);
+            mesh_send(world, id, peer, &forward);
     if ((c->flags & CHANNEL_CONFIRMS) != 0)
-        channels_answer(world, id, &to, AMQP_CONFIRM);
+        channels_send_confirm(world, id, &to, AMQP_CONFIRM);
 }
 
-void exclusive_hear(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+void exclusive_handle_message(struct world *world, uint32_t id, uint32_t channel,
+                              const struct message *what)
 {
     struct channel *c = channel_at(world, broker_of(world, id), channel);
-    const struct message answer = amqp_message((enum amqp_type)(what->type + 1));
+    const struct message reply = amqp_message((enum amqp_type)(what->type + 1));
     if (what->type == AMQP_DELIVER) { /* Another node forwarded it. */
-        route(world, id, what->amqp.tag, what);
+        route_to_local_queues(world, id, what->amqp.tag, what);
         return;
     }
     if (what->type == AMQP_EXCHANGE_DECLARE)
         c->exchange = what->amqp.key;
     else if (what->type == AMQP_QUEUE_BIND)
         c->bound = 1;
-    tcp_send(world, c->socket, id, &answer);
+    tcp_send(world, c->socket, id, &reply);
 }
 
 void exclusive_end(struct world *world, uint32_t id, uint32_t channel)

@@ -15,12 +15,12 @@
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define IDLE_NS        (200 * MS_NS) /* SYNC_INTERVAL */
-#define HIBERNATE_NS   SECOND_NS     /* HIBERNATE_AFTER_MIN, after which the journal is emptied. */
-#define JOURNAL_MOST   32768u        /* queue_index_max_journal_entries */
-#define SEGMENT_PLACES 16384u
-#define PUBLISH_BYTES  60u /* Overhead besides the body: id, expiry and properties. */
-#define MARK_BYTES     8u  /* The size of a delivery or ack record. */
+#define IDLE_NS             (200 * MS_NS) /* SYNC_INTERVAL */
+#define HIBERNATE_NS        SECOND_NS /* HIBERNATE_AFTER_MIN, after which the journal is emptied. */
+#define JOURNAL_ENTRIES_MAX 32768u    /* queue_index_max_journal_entries */
+#define SEGMENT_POSITIONS   16384u
+#define PUBLISH_BYTES       60u /* Overhead besides the body: id, expiry and properties. */
+#define MARK_BYTES          8u  /* The size of a delivery or ack record. */
 
 void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
                      uint64_t number)
@@ -49,7 +49,7 @@ void index_published(struct world *world, uint32_t id, struct entry *entry)
     record_add(b, PUBLISH_BYTES + entry->body_bytes);
 }
 
-void index_given(struct world *world, uint32_t id, const struct entry *entry)
+void index_delivered(struct world *world, uint32_t id, const struct entry *entry)
 {
     if (entry->published != 0)
         record_add(broker_of(world, id), MARK_BYTES);
@@ -70,25 +70,25 @@ bool index_acked(struct world *world, uint32_t id, struct entry *entry)
 static struct segment *segment_of(struct world *world, uint32_t id, uint64_t place)
 {
     struct broker *b = broker_of(world, id);
-    uint64_t number = place / SEGMENT_PLACES + 1;
+    uint64_t number = place / SEGMENT_POSITIONS + 1;
     for (uint32_t i = b->segments.count; i > 0; i--) {
         struct segment *segment = vector_at(&world->region, &b->segments, i - 1);
         if (segment->number == number)
             return segment;
     }
     struct segment *segment = vector_push(&world->region, &b->segments, sizeof *segment);
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     if (segment == NULL)
         return NULL;
     index_name_file(world, id, &name, "segment-", number);
-    *segment = (struct segment){.number = number, .file = file_create(world, id, words)};
+    *segment = (struct segment){.number = number, .file = file_create(world, id, path)};
     return segment;
 }
 
 /* Moves the unacked messages from the journal to their segments. Returns false if the disk is
  * full. */
-static bool journal_empty(struct world *world, uint32_t id)
+static bool move_journal_to_segments(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->entries.count; i++) {
@@ -117,7 +117,7 @@ static bool journal_write(struct world *world, uint32_t id)
 
 /* Sets the timer for when the queue will have been idle long enough to flush the pending records
  * or to empty the journal. */
-static void idle_arm(struct world *world, uint32_t id)
+static void set_index_idle_timer(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct broker *b = broker_of(world, id);
@@ -131,13 +131,13 @@ static void idle_arm(struct world *world, uint32_t id)
     b->idle = world_at(world, due_ns, id, BROKER_EVENT_IDLE, &nothing);
 }
 
-static bool flush(struct world *world, uint32_t id, bool empties)
+static bool flush(struct world *world, uint32_t id, bool to_segments)
 {
     struct broker *b = broker_of(world, id);
-    if (!(empties ? journal_empty(world, id) : journal_write(world, id))) {
+    if (!(to_segments ? move_journal_to_segments(world, id) : journal_write(world, id))) {
         component_log(world, id, "queue index: no space left on device");
         b->active_ns = world->now_ns;
-        idle_arm(world, id); /* Retry later. */
+        set_index_idle_timer(world, id); /* Retry later. */
         return false;
     }
     b->written = b->flush++;
@@ -145,7 +145,7 @@ static bool flush(struct world *world, uint32_t id, bool empties)
     b->unwritten = 0;
     b->records = 0;
     b->record_bytes = 0;
-    for (uint32_t i = 0; empties && i < b->segments.count; i++) {
+    for (uint32_t i = 0; to_segments && i < b->segments.count; i++) {
         const struct segment *segment = vector_at(&world->region, &b->segments, i);
         const struct file *file = file_at(world, segment->file);
         if (file->durable == file->length)
@@ -153,7 +153,7 @@ static bool flush(struct world *world, uint32_t id, bool empties)
         b->syncs++;
         file_fsync(world, id, segment->file, BROKER_EVENT_SYNCED, b->written);
     }
-    if (empties) {
+    if (to_segments) {
         file_truncate(world, b->file, 0);
         b->journal_count = 0;
     }
@@ -167,16 +167,17 @@ static bool flush(struct world *world, uint32_t id, bool empties)
 bool index_flush(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    return b->records != 0 && b->syncs == 0 && flush(world, id, b->journal_count > JOURNAL_MOST);
+    return b->records != 0 && b->syncs == 0 &&
+           flush(world, id, b->journal_count > JOURNAL_ENTRIES_MAX);
 }
 
-void index_see_to(struct world *world, uint32_t id)
+void index_flush_if_needed(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    if (b->confirms.count != 0 || b->journal_count > JOURNAL_MOST)
+    if (b->confirms.count != 0 || b->journal_count > JOURNAL_ENTRIES_MAX)
         index_flush(world, id);
     else if (b->journal_count != 0)
-        idle_arm(world, id);
+        set_index_idle_timer(world, id);
 }
 
 void index_idle(struct world *world, uint32_t id)
@@ -186,7 +187,7 @@ void index_idle(struct world *world, uint32_t id)
     if (b->journal_count == 0 || b->syncs != 0)
         return;
     if (b->active_ns + (b->records != 0 ? IDLE_NS : HIBERNATE_NS) > world->now_ns)
-        idle_arm(world, id);
+        set_index_idle_timer(world, id);
     else if (b->records != 0)
         index_flush(world, id);
     else
@@ -196,7 +197,7 @@ void index_idle(struct world *world, uint32_t id)
 /* --- After the sync --------------------------------------------------------------------------- */
 
 /* Removes a message from its segment, and deletes the file once its last message has been acked. */
-static void segment_leave(struct world *world, uint32_t id, uint64_t place)
+static void segment_remove_message(struct world *world, uint32_t id, uint64_t place)
 {
     struct broker *b = broker_of(world, id);
     struct segment *segment = segment_of(world, id, place);
@@ -218,7 +219,7 @@ static void settled_free(struct world *world, uint32_t id)
         if (e->acked > b->synced)
             break;
         if (e->stored != 0)
-            segment_leave(world, id, e->place);
+            segment_remove_message(world, id, e->place);
         row_list_take_out(entry_links(world, b), &b->settled, entry);
         queue_free(world, b, entry);
     }
@@ -229,7 +230,7 @@ static void confirm_all(struct world *world, uint32_t id)
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 0; i < b->confirms.count; i++) {
         const struct confirm to = *(struct confirm *)vector_at(&world->region, &b->confirms, i);
-        channels_answer(world, id, &to, AMQP_CONFIRM);
+        channels_send_confirm(world, id, &to, AMQP_CONFIRM);
     }
     vector_clear(&world->region, &b->confirms);
 }
@@ -267,7 +268,7 @@ static bool all_durable(const struct world *world, const struct broker *b)
 }
 
 /* Requeues the messages whose acks were not persisted, and returns their number. */
-static uint32_t settled_return(struct world *world, uint32_t id, uint32_t limit)
+static uint32_t requeue_unpersisted_acks(struct world *world, uint32_t id, uint32_t limit)
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0, count = 0;
@@ -283,14 +284,14 @@ static uint32_t settled_return(struct world *world, uint32_t id, uint32_t limit)
         }
         message_tracking_copy(world, e->write);
         e->acked = 0;
-        queue_put(world, b, entry, &hint);
+        queue_insert_ready(world, b, entry, &hint);
         count++;
     }
     return count;
 }
 
-static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
-                           enum ledger_cause cause)
+static uint32_t drop_unpersisted_ready(struct world *world, uint32_t id, uint32_t limit,
+                                       enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t lost = 0;
@@ -301,7 +302,7 @@ static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
             e->flags |= AMQP_REDELIVERED; /* This includes messages that were never delivered. */
         if (e->published != 0 && e->published <= limit)
             continue;
-        queue_pull(world, b, entry);
+        queue_remove_ready(world, b, entry);
         message_tracking_drop(world, e->write, cause);
         queue_free(world, b, entry);
         lost++;
@@ -310,7 +311,7 @@ static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
 }
 
 /* Discards the queue's mailbox. Its publishes are lost, and its acked messages are requeued. */
-static uint32_t mail_sift(struct world *world, uint32_t id, enum ledger_cause cause)
+static uint32_t discard_queue_mailbox(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0, lost = 0;
@@ -319,7 +320,7 @@ static uint32_t mail_sift(struct world *world, uint32_t id, enum ledger_cause ca
         const struct entry *e = entry_at(world, b, entry);
         row_list_take_out(entry_links(world, b), &b->mail, entry);
         if (e->state == ENTRY_ACKING) {
-            queue_put(world, b, entry, &hint);
+            queue_insert_ready(world, b, entry, &hint);
             continue;
         }
         if (e->tracked != 0)
@@ -331,16 +332,16 @@ static uint32_t mail_sift(struct world *world, uint32_t id, enum ledger_cause ca
     return lost;
 }
 
-void index_sift(struct world *world, uint32_t id, enum ledger_cause cause)
+void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++)
-        queue_take_back(world, id, i);
-    letters_take_back(world, id);
+        queue_requeue_unacked(world, id, i);
+    letters_requeue(world, id);
     uint32_t limit = cause != LOST_POWER || all_durable(world, b) ? b->written : b->synced;
-    uint32_t lost = mail_sift(world, id, cause);
-    uint32_t again = settled_return(world, id, limit);
-    lost += ready_sift(world, id, limit, cause);
+    uint32_t lost = discard_queue_mailbox(world, id, cause);
+    uint32_t again = requeue_unpersisted_acks(world, id, limit);
+    lost += drop_unpersisted_ready(world, id, limit, cause);
     if (lost != 0)
         trace(world, id, TRACE_MESSAGES_LOST, lost, trace_lost(0, (unsigned)cause, 0));
     if (again != 0)
@@ -355,15 +356,15 @@ void index_sift(struct world *world, uint32_t id, enum ledger_cause cause)
 void index_open(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     index_name_file(world, id, &name, "journal", 0);
-    b->file = file_find(world, id, words);
+    b->file = file_find(world, id, path);
     if (b->file == 0) { /* This is a new disk or the first start. */
         b->written = b->synced = 0;
-        index_sift(world, id, LOST_DISK);
+        index_discard_unpersisted(world, id, LOST_DISK);
         vector_clear(&world->region, &b->segments);
-        b->file = file_create(world, id, words);
+        b->file = file_create(world, id, path);
         b->flush = 1;
     }
 }

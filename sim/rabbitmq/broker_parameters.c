@@ -118,7 +118,8 @@ static bool read_partitions(struct world *world, uint32_t id, struct value *valu
 {
     value->number = 0;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
-        value->number += broker_serves(broker_of(world, id)) && tables_parted(world, id, i);
+        value->number +=
+            broker_serves(broker_of(world, id)) && tables_are_partitioned(world, id, i);
     return true;
 }
 

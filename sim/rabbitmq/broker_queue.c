@@ -10,16 +10,16 @@
 #include "sim/rabbitmq/broker.h"
 
 /* The memory used by a 1000-byte message, in a normal queue and in a lazy queue (rabbit.lazy.1). */
-#define MESSAGE_BYTES 959u
-#define BODY_IN_IT    1000u
-#define LAZY_BYTES    3u
-#define QUORUM_BYTES  32u /* The body is only on disk once the log has rolled over (raft_log.c). */
+#define MESSAGE_BYTES       959u
+#define INCLUDED_BODY_BYTES 1000u
+#define LAZY_BYTES          3u
+#define QUORUM_BYTES        32u /* The body is only on disk once the log has rolled over (raft_log.c). */
 /* credit_flow_default_credit. At this mailbox size, channels wait for the queue. */
-#define MAIL_MOST 400u
+#define MAILBOX_MAX 400u
 
 uint32_t queue_message_bytes(uint64_t body)
 {
-    return MESSAGE_BYTES + (body > BODY_IN_IT ? (uint32_t)body - BODY_IN_IT : 0);
+    return MESSAGE_BYTES + (body > INCLUDED_BODY_BYTES ? (uint32_t)body - INCLUDED_BODY_BYTES : 0);
 }
 
 /* Updates the memory that a message takes; a settled message takes none. */
@@ -27,9 +27,9 @@ void queue_count_memory(struct world *world, uint32_t id, struct entry *e)
 {
     struct broker *b = broker_of(world, id);
     bool lazy = parameter_get(world, id, BROKER_LAZY) != 0 && e->state == ENTRY_READY &&
-                !raft_is(world, id);
+                !raft_is_quorum_node(world, id);
     uint32_t bytes = queue_message_bytes(e->body_bytes);
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         bytes = QUORUM_BYTES;
     b->content_bytes -= e->memory_bytes;
     e->memory_bytes = e->state == ENTRY_SETTLED ? 0 : lazy ? LAZY_BYTES : bytes;
@@ -38,7 +38,7 @@ void queue_count_memory(struct world *world, uint32_t id, struct entry *e)
 
 /* --- Entries ---------------------------------------------------------------------------------- */
 
-uint32_t queue_row(struct world *world, struct broker *b)
+uint32_t queue_alloc_entry(struct world *world, struct broker *b)
 {
     uint32_t entry = b->free_entries;
     if (entry != 0) {
@@ -59,18 +59,18 @@ void queue_free(struct world *world, struct broker *b, uint32_t entry)
 
 /* Updates the counters when an entry joins the ready list (`delta` is 1) or leaves it
  * (UINT32_MAX, that is, -1). */
-static void ready_count(struct broker *b, const struct entry *e, uint32_t one)
+static void ready_count(struct broker *b, const struct entry *e, uint32_t delta)
 {
-    b->ready_count += one;
+    b->ready_count += delta;
     if (e->published == 0)
-        b->transient += one;
+        b->transient += delta;
     else if (e->asker == 0 && e->published == b->flush)
-        b->unwritten += one;
+        b->unwritten += delta;
     else if (e->asker == 0 && b->syncs != 0 && e->published == b->written)
-        b->unsynced += one;
+        b->unsynced += delta;
 }
 
-void queue_pull(struct world *world, struct broker *b, uint32_t entry)
+void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry)
 {
     row_list_take_out(entry_links(world, b), &b->ready, entry);
     ready_count(b, entry_at(world, b, entry), UINT32_MAX);
@@ -78,7 +78,7 @@ void queue_pull(struct world *world, struct broker *b, uint32_t entry)
 
 /* Inserts the entry into the ready list by its position. Requeued messages arrive roughly in
  * order, so the search starts from the previously inserted entry, `*hint`. */
-void queue_put(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint)
+void queue_insert_ready(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint)
 {
     struct entry *e = entry_at(world, b, entry);
     uint32_t after = *hint; /* The entry is inserted after this one. */
@@ -118,18 +118,18 @@ void queue_load(struct world *world, uint32_t id)
 
 /* --- Incoming publishes and acks -------------------------------------------------------------- */
 
-static void mail_put(struct world *world, struct broker *b, uint32_t entry)
+static void queue_mailbox_push(struct world *world, struct broker *b, uint32_t entry)
 {
     row_list_put_last(entry_links(world, b), &b->mail, entry);
     b->mail_count++;
-    b->starved |= b->mail_count >= MAIL_MOST;
+    b->starved |= b->mail_count >= MAILBOX_MAX;
 }
 
 void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                    bool tracked)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t entry = queue_row(world, b);
+    uint32_t entry = queue_alloc_entry(world, b);
     if (entry == 0)
         return; /* The region is full, so the simulation stops. */
     const struct channel *c = channel_at(world, b, channel);
@@ -145,7 +145,7 @@ void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const str
         e->asker = channel;
         e->asker_serial = c->serial;
     }
-    mail_put(world, b, entry);
+    queue_mailbox_push(world, b, entry);
 }
 
 void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
@@ -161,7 +161,7 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struc
                       (uint32_t)tag);
     e->state = ENTRY_ACKING;
     e->outcome = (uint16_t)amqp_outcome_of(ack);
-    mail_put(world, b, (uint32_t)tag);
+    queue_mailbox_push(world, b, (uint32_t)tag);
 }
 
 /* --- Removing messages ------------------------------------------------------------------------ */
@@ -188,7 +188,7 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
 {
     struct broker *b = broker_of(world, id);
     uint64_t write = entry_at(world, b, entry)->write;
-    if (letters_wanted(world, id)) {
+    if (letters_are_enabled(world, id)) {
         letters_send(world, id, entry, cause);
         return;
     }
@@ -205,7 +205,7 @@ COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause 
 {
     struct broker *b = broker_of(world, id);
     uint32_t entry = b->ready.first;
-    queue_pull(world, b, entry);
+    queue_remove_ready(world, b, entry);
     entry_discard(world, id, entry, cause);
 }
 
@@ -221,25 +221,26 @@ COLD static void entry_nacked(struct world *world, uint32_t id, uint32_t entry)
         return;
     }
     e->flags |= AMQP_REDELIVERED;
-    queue_put(world, b, entry, &hint);
+    queue_insert_ready(world, b, entry, &hint);
     queue_count_memory(world, id, e);
     trace(world, id, TRACE_NACKED, e->write, 0);
 }
 
-static void answer(struct world *world, uint32_t id, const struct entry *e, enum amqp_type type)
+static void reply_to_publisher(struct world *world, uint32_t id, const struct entry *e,
+                               enum amqp_type type)
 {
     const struct confirm to = {e->asker, e->asker_serial, e->tag, e->write, 0};
     if (e->asker != 0)
-        channels_answer(world, id, &to, type);
+        channels_send_confirm(world, id, &to, type);
 }
 
 /* Rejects a publish because the queue is full. Only a publisher that asked for a confirm is
  * notified. */
-COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
+COLD static void reject_publish(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     const struct entry *e = entry_at(world, b, entry);
-    answer(world, id, e, AMQP_NACK);
+    reply_to_publisher(world, id, e, AMQP_NACK);
     if (e->tracked != 0) {
         b->dropped++;
         trace(world, id, TRACE_QUEUE_DROPPED, e->write, trace_lost(0, LOST_LENGTH, 0));
@@ -250,14 +251,14 @@ COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
 
 /* --- The queue's process ---------------------------------------------------------------------- */
 
-static void take_in(struct world *world, uint32_t id, uint32_t entry)
+static void enqueue_published_message(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
-    uint64_t most = parameter_get(world, id, BROKER_MAX_LENGTH);
-    if (most != 0 && b->ready_count >= most &&
+    uint64_t max_length = parameter_get(world, id, BROKER_MAX_LENGTH);
+    if (max_length != 0 && b->ready_count >= max_length &&
         parameter_get(world, id, BROKER_OVERFLOW) == OVERFLOW_REJECT_PUBLISH) {
-        reject(world, id, entry);
+        reject_publish(world, id, entry);
         return;
     }
     if (e->tracked == 0)
@@ -269,23 +270,23 @@ static void take_in(struct world *world, uint32_t id, uint32_t entry)
     trace(world, id, TRACE_QUEUED, e->write, b->ready_count);
     index_published(world, id, e);
     if (e->published == 0) {
-        answer(world, id, e, AMQP_CONFIRM);
+        reply_to_publisher(world, id, e, AMQP_CONFIRM);
     } else if (e->asker != 0) {
         struct confirm *confirm = vector_push(&world->region, &b->confirms, sizeof *confirm);
         if (confirm != NULL)
             *confirm = (struct confirm){e->asker, e->asker_serial, e->tag, e->write, 0};
     }
     uint32_t hint = b->ready.last;
-    queue_put(world, b, entry, &hint);
+    queue_insert_ready(world, b, entry, &hint);
     queue_count_memory(world, id, e);
 }
 
 /* Drops messages from the head until the queue is within max-length. Consumers are served first. */
-static void shorten(struct world *world, uint32_t id)
+static void drop_overflow_from_head(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    uint64_t most = parameter_get(world, id, BROKER_MAX_LENGTH);
-    while (most != 0 && b->ready_count > most &&
+    uint64_t max_length = parameter_get(world, id, BROKER_MAX_LENGTH);
+    while (max_length != 0 && b->ready_count > max_length &&
            parameter_get(world, id, BROKER_OVERFLOW) == OVERFLOW_DROP_HEAD)
         drop_first(world, id, LOST_LENGTH);
 }
@@ -294,13 +295,13 @@ void queue_deliver(struct world *world, uint32_t id, uint32_t channel, uint32_t 
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
-    queue_pull(world, b, entry);
+    queue_remove_ready(world, b, entry);
     e->state = ENTRY_UNACKED;
     queue_count_memory(world, id, e);
-    channels_hand(world, id, channel, entry);
+    channels_assign_delivery(world, id, channel, entry);
 }
 
-static void hand_out(struct world *world, uint32_t id)
+static void deliver_ready_messages(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     while (b->ready.first != 0) {
@@ -313,7 +314,7 @@ static void hand_out(struct world *world, uint32_t id)
     }
 }
 
-COLD static void expire(struct world *world, uint32_t id)
+COLD static void expire_head_messages(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct broker *b = broker_of(world, id);
@@ -329,12 +330,12 @@ COLD static void expire(struct world *world, uint32_t id)
 void queue_expired(struct world *world, uint32_t id)
 {
     broker_of(world, id)->expires = 0;
-    if (raft_is(world, id))
+    if (raft_is_quorum_node(world, id))
         raft_time_passed(world, id);
     queue_turn(world, id);
 }
 
-static void mail_read(struct world *world, uint32_t id)
+static void process_queue_mailbox(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     while (b->mail.first != 0) {
@@ -344,10 +345,10 @@ static void mail_read(struct world *world, uint32_t id)
         b->mail_count--;
         b->active_ns = world->now_ns;
         if (e->state == ENTRY_ARRIVED) {
-            take_in(world, id, entry);
+            enqueue_published_message(world, id, entry);
             /* A waiting consumer gets the message before it counts toward the limit. */
-            hand_out(world, id);
-            shorten(world, id);
+            deliver_ready_messages(world, id);
+            drop_overflow_from_head(world, id);
             continue;
         }
         b->unacked_count--;
@@ -369,30 +370,30 @@ static void mail_read(struct world *world, uint32_t id)
 void queue_turn(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    if (raft_is(world, id)) {
+    if (raft_is_quorum_node(world, id)) {
         if (broker_serves(b))
-            raft_turn(world, id);
+            raft_process_pending(world, id);
         return;
     }
-    if (b->syncs != 0 || (b->state != BROKER_UP && b->state != BROKER_ENDS))
+    if (b->syncs != 0 || (b->state != BROKER_UP && b->state != BROKER_STOPPING))
         return;
     bool expires = parameter_get(world, id, BROKER_MESSAGE_TTL) != 0;
     if (b->has_new_consumers != 0) {
         if (expires)
-            expire(world, id);
+            expire_head_messages(world, id);
         broker_deliver_backlog(world, id);
     }
-    mail_read(world, id);
+    process_queue_mailbox(world, id);
     if (expires)
-        expire(world, id);
+        expire_head_messages(world, id);
     if (b->ready.first != 0)
-        hand_out(world, id);
+        deliver_ready_messages(world, id);
     if (expires)
-        expire(world, id);
-    index_see_to(world, id);
-    if (b->starved != 0 && b->mail_count < MAIL_MOST && !remote_is(world, id)) {
+        expire_head_messages(world, id);
+    index_flush_if_needed(world, id);
+    if (b->starved != 0 && b->mail_count < MAILBOX_MAX && !remote_hosts_queue(world, id)) {
         b->starved = 0;
-        channels_go_on(world, id);
+        channels_resume_reading(world, id);
     }
 }
 
@@ -403,8 +404,8 @@ void queue_note_return(struct world *world, uint32_t id, uint32_t consumer, uint
     if (consumer == 0)
         return;
     for (uint32_t i = 0; i < b->returns.count && row == NULL; i++) {
-        struct queue_return *one = vector_at(&world->region, &b->returns, i);
-        row = one->consumer == consumer ? one : NULL;
+        struct queue_return *delta = vector_at(&world->region, &b->returns, i);
+        row = delta->consumer == consumer ? delta : NULL;
     }
     if (row == NULL && count != 0)
         row = vector_push(&world->region, &b->returns, sizeof *row);
@@ -412,13 +413,13 @@ void queue_note_return(struct world *world, uint32_t id, uint32_t consumer, uint
         *row = (struct queue_return){consumer, count, world->now_ns};
 }
 
-void queue_take_back(struct world *world, uint32_t id, uint32_t channel)
+void queue_requeue_unacked(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
     uint32_t hint = 0, unsent = c->unsent, count = 0;
     bool sent = true;
-    if (raft_is(world, id)) {
+    if (raft_is_quorum_node(world, id)) {
         raft_cancel(world, id, channel);
         return;
     }
@@ -438,7 +439,7 @@ void queue_take_back(struct world *world, uint32_t id, uint32_t channel)
         b->unacked_count--;
         count++;
         e->flags |= AMQP_REDELIVERED;
-        queue_put(world, b, entry, &hint);
+        queue_insert_ready(world, b, entry, &hint);
         queue_count_memory(world, id, e);
         if (broker_serves(b))
             trace(world, id, TRACE_REQUEUED, e->write, sent);

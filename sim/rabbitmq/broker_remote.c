@@ -27,7 +27,7 @@ static struct passed *passed_at(const struct world *world, const struct broker *
 
 /* Opens a connection that accepts messages immediately, because it stands in for the single
  * existing connection between two nodes. */
-static uint32_t way_open(struct world *world, uint32_t id, const struct message *first)
+static uint32_t connect_to_queue_home(struct world *world, uint32_t id, const struct message *first)
 {
     uint32_t root = raft_root(world, id);
     /* The queue's broker may have been removed. */
@@ -39,7 +39,7 @@ static uint32_t way_open(struct world *world, uint32_t id, const struct message 
     return socket;
 }
 
-void remote_way_over(struct world *world, uint32_t id, uint32_t socket)
+void remote_connection_abandoned(struct world *world, uint32_t id, uint32_t socket)
 {
     uint32_t to = tcp_peer(world, socket, id);
     const struct broker *b =
@@ -49,41 +49,41 @@ void remote_way_over(struct world *world, uint32_t id, uint32_t socket)
             /* The other broker is still reading, and will report the end of the connection
              * itself. */
             return;
-    message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
+    message_tracking_reader_closed(world, socket, MESSAGE_TRACKING_TO_BROKER);
 }
 
-static void answer(struct world *world, uint32_t id, const struct message *heard)
+static void relay_confirm(struct world *world, uint32_t id, const struct message *received)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t row = (uint32_t)heard->amqp.tag;
+    uint32_t row = (uint32_t)received->amqp.tag;
     if (row == 0 || row > b->passed.used || passed_at(world, b, row)->channel == 0)
         return;
     const struct passed *p = passed_at(world, b, row);
     const struct confirm to = {p->channel, p->serial, p->tag, p->write, 0};
     rows_give(&world->region, &b->passed, sizeof *p, row);
-    channels_answer(world, id, &to, (enum amqp_type)heard->type);
+    channels_send_confirm(world, id, &to, (enum amqp_type)received->type);
 }
 
 /* Nacks every unconfirmed publish, because its outcome is unknown. */
 static void home_lost(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    remote_way_over(world, id, b->home);
+    remote_connection_abandoned(world, id, b->home);
     b->home = 0;
     for (uint32_t row = 1; row <= b->passed.used; row++) {
         struct message nack = amqp_message(AMQP_NACK);
         nack.amqp.tag = row;
-        answer(world, id, &nack);
+        relay_confirm(world, id, &nack);
     }
     b->starved = 0;
-    channels_go_on(world, id);
+    channels_resume_reading(world, id);
 }
 
 /* --- Publishers ------------------------------------------------------------------------------- */
 
 /* Discards a message that has no bound queue. The message is still confirmed. */
-static void throw_away(struct world *world, uint32_t id, const struct confirm *to,
-                       const struct message *what, bool tracked)
+static void discard_unrouted_publish(struct world *world, uint32_t id, const struct confirm *to,
+                                     const struct message *what, bool tracked)
 {
     struct broker *b = broker_of(world, id);
     if (!tracked)
@@ -92,7 +92,7 @@ static void throw_away(struct world *world, uint32_t id, const struct confirm *t
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, what->amqp.write, trace_lost(0, LOST_UNROUTED, 0));
     if (to->channel != 0)
-        channels_answer(world, id, to, AMQP_CONFIRM);
+        channels_send_confirm(world, id, to, AMQP_CONFIRM);
 }
 
 void remote_publish(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
@@ -101,24 +101,26 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
     struct broker *b = broker_of(world, id);
     const struct channel *c = channel_at(world, b, channel);
     const struct message select = amqp_message(AMQP_SELECT);
-    bool asks = (c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0;
-    const struct confirm to = {asks ? channel : 0, c->serial, what->amqp.tag, what->amqp.write, 0};
-    struct message on = *what;
+    bool wants_confirm = (c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0;
+    const struct confirm to = {wants_confirm ? channel : 0, c->serial, what->amqp.tag,
+                               what->amqp.write, 0};
+    struct message forwarded = *what;
     if (b->listed != 0 && b->home == 0)
-        b->home = way_open(world, id, &select);
+        b->home = connect_to_queue_home(world, id, &select);
     if (b->listed == 0 || b->home == 0) {
-        throw_away(world, id, &to, what, tracked);
+        discard_unrouted_publish(world, id, &to, what, tracked);
         return;
     }
     if ((what->flags & AMQP_HAS_DEATHS) == 0)
-        on.amqp.tag = asks ? rows_take(&world->region, &b->passed, sizeof(struct passed)) : 0;
-    if (asks && on.amqp.tag != 0)
-        *passed_at(world, b, (uint32_t)on.amqp.tag) =
+        forwarded.amqp.tag =
+            wants_confirm ? rows_take(&world->region, &b->passed, sizeof(struct passed)) : 0;
+    if (wants_confirm && forwarded.amqp.tag != 0)
+        *passed_at(world, b, (uint32_t)forwarded.amqp.tag) =
             (struct passed){0, channel, c->serial, 0, what->amqp.tag, what->amqp.write};
-    on.flags |= asks ? 0 : AMQP_NO_ACK;
-    tcp_send(world, b->home, id, &on);
+    forwarded.flags |= wants_confirm ? 0 : AMQP_NO_ACK;
+    tcp_send(world, b->home, id, &forwarded);
     if (tracked)
-        message_tracking_put(world, b->home, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
+        message_tracking_sent(world, b->home, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
     /* Stop reading from publishers while the send buffer is full. */
     b->starved = !tcp_writable(world, b->home, id);
 }
@@ -127,16 +129,16 @@ static bool home_socket(struct world *world, uint32_t id, enum socket_event what
 {
     struct broker *b = broker_of(world, id);
     const uint32_t socket = b->home;
-    struct message heard;
+    struct message received;
     switch (what) {
     case SOCKET_READABLE:
-        while (tcp_receive(world, socket, id, &heard))
-            if (heard.type == AMQP_CONFIRM || heard.type == AMQP_NACK)
-                answer(world, id, &heard);
+        while (tcp_receive(world, socket, id, &received))
+            if (received.type == AMQP_CONFIRM || received.type == AMQP_NACK)
+                relay_confirm(world, id, &received);
         break;
     case SOCKET_WRITABLE:
         b->starved = 0;
-        channels_go_on(world, id);
+        channels_resume_reading(world, id);
         break;
     case SOCKET_CLOSED:
         home_lost(world, id);
@@ -154,7 +156,7 @@ static bool home_socket(struct world *world, uint32_t id, enum socket_event what
 
 /* --- Consumers -------------------------------------------------------------------------------- */
 
-static void turn_away(struct world *world, uint32_t id, uint32_t channel)
+static void close_consumer_channel(struct world *world, uint32_t id, uint32_t channel)
 {
     struct channel *c = channel_at(world, broker_of(world, id), channel);
     const struct message close = amqp_message(AMQP_CLOSE);
@@ -171,10 +173,10 @@ void remote_consume(struct world *world, uint32_t id, uint32_t channel)
     consume.amqp.key = c->consumer_count;
     consume.flags = (c->flags & CHANNEL_NO_ACK) != 0 ? AMQP_NO_ACK : 0;
     if (b->listed != 0)
-        c->relay = way_open(world, id, &consume);
+        c->relay = connect_to_queue_home(world, id, &consume);
     /* This is RabbitMQ's 404: the home node of the queue is down or inaccessible. */
     if (c->relay == 0)
-        turn_away(world, id, channel);
+        close_consumer_channel(world, id, channel);
 }
 
 void remote_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
@@ -185,28 +187,28 @@ void remote_acked(struct world *world, uint32_t id, uint32_t channel, const stru
 }
 
 /* Relays deliveries from the queue's broker to the local consumer until its send buffer is full. */
-void remote_pass(struct world *world, uint32_t id, uint32_t channel)
+void remote_relay_deliveries(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
     struct message what;
     while (c->relay != 0 && tcp_writable(world, c->socket, id) &&
            tcp_receive(world, c->relay, id, &what)) {
         if (what.type == AMQP_CLOSE)
-            turn_away(world, id, channel);
+            close_consumer_channel(world, id, channel);
         if (what.type != AMQP_DELIVER)
             continue;
-        message_tracking_take(world, c->relay, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
+        message_tracking_received(world, c->relay, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
         tcp_send(world, c->socket, id, &what);
-        message_tracking_put(world, c->socket, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
+        message_tracking_sent(world, c->socket, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
     }
 }
 
-void remote_leave(struct world *world, uint32_t id, uint32_t channel)
+void remote_close_relay(struct world *world, uint32_t id, uint32_t channel)
 {
     struct channel *c = channel_at(world, broker_of(world, id), channel);
     if (c->relay == 0)
         return;
-    message_tracking_over(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
+    message_tracking_reader_closed(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
     tcp_close(world, c->relay, id);
     c->relay = 0;
 }
@@ -216,17 +218,17 @@ static bool relay_socket(struct world *world, uint32_t id, uint32_t channel, enu
     struct channel *c = channel_at(world, broker_of(world, id), channel);
     switch (what) {
     case SOCKET_READABLE:
-        remote_pass(world, id, channel);
+        remote_relay_deliveries(world, id, channel);
         break;
     case SOCKET_CLOSED:
-        remote_leave(world, id, channel);
-        turn_away(world, id, channel);
+        remote_close_relay(world, id, channel);
+        close_consumer_channel(world, id, channel);
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        message_tracking_over(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
+        message_tracking_reader_closed(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
         c->relay = 0;
-        turn_away(world, id, channel);
+        close_consumer_channel(world, id, channel);
         break;
     default:
         break;
@@ -258,8 +260,8 @@ void remote_home_gone(struct world *world, uint32_t id)
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         if (channel_at(world, b, i)->relay == 0)
             continue;
-        remote_leave(world, id, i);
-        turn_away(world, id, i);
+        remote_close_relay(world, id, i);
+        close_consumer_channel(world, id, i);
     }
 }
 
@@ -268,8 +270,8 @@ void remote_forget(struct world *world, uint32_t id)
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++)
         if (channel_at(world, b, i)->relay != 0)
-            message_tracking_over(world, channel_at(world, b, i)->relay,
-                                  MESSAGE_TRACKING_TO_WORKER);
+            message_tracking_reader_closed(world, channel_at(world, b, i)->relay,
+                                           MESSAGE_TRACKING_TO_WORKER);
     rows_clear(&world->region, &b->passed, sizeof(struct passed));
     b->home = 0;
 }

@@ -5,10 +5,10 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
-#define LOOK_NS   SECOND_NS        /* RABBIT_DOWN_PING_INTERVAL */
-#define SETUP_NS  (7 * SECOND_NS)  /* net_setuptime */
-#define SILENT_NS (60 * SECOND_NS) /* net_ticktime */
-#define TICK      15u              /* Polls per tick, which is a quarter of net_ticktime. */
+#define MESH_POLL_NS    SECOND_NS        /* RABBIT_DOWN_PING_INTERVAL */
+#define SETUP_NS        (7 * SECOND_NS)  /* net_setuptime */
+#define NET_TICKTIME_NS (60 * SECOND_NS) /* net_ticktime */
+#define POLLS_PER_TICK  15u              /* Polls per tick, which is a quarter of net_ticktime. */
 
 static struct mesh *mesh_of(const struct world *world, uint32_t id)
 {
@@ -30,7 +30,7 @@ struct mesh_peer *mesh_peer(const struct world *world, uint32_t id, uint32_t nod
     return NULL;
 }
 
-static void peer_need(struct world *world, uint32_t id, uint32_t node)
+static void ensure_mesh_peer(struct world *world, uint32_t id, uint32_t node)
 {
     struct mesh_peer *peer = mesh_peer(world, id, node);
     if (peer == NULL)
@@ -41,14 +41,15 @@ static void peer_need(struct world *world, uint32_t id, uint32_t node)
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-bool mesh_say(struct world *world, uint32_t id, const struct mesh_peer *peer,
-              const struct message *what)
+bool mesh_send(struct world *world, uint32_t id, const struct mesh_peer *peer,
+               const struct message *what)
 {
     return peer != NULL && peer->linked != 0 && tcp_send(world, peer->socket, id, what);
 }
 
 /* `first` marks the first message on a new connection. */
-static void alive_say(struct world *world, uint32_t id, const struct mesh_peer *peer, bool first)
+static void send_alive_message(struct world *world, uint32_t id, const struct mesh_peer *peer,
+                               bool first)
 {
     const struct broker *b = broker_of(world, id);
     struct message alive = amqp_message(AMQP_NODE_ALIVE);
@@ -56,20 +57,20 @@ static void alive_say(struct world *world, uint32_t id, const struct mesh_peer *
     alive.amqp.write = b->listed;
     alive.amqp.body_bytes = first;
     alive.amqp.tag = partition_of(world, id);
-    mesh_say(world, id, peer, &alive);
+    mesh_send(world, id, peer, &alive);
 }
 
-void mesh_tell(struct world *world, uint32_t id)
+void mesh_broadcast_state(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        alive_say(world, id, peer, false);
+        send_alive_message(world, id, peer, false);
 }
 
 /* --- Peer state ------------------------------------------------------------------------------- */
 
-static void peer_is(struct world *world, uint32_t id, struct mesh_peer *peer, bool linked,
-                    uint32_t says)
+static void update_peer_state(struct world *world, uint32_t id, struct mesh_peer *peer, bool linked,
+                              uint32_t says)
 {
     const struct broker *b = broker_of(world, id);
     const uint32_t node = peer->node;
@@ -83,11 +84,11 @@ static void peer_is(struct world *world, uint32_t id, struct mesh_peer *peer, bo
     peer->known |= linked == (says != 0);
     peer->parted |= ran && !broker_runs(says) && broker_runs(b->state);
     if (up != was_up && broker_serves(b))
-        (up ? tables_node_here : tables_node_gone)(world, id, node);
+        (up ? tables_node_up : tables_node_down)(world, id, node);
     if (lost)
         partition_lost(world, id);
     letters_write(world, id);
-    broker_look(world, id);
+    broker_try_finish_boot(world, id);
 }
 
 /* Handles a broken connection, and discards the peer's unread messages. If `ended` is set, the
@@ -97,11 +98,11 @@ static void link_lost(struct world *world, uint32_t id, struct mesh_peer *peer, 
 {
     const uint32_t node = peer->node;
     peer->socket = 0;
-    peer_is(world, id, peer, false, 0);
+    update_peer_state(world, id, peer, false, 0);
     channels_close_from(world, id, node, ended ? NODE_PORT : 0);
 }
 
-void mesh_part(struct world *world, uint32_t id, uint32_t node)
+void mesh_disconnect(struct world *world, uint32_t id, uint32_t node)
 {
     struct mesh_peer *peer = mesh_peer(world, id, node);
     if (peer == NULL || peer->socket == 0)
@@ -115,10 +116,10 @@ void mesh_part(struct world *world, uint32_t id, uint32_t node)
 /* Abandons an attempt that has lasted `timeout_ns` without a greeting, because a frozen process
  * also accepts connections. */
 static void peer_connect(struct world *world, uint32_t id, struct mesh_peer *peer,
-                         uint64_t patience_ns)
+                         uint64_t timeout_ns)
 {
     static const struct tcp_options options = {.nodelay = true, .port = NODE_PORT};
-    if (peer->socket != 0 && peer->says == 0 && peer->since_ns + patience_ns <= world->now_ns) {
+    if (peer->socket != 0 && peer->says == 0 && peer->since_ns + timeout_ns <= world->now_ns) {
         tcp_close(world, peer->socket, id);
         peer->socket = peer->linked = 0;
         peer->known = 1;
@@ -137,20 +138,20 @@ static void mesh_connect(struct world *world, uint32_t id)
     struct mesh *mesh = mesh_of(world, id);
     struct mesh_peer *peer;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
-        if (i != id && mesh_together(world, id, i))
-            peer_need(world, id, i);
+        if (i != id && mesh_same_cluster(world, id, i))
+            ensure_mesh_peer(world, id, i);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         peer_connect(world, id, peer, SETUP_NS);
-    if (mesh->life == life.u32[0] || (mesh->peers.count == 0 && !raft_is(world, id)))
+    if (mesh->life == life.u32[0] || (mesh->peers.count == 0 && !raft_is_quorum_node(world, id)))
         return;
     mesh->life = life.u32[0];
-    world_after(world, LOOK_NS, id, BROKER_EVENT_POLL, &life);
+    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &life);
 }
 
-struct mesh_peer *mesh_meet(struct world *world, uint32_t id, uint32_t node)
+struct mesh_peer *mesh_add_peer(struct world *world, uint32_t id, uint32_t node)
 {
     if (mesh_peer(world, id, node) == NULL) {
-        peer_need(world, id, node);
+        ensure_mesh_peer(world, id, node);
         mesh_connect(world, id);
     }
     return mesh_peer(world, id, node);
@@ -162,7 +163,7 @@ void mesh_start(struct world *world, uint32_t id)
     const struct component *component = component_at(world, id);
     struct stream draws = stream_of(world->seed, component->name, "nodes");
     if (component->life == 1)
-        mesh_of(world, id)->looks = (uint32_t)stream_below(&draws, TICK);
+        mesh_of(world, id)->looks = (uint32_t)stream_below(&draws, POLLS_PER_TICK);
     mesh_connect(world, id);
 }
 
@@ -174,73 +175,74 @@ void mesh_forget(struct world *world, uint32_t id)
 }
 
 /* Runs at every tick, and disconnects the peers that have been silent for four ticks. */
-static void silent_part(struct world *world, uint32_t id)
+static void disconnect_silent_peers(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
-        if (peer->linked == 0 || peer->heard_ns + SILENT_NS > world->now_ns)
+        if (peer->linked == 0 || peer->heard_ns + NET_TICKTIME_NS > world->now_ns)
             continue;
         tables_log(world, id, "** Node ", peer->node, " not responding **");
-        mesh_part(world, id, peer->node);
+        mesh_disconnect(world, id, peer->node);
     }
 }
 
-void mesh_look(struct world *world, uint32_t id)
+void mesh_poll(struct world *world, uint32_t id)
 {
     const struct payload life = life_of(world, id);
     const struct broker *b = broker_of(world, id);
     uint32_t looks = ++mesh_of(world, id)->looks;
     mesh_connect(world, id);
-    if (looks % TICK == 0)
-        silent_part(world, id);
-    mesh_tell(world, id);
-    if (raft_is(world, id) && broker_serves(b))
+    if (looks % POLLS_PER_TICK == 0)
+        disconnect_silent_peers(world, id);
+    mesh_broadcast_state(world, id);
+    if (raft_is_quorum_node(world, id) && broker_serves(b))
         raft_beat(world, id);
-    partition_look(world, id);
+    partition_poll(world, id);
     letters_write(world, id);
-    broker_look(world, id);
-    world_after(world, LOOK_NS, id, BROKER_EVENT_POLL, &life);
+    broker_try_finish_boot(world, id);
+    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &life);
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Two nodes are partitioned only if each saw the other go down. A starting node takes the tables
  * of the other, which also ends the partition (mnesia_monitor.erl, detect_inconsistency). */
-static void alive_heard(struct world *world, uint32_t id, struct mesh_peer *peer,
-                        const struct message *alive)
+static void handle_alive_message(struct world *world, uint32_t id, struct mesh_peer *peer,
+                                 const struct message *alive)
 {
     const uint32_t state = broker_of(world, id)->state, says = (uint32_t)alive->amqp.key;
-    const bool starts = state == BROKER_WAITS || says == BROKER_WAITS;
+    const bool is_starting = state == BROKER_WAITING || says == BROKER_WAITING;
     if (amqp_is_greeting(alive) && peer->linked != 0 && peer->says != 0) {
         /* The peer is reconnecting, so the previous connection has broken. */
-        mesh_part(world, id, peer->node);
+        mesh_disconnect(world, id, peer->node);
         return;
     }
     if (broker_runs(state) && broker_runs(says) &&
-        (starts || !partition_has(world, id, alive->amqp.tag)))
+        (is_starting || !partition_has(world, id, alive->amqp.tag)))
         peer->parted = 0;
     peer->clients = (uint32_t)(alive->amqp.key >> 32);
     peer->unseen = alive->amqp.tag;
     peer->listed = (uint32_t)alive->amqp.write;
-    peer_is(world, id, peer, peer->linked != 0, says);
+    update_peer_state(world, id, peer, peer->linked != 0, says);
 }
 
-void mesh_hear(struct world *world, uint32_t id, uint32_t from, const struct message *what)
+void mesh_handle_message(struct world *world, uint32_t id, uint32_t from,
+                         const struct message *what)
 {
-    struct mesh_peer *peer = mesh_meet(world, id, from);
+    struct mesh_peer *peer = mesh_add_peer(world, id, from);
     if (peer == NULL)
         return;
     if (peer->linked == 0)
-        peer_connect(world, id, peer, LOOK_NS);
+        peer_connect(world, id, peer, MESH_POLL_NS);
     peer->heard_ns = world->now_ns;
     if (what->type == AMQP_NODE_ALIVE)
-        alive_heard(world, id, peer, what);
+        handle_alive_message(world, id, peer, what);
     else if (what->type == AMQP_NODE_HEAL)
-        partition_hear(world, id, what);
-    else if (what->type == AMQP_NODE_TABLE || what->type == AMQP_NODE_SEES)
-        tables_hear(world, id, peer, what);
-    else if (raft_is(world, id) && broker_serves(broker_of(world, id)))
-        raft_hear(world, id, peer, what);
+        partition_handle_message(world, id, what);
+    else if (what->type == AMQP_NODE_TABLE || what->type == AMQP_NODE_CHECK_PARTITION)
+        tables_handle_message(world, id, peer, what);
+    else if (raft_is_quorum_node(world, id) && broker_serves(broker_of(world, id)))
+        raft_handle_message(world, id, peer, what);
 }
 
 bool mesh_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
@@ -255,8 +257,8 @@ bool mesh_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_
         peer->linked = 1;
         peer->met++;
         peer->heard_ns = world->now_ns;
-        alive_say(world, id, peer, true);
-        peer_is(world, id, peer, true, peer->says);
+        send_alive_message(world, id, peer, true);
+        update_peer_state(world, id, peer, true, peer->says);
         break;
     case SOCKET_CLOSED:
         tcp_close(world, socket, id);

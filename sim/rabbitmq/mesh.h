@@ -48,24 +48,26 @@ struct mesh {
 };
 
 /* Returns true if both nodes belong to the same cluster. */
-bool mesh_together(const struct world *world, uint32_t one, uint32_t other);
+bool mesh_same_cluster(const struct world *world, uint32_t one, uint32_t other);
 /* Returns peer `i` (from 0), or NULL after the last. */
 struct mesh_peer *mesh_peer_at(const struct world *world, uint32_t id, uint32_t i);
 /* Returns NULL for an unknown node. */
 struct mesh_peer *mesh_peer(const struct world *world, uint32_t id, uint32_t node);
 
 /* Adds the node as a peer, if it is new, and connects to it. Returns NULL if the region is full. */
-struct mesh_peer *mesh_meet(struct world *world, uint32_t id, uint32_t node);
+struct mesh_peer *mesh_add_peer(struct world *world, uint32_t id, uint32_t node);
 
 void mesh_start(struct world *world, uint32_t id);  /* Called when the process starts. */
-void mesh_look(struct world *world, uint32_t id);   /* Called every second. */
+void mesh_poll(struct world *world, uint32_t id);   /* Called every second. */
 void mesh_forget(struct world *world, uint32_t id); /* Called when the process has exited. */
-bool mesh_say(struct world *world, uint32_t id, const struct mesh_peer *peer,
-              const struct message *what);
-void mesh_tell(struct world *world, uint32_t id); /* Sends this node's state to all peers. */
-void mesh_hear(struct world *world, uint32_t id, uint32_t from, const struct message *what);
+bool mesh_send(struct world *world, uint32_t id, const struct mesh_peer *peer,
+               const struct message *what);
+void mesh_broadcast_state(struct world *world,
+                          uint32_t id); /* Sends this node's state to all peers. */
+void mesh_handle_message(struct world *world, uint32_t id, uint32_t from,
+                         const struct message *what);
 /* Closes all connections to the node. */
-void mesh_part(struct world *world, uint32_t id, uint32_t node);
+void mesh_disconnect(struct world *world, uint32_t id, uint32_t node);
 /* Returns false if the socket is not a connection to a peer. */
 bool mesh_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 

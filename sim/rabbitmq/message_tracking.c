@@ -8,7 +8,7 @@
 #include "sim/engine/row_list.h"
 #include "sim/ledger/events.h"
 
-#define ORDERS_FIRST 64u
+#define ORDERS_INITIAL_SLOTS 64u
 
 struct tracked {
     /* When the message was accepted or, if it has no copies, when the last one disappeared. */
@@ -30,8 +30,8 @@ struct order {
 /* The messages in a socket, in order. */
 struct wire {
     struct row_list queue;
-    uint32_t over;  /* 1 if the reading end is gone. */
-    uint32_t cause; /* The enum ledger_cause of messages that are lost with the socket. */
+    uint32_t reader_closed; /* 1 if the reading end is gone. */
+    uint32_t cause;         /* The enum ledger_cause of messages that are lost with the socket. */
 };
 struct transit {
     uint32_t next;
@@ -65,7 +65,7 @@ static struct tracked *row_of(const struct world *world, uint64_t write)
     return (struct tracked *)arena_at(&world->region, root->rows.at) + (write - root->first);
 }
 
-static struct message_tracking_root *root_need(struct world *world)
+static struct message_tracking_root *ensure_tracking_root(struct world *world)
 {
     struct message_tracking_root *root = root_of(world);
     return root != NULL ? root : vector_push(&world->region, &world->messages, sizeof *root);
@@ -76,14 +76,15 @@ struct vector *message_tracking_commands(const struct world *world)
     return &root_of(world)->commands;
 }
 
-struct vector *message_tracking_commands_need(struct world *world)
+struct vector *message_tracking_ensure_commands(struct world *world)
 {
-    struct message_tracking_root *root = root_need(world);
+    struct message_tracking_root *root = ensure_tracking_root(world);
     return root == NULL ? NULL : &root->commands;
 }
 
 /* Shifts the rows to make room for a write that is older than the first one but arrives later. */
-COLD static void rows_begin(struct world *world, struct message_tracking_root *root, uint64_t write)
+COLD static void extend_tracked_rows_back(struct world *world, struct message_tracking_root *root,
+                                          uint64_t write)
 {
     struct vector before = root->rows;
     uint64_t first = root->first;
@@ -97,15 +98,15 @@ COLD static void rows_begin(struct world *world, struct message_tracking_root *r
     vector_clear(&world->region, &before);
 }
 
-static struct tracked *row_need(struct world *world, uint64_t write)
+static struct tracked *ensure_tracked_row(struct world *world, uint64_t write)
 {
-    struct message_tracking_root *root = root_need(world);
+    struct message_tracking_root *root = ensure_tracking_root(world);
     if (root == NULL)
         return NULL;
     if (root->first == 0)
         root->first = write;
     else if (write < root->first)
-        rows_begin(world, root, write);
+        extend_tracked_rows_back(world, root, write);
     while (root->first + root->rows.count <= write)
         if (vector_push(&world->region, &root->rows, sizeof(struct tracked)) == NULL)
             return NULL;
@@ -125,8 +126,8 @@ static struct ledger_fate fate_of(const struct tracked *row)
     return (struct ledger_fate){.state = row->away == row->copies ? WRITE_AWAY : WRITE_THERE};
 }
 
-static inline void change(struct world *world, uint64_t write, const struct tracked *row,
-                          struct ledger_fate was)
+static inline void report_message_state_change(struct world *world, uint64_t write,
+                                               const struct tracked *row, struct ledger_fate was)
 {
     const struct ledger_fate is = fate_of(row);
     if (was.state != is.state || was.cause != is.cause)
@@ -137,7 +138,7 @@ static inline void change(struct world *world, uint64_t write, const struct trac
 
 void message_tracking_publish(struct world *world, uint32_t broker, uint64_t write)
 {
-    struct tracked *row = row_need(world, write);
+    struct tracked *row = ensure_tracked_row(world, write);
     if (row == NULL)
         return;
     const struct ledger_fate was = fate_of(row);
@@ -150,7 +151,7 @@ void message_tracking_publish(struct world *world, uint32_t broker, uint64_t wri
     ledger_taken(world, row->member, write, (uint32_t)write);
     if (again)
         ledger_twice(world, row->member, write);
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
 }
 
 void message_tracking_copy(struct world *world, uint64_t write)
@@ -165,7 +166,7 @@ void message_tracking_copy(struct world *world, uint64_t write)
     }
     const struct ledger_fate was = fate_of(row);
     row->copies++;
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
 }
 
 void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause)
@@ -182,7 +183,7 @@ void message_tracking_drop(struct world *world, uint64_t write, enum ledger_caus
         row->cause = (uint8_t)cause;
         row->since_ns = world->now_ns;
     }
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
 }
 
 void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again)
@@ -207,7 +208,7 @@ void message_tracking_replica(struct world *world, uint64_t write, int copies, i
         row->cause = (uint8_t)cause;
         row->since_ns = world->now_ns;
     }
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
 }
 
 uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away)
@@ -247,7 +248,7 @@ static struct order *order_find(const struct world *world, const struct message_
 COLD static bool orders_grow(struct world *world, struct message_tracking_root *root)
 {
     const struct message_tracking_root old = *root;
-    root->order_limit = old.order_limit == 0 ? ORDERS_FIRST : 2 * old.order_limit;
+    root->order_limit = old.order_limit == 0 ? ORDERS_INITIAL_SLOTS : 2 * old.order_limit;
     root->orders = arena_take(&world->region, root->order_limit * sizeof(struct order));
     if (root->orders == 0) {
         *root = old;
@@ -281,7 +282,7 @@ static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t 
 }
 
 /* Marks the write as processed by the group. Returns false if it already was. */
-static bool group_notes(struct world *world, uint32_t group, uint64_t write)
+static bool mark_done_in_group(struct world *world, uint32_t group, uint64_t write)
 {
     struct message_tracking_root *root = root_of(world);
     while (root->groups.count < group)
@@ -315,7 +316,7 @@ bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t writ
     struct tracked *row = row_of(world, write);
     if (row == NULL)
         return true;
-    if (!group_notes(world, group, write)) {
+    if (!mark_done_in_group(world, group, write)) {
         if (row->done < 2)
             ledger_done(world, write, true, false);
         row->done = 2;
@@ -329,7 +330,7 @@ bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t writ
         return true;
     }
     row->done = 1;
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
     ledger_done(world, write, false, late);
     return true;
 }
@@ -343,7 +344,7 @@ bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bo
     uint8_t times = row->done;
     bool late = times == 0 && keyed && is_late(world, write, key, 0);
     row->done = (uint8_t)(times < 2 ? times + 1 : times);
-    change(world, write, row, was);
+    report_message_state_change(world, write, row, was);
     if (times < 2)
         ledger_done(world, write, times == 1, late);
     return times == 0;
@@ -352,10 +353,10 @@ bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bo
 /* --- Messages in transit ---------------------------------------------------------------------- */
 
 static struct wire *wire_of(const struct world *world, uint32_t socket,
-                            enum message_tracking_way way)
+                            enum message_tracking_direction direction)
 {
     const struct message_tracking_root *root = root_of(world);
-    uint32_t i = socket * MESSAGE_TRACKING_WAYS + (uint32_t)way;
+    uint32_t i = socket * MESSAGE_TRACKING_DIRECTIONS + (uint32_t)direction;
     return root == NULL || i >= root->wires.count
                ? NULL
                : vector_at_sized(&world->region, &root->wires, i, sizeof(struct wire));
@@ -373,31 +374,31 @@ static struct transit *transit_at(const struct world *world, uint32_t row)
 
 void message_tracking_open(struct world *world, uint32_t socket)
 {
-    struct message_tracking_root *root = root_need(world);
-    while (root != NULL && root->wires.count < (socket + 1) * MESSAGE_TRACKING_WAYS)
+    struct message_tracking_root *root = ensure_tracking_root(world);
+    while (root != NULL && root->wires.count < (socket + 1) * MESSAGE_TRACKING_DIRECTIONS)
         if (vector_push(&world->region, &root->wires, sizeof(struct wire)) == NULL)
             return;
-    for (enum message_tracking_way way = MESSAGE_TRACKING_TO_BROKER;
-         root != NULL && way < MESSAGE_TRACKING_WAYS; way++) {
-        wire_of(world, socket, way)->over = 0;
-        wire_of(world, socket, way)->cause = LOST_SOCKET;
+    for (enum message_tracking_direction direction = MESSAGE_TRACKING_TO_BROKER;
+         root != NULL && direction < MESSAGE_TRACKING_DIRECTIONS; direction++) {
+        wire_of(world, socket, direction)->reader_closed = 0;
+        wire_of(world, socket, direction)->cause = LOST_SOCKET;
     }
 }
 
-void message_tracking_lose_as(struct world *world, uint32_t socket, enum message_tracking_way way,
-                              enum ledger_cause cause)
+void message_tracking_lose_as(struct world *world, uint32_t socket,
+                              enum message_tracking_direction direction, enum ledger_cause cause)
 {
-    struct wire *wire = wire_of(world, socket, way);
+    struct wire *wire = wire_of(world, socket, direction);
     if (wire != NULL)
         wire->cause = cause;
 }
 
-void message_tracking_put(struct world *world, uint32_t socket, enum message_tracking_way way,
-                          uint64_t write)
+void message_tracking_sent(struct world *world, uint32_t socket,
+                           enum message_tracking_direction direction, uint64_t write)
 {
-    struct wire *wire = wire_of(world, socket, way);
+    struct wire *wire = wire_of(world, socket, direction);
     struct message_tracking_root *root = root_of(world);
-    if (wire == NULL || wire->over != 0) {
+    if (wire == NULL || wire->reader_closed != 0) {
         message_tracking_drop(world, write,
                               wire == NULL ? LOST_SOCKET : (enum ledger_cause)wire->cause);
         return;
@@ -424,25 +425,26 @@ static uint32_t wire_pop(struct world *world, struct wire *wire)
     return write;
 }
 
-bool message_tracking_take(struct world *world, uint32_t socket, enum message_tracking_way way,
-                           uint64_t write)
+bool message_tracking_received(struct world *world, uint32_t socket,
+                               enum message_tracking_direction direction, uint64_t write)
 {
-    struct wire *wire = wire_of(world, socket, way);
+    struct wire *wire = wire_of(world, socket, direction);
     if (wire == NULL || wire->queue.first == 0 ||
         transit_at(world, wire->queue.first)->write != write)
         return false;
     wire_pop(world, wire);
-    if (world->table_events != 0 && way == MESSAGE_TRACKING_TO_BROKER)
+    if (world->table_events != 0 && direction == MESSAGE_TRACKING_TO_BROKER)
         events_changed(world, write, true, true);
     return true;
 }
 
-void message_tracking_over(struct world *world, uint32_t socket, enum message_tracking_way way)
+void message_tracking_reader_closed(struct world *world, uint32_t socket,
+                                    enum message_tracking_direction direction)
 {
-    struct wire *wire = wire_of(world, socket, way);
+    struct wire *wire = wire_of(world, socket, direction);
     if (wire == NULL)
         return;
-    wire->over = 1;
+    wire->reader_closed = 1;
     while (wire->queue.first != 0)
         message_tracking_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
 }

@@ -43,27 +43,28 @@ bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t writ
 
 /* --- Messages in transit ---------------------------------------------------------------------- */
 
-enum message_tracking_way {
+enum message_tracking_direction {
     MESSAGE_TRACKING_TO_BROKER,
     MESSAGE_TRACKING_TO_WORKER,
-    MESSAGE_TRACKING_WAYS
+    MESSAGE_TRACKING_DIRECTIONS
 };
 
 /* Starts tracking a new connection, both of whose ends are reading. */
 void message_tracking_open(struct world *world, uint32_t socket);
 /* Sets the cause, instead of LOST_SOCKET, for messages that are lost when the connection breaks. */
-void message_tracking_lose_as(struct world *world, uint32_t socket, enum message_tracking_way way,
-                              enum ledger_cause cause);
+void message_tracking_lose_as(struct world *world, uint32_t socket,
+                              enum message_tracking_direction direction, enum ledger_cause cause);
 /* Records that a copy was written to the socket. The copy is lost if the other end has stopped
  * reading. */
-void message_tracking_put(struct world *world, uint32_t socket, enum message_tracking_way way,
-                          uint64_t write);
+void message_tracking_sent(struct world *world, uint32_t socket,
+                           enum message_tracking_direction direction, uint64_t write);
 /* Records that the other end has read the message. Returns false if it was not tracked in this
  * socket. */
-bool message_tracking_take(struct world *world, uint32_t socket, enum message_tracking_way way,
-                           uint64_t write);
+bool message_tracking_received(struct world *world, uint32_t socket,
+                               enum message_tracking_direction direction, uint64_t write);
 /* Records that the reading end is gone, so the messages still in the socket are lost. */
-void message_tracking_over(struct world *world, uint32_t socket, enum message_tracking_way way);
+void message_tracking_reader_closed(struct world *world, uint32_t socket,
+                                    enum message_tracking_direction direction);
 
 /* Returns whether the consumer group has processed the write. */
 bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint64_t write);
@@ -71,7 +72,7 @@ bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint
 /* The commands of all quorum queues (sim/rabbitmq/raft.h), which their nodes share. */
 struct vector *message_tracking_commands(const struct world *world);
 /* Returns NULL if the region is full. */
-struct vector *message_tracking_commands_need(struct world *world);
+struct vector *message_tracking_ensure_commands(struct world *world);
 
 /* Counts one copy of a message on a destroyed disk (`list_destroyed` of struct kind). */
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);

@@ -10,8 +10,8 @@
 
 #include "sim/rabbitmq/broker.h"
 
-#define NODES_MOST  64u
-#define PATIENCE_NS (60 * SECOND_NS) /* autoheal_state_transition_timeout */
+#define CLUSTER_NODES_MAX   64u
+#define AUTOHEAL_TIMEOUT_NS (60 * SECOND_NS) /* autoheal_state_transition_timeout */
 
 enum handling { IGNORE, PAUSE_MINORITY, AUTOHEAL };
 
@@ -23,24 +23,24 @@ enum heal {
     HEAL_START    /* Tells each losing node to start, once all of them have stopped. */
 };
 
-static bool handles_by(const struct world *world, uint32_t id, enum handling by)
+static bool uses_partition_handling(const struct world *world, uint32_t id, enum handling by)
 {
     return parameter_get(world, id, BROKER_PARTITION_HANDLING) == (uint64_t)by;
 }
 
 /* --- Node sets, with one bit per node in the order of creation -------------------------------- */
 
-static uint32_t member_at(const struct world *world, uint32_t id, unsigned place) /* 0 if none */
+static uint32_t member_at(const struct world *world, uint32_t id, unsigned index) /* 0 if none */
 {
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
-        if (mesh_together(world, id, i) && place-- == 0)
+        if (mesh_same_cluster(world, id, i) && index-- == 0)
             return i;
     return 0;
 }
 
 static uint64_t bit_of(const struct world *world, uint32_t id, uint32_t node)
 {
-    for (unsigned i = 0; i < NODES_MOST && member_at(world, id, i) != 0; i++)
+    for (unsigned i = 0; i < CLUSTER_NODES_MAX && member_at(world, id, i) != 0; i++)
         if (member_at(world, id, i) == node)
             return 1ull << i;
     return 0;
@@ -92,16 +92,16 @@ static void stop_until(struct world *world, uint32_t id, enum broker_awaits awai
 void partition_lost(struct world *world, uint32_t id)
 {
     const struct view view = view_of(world, id);
-    if (!broker_serves(broker_of(world, id)) || !handles_by(world, id, PAUSE_MINORITY) ||
-        2 * view.reached > view.nodes)
+    if (!broker_serves(broker_of(world, id)) ||
+        !uses_partition_handling(world, id, PAUSE_MINORITY) || 2 * view.reached > view.nodes)
         return;
     component_log(world, id, "Cluster minority/secondary status detected - awaiting recovery");
-    stop_until(world, id, AWAITS_MOST);
+    stop_until(world, id, AWAITS_MAJORITY);
 }
 
-bool partition_pauses(struct world *world, uint32_t id)
+bool partition_pause_if_configured(struct world *world, uint32_t id)
 {
-    if (!handles_by(world, id, PAUSE_MINORITY))
+    if (!uses_partition_handling(world, id, PAUSE_MINORITY))
         return false;
     component_log(world, id, "We will therefore pause until the *entire* cluster recovers");
     stop_until(world, id, AWAITS_ALL);
@@ -110,29 +110,29 @@ bool partition_pauses(struct world *world, uint32_t id)
 
 /* --- autoheal --------------------------------------------------------------------------------- */
 
-static void heal_step(struct world *world, uint32_t id, enum heal step, uint64_t nodes);
+static void handle_autoheal_step(struct world *world, uint32_t id, enum heal step, uint64_t nodes);
 
-static void heal_say(struct world *world, uint32_t id, uint32_t node, enum heal step,
-                     uint64_t nodes)
+static void send_autoheal_step(struct world *world, uint32_t id, uint32_t node, enum heal step,
+                               uint64_t nodes)
 {
-    const struct message say = raft_note(AMQP_NODE_HEAL, nodes, 0, 0, step);
+    const struct message outgoing = raft_make_message(AMQP_NODE_HEAL, nodes, 0, 0, step);
     if (node == id)
-        heal_step(world, id, step, nodes);
+        handle_autoheal_step(world, id, step, nodes);
     else
-        mesh_say(world, id, mesh_peer(world, id, node), &say);
+        mesh_send(world, id, mesh_peer(world, id, node), &outgoing);
 }
 
-static void heal_say_all(struct world *world, uint32_t id, uint64_t to, enum heal step)
+static void broadcast_autoheal_step(struct world *world, uint32_t id, uint64_t to, enum heal step)
 {
-    for (unsigned i = 0; i < NODES_MOST; i++)
+    for (unsigned i = 0; i < CLUSTER_NODES_MAX; i++)
         if ((to >> i & 1) != 0)
-            heal_say(world, id, member_at(world, id, i), step, to);
+            send_autoheal_step(world, id, member_at(world, id, i), step, to);
 }
 
 static uint32_t first_by_name(const struct world *world, uint32_t id, uint64_t nodes)
 {
     uint32_t first = 0;
-    for (unsigned i = 0; i < NODES_MOST; i++) {
+    for (unsigned i = 0; i < CLUSTER_NODES_MAX; i++) {
         uint32_t node = (nodes >> i & 1) != 0 ? member_at(world, id, i) : 0;
         if (node != 0 && (first == 0 || strcmp(component_at(world, node)->name,
                                                component_at(world, first)->name) < 0))
@@ -142,57 +142,59 @@ static uint32_t first_by_name(const struct world *world, uint32_t id, uint64_t n
 }
 
 /* Ranks a partition by its number of clients first, and then by its number of nodes. */
-static uint64_t worth_of(const struct world *world, uint32_t id, uint64_t part)
+static uint64_t partition_score(const struct world *world, uint32_t id, uint64_t partition)
 {
-    uint64_t worth = 0;
-    for (unsigned i = 0; i < NODES_MOST; i++) {
-        uint32_t node = (part >> i & 1) != 0 ? member_at(world, id, i) : 0;
+    uint64_t score = 0;
+    for (unsigned i = 0; i < CLUSTER_NODES_MAX; i++) {
+        uint32_t node = (partition >> i & 1) != 0 ? member_at(world, id, i) : 0;
         if (node != 0)
-            worth += 1 + ((uint64_t)(node == id ? channels_clients(world, id)
+            score += 1 + ((uint64_t)(node == id ? channels_clients(world, id)
                                                 : mesh_peer(world, id, node)->clients)
                           << 8);
     }
-    return worth;
+    return score;
 }
 
 /* Chooses the winning partition, on the first node by name. A node and the nodes from which it
  * is partitioned belong to different partitions. */
-static void heal_decide(struct world *world, uint32_t id)
+static void choose_autoheal_winner(struct world *world, uint32_t id)
 {
     const struct view view = view_of(world, id);
-    const uint64_t all = view.nodes < NODES_MOST ? (1ull << view.nodes) - 1 : UINT64_MAX;
-    uint64_t parts[NODES_MOST] = {all};
+    const uint64_t all = view.nodes < CLUSTER_NODES_MAX ? (1ull << view.nodes) - 1 : UINT64_MAX;
+    uint64_t partitions[CLUSTER_NODES_MAX] = {all};
     unsigned count = 1, best = 0;
-    if (view.up < view.nodes || view.nodes > NODES_MOST)
+    if (view.up < view.nodes || view.nodes > CLUSTER_NODES_MAX)
         return;
     for (unsigned i = 0; i < view.nodes; i++) {
         uint32_t node = member_at(world, id, i);
         uint64_t unseen = node == id ? partition_of(world, id) : mesh_peer(world, id, node)->unseen;
-        unsigned part = 0;
-        while ((parts[part] >> i & 1) == 0)
-            part++;
-        if ((parts[part] & unseen) != 0) {
-            parts[count++] = parts[part] & unseen;
-            parts[part] &= ~unseen;
+        unsigned partition = 0;
+        while ((partitions[partition] >> i & 1) == 0)
+            partition++;
+        if ((partitions[partition] & unseen) != 0) {
+            partitions[count++] = partitions[partition] & unseen;
+            partitions[partition] &= ~unseen;
         }
     }
     for (unsigned i = 1; i < count; i++)
-        if (worth_of(world, id, parts[i]) > worth_of(world, id, parts[best]))
+        if (partition_score(world, id, partitions[i]) >
+            partition_score(world, id, partitions[best]))
             best = i;
     if (count > 1)
-        heal_say(world, id, first_by_name(world, id, parts[best]), HEAL_WIN, all & ~parts[best]);
+        send_autoheal_step(world, id, first_by_name(world, id, partitions[best]), HEAL_WIN,
+                           all & ~partitions[best]);
 }
 
-static void heal_step(struct world *world, uint32_t id, enum heal step, uint64_t nodes)
+static void handle_autoheal_step(struct world *world, uint32_t id, enum heal step, uint64_t nodes)
 {
     struct broker *b = broker_of(world, id);
     switch (step) {
     case HEAL_REQUEST:
-        heal_decide(world, id);
+        choose_autoheal_winner(world, id);
         break;
     case HEAL_WIN:
         b->losers = nodes;
-        heal_say_all(world, id, nodes, HEAL_STOP);
+        broadcast_autoheal_step(world, id, nodes, HEAL_STOP);
         break;
     case HEAL_STOP:
         if (!broker_serves(b))
@@ -207,40 +209,42 @@ static void heal_step(struct world *world, uint32_t id, enum heal step, uint64_t
     }
 }
 
-void partition_hear(struct world *world, uint32_t id, const struct message *what)
+void partition_handle_message(struct world *world, uint32_t id, const struct message *what)
 {
-    heal_step(world, id, (enum heal)what->amqp.tag, what->amqp.key);
+    handle_autoheal_step(world, id, (enum heal)what->amqp.tag, what->amqp.key);
 }
 
 /* Returns true if any node that must restart is still running. */
-static bool losers_run(const struct world *world, uint32_t id)
+static bool any_loser_is_running(const struct world *world, uint32_t id)
 {
     bool run = false;
-    for (unsigned i = 0; i < NODES_MOST; i++) {
+    for (unsigned i = 0; i < CLUSTER_NODES_MAX; i++) {
         uint32_t node = (broker_of(world, id)->losers >> i & 1) != 0 ? member_at(world, id, i) : 0;
         const struct mesh_peer *peer = node == 0 ? NULL : mesh_peer(world, id, node);
-        run = run || (peer != NULL && (peer->says == BROKER_UP || peer->says == BROKER_ENDS));
+        run = run || (peer != NULL && (peer->says == BROKER_UP || peer->says == BROKER_STOPPING));
     }
     return run;
 }
 
 /* --- Polling ---------------------------------------------------------------------------------- */
 
-void partition_look(struct world *world, uint32_t id)
+void partition_poll(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     const struct view view = view_of(world, id);
-    const bool enough[] = {[AWAITS_NOTHING] = false,
-                           [AWAITS_MOST] = 2 * view.reached > view.nodes,
-                           [AWAITS_ALL] = view.reached == view.nodes,
-                           [AWAITS_START] = b->stopped_ns + PATIENCE_NS <= world->now_ns};
-    if (b->state == BROKER_PAUSED && enough[b->awaits])
+    const bool can_resume[] = {[AWAITS_NOTHING] = false,
+                               [AWAITS_MAJORITY] = 2 * view.reached > view.nodes,
+                               [AWAITS_ALL] = view.reached == view.nodes,
+                               [AWAITS_START] =
+                                   b->stopped_ns + AUTOHEAL_TIMEOUT_NS <= world->now_ns};
+    if (b->state == BROKER_PAUSED && can_resume[b->awaits])
         broker_start_app(world, id);
-    if (b->losers != 0 && !losers_run(world, id)) {
+    if (b->losers != 0 && !any_loser_is_running(world, id)) {
         const uint64_t losers = b->losers;
         b->losers = 0;
-        heal_say_all(world, id, losers, HEAL_START);
+        broadcast_autoheal_step(world, id, losers, HEAL_START);
     }
-    if (handles_by(world, id, AUTOHEAL) && view.up == view.nodes && partition_of(world, id) != 0)
-        heal_say(world, id, first_by_name(world, id, UINT64_MAX), HEAL_REQUEST, 0);
+    if (uses_partition_handling(world, id, AUTOHEAL) && view.up == view.nodes &&
+        partition_of(world, id) != 0)
+        send_autoheal_step(world, id, first_by_name(world, id, UINT64_MAX), HEAL_REQUEST, 0);
 }

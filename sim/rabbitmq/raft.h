@@ -20,7 +20,7 @@ struct message;
 struct broker;
 
 enum raft_op {
-    RAFT_NOTHING, /* A leader's no-op, which also signals that time has passed. */
+    RAFT_NOOP, /* A leader's no-op, which also signals that time has passed. */
     RAFT_ENQUEUE,
     RAFT_CONSUME,
     RAFT_SETTLE,
@@ -152,49 +152,52 @@ struct raft {
 /* --- raft_nodes.c: membership ----------------------------------------------------------------- */
 
 /* Returns true for a node of a quorum queue. */
-bool raft_is(const struct world *world, uint32_t id);
+bool raft_is_quorum_node(const struct world *world, uint32_t id);
 /* Returns the broker that declared the queue, which may be `id` itself. */
 uint32_t raft_root(const struct world *world, uint32_t id);
 void raft_declare(struct world *world, uint32_t id); /* Reads the queue type. */
-bool raft_together(const struct world *world, uint32_t one, uint32_t other);
+bool raft_same_queue(const struct world *world, uint32_t one, uint32_t other);
 uint32_t raft_majority(const struct world *world, uint32_t id);
-bool raft_say(struct world *world, uint32_t id, uint32_t node, const struct message *what);
-void raft_say_all(struct world *world, uint32_t id, const struct message *what);
+bool raft_send(struct world *world, uint32_t id, uint32_t node, const struct message *what);
+void raft_broadcast(struct world *world, uint32_t id, const struct message *what);
 
 /* --- raft.c: leader election and proposals ---------------------------------------------------- */
 
 void raft_start(struct world *world, uint32_t id);
-void raft_gone(struct world *world, uint32_t id, enum ledger_cause cause);
+void raft_stopped(struct world *world, uint32_t id, enum ledger_cause cause);
 /* Called when the node has gone down. */
-void raft_node_gone(struct world *world, uint32_t id, uint32_t node);
-void raft_node_here(struct world *world, uint32_t id, uint32_t node);
+void raft_node_down(struct world *world, uint32_t id, uint32_t node);
+void raft_node_up(struct world *world, uint32_t id, uint32_t node);
 void raft_elect(struct world *world, uint32_t id, uint32_t election);
 void raft_beat(struct world *world, uint32_t id); /* Called every second. */
-void raft_hear(struct world *world, uint32_t id, struct mesh_peer *peer,
-               const struct message *what);
+void raft_handle_message(struct world *world, uint32_t id, struct mesh_peer *peer,
+                         const struct message *what);
 /* Makes the node a follower in `term`. It learns the leader from that leader's messages. */
 void raft_follow(struct world *world, uint32_t id, uint32_t term);
 /* Reports to the ledger whether the queue is available. */
-void raft_service(struct world *world, uint32_t id, enum ledger_cause cause);
+void raft_report_availability(struct world *world, uint32_t id, enum ledger_cause cause);
 /* Proposes a command and returns it, or 0 if the region is full. */
 uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_command *what);
 /* Sends, syncs and applies pending commands after every event. */
-void raft_turn(struct world *world, uint32_t id);
+void raft_process_pending(struct world *world, uint32_t id);
 void raft_removed(struct world *world, uint32_t id);
 
 /* --- raft_copy.c: log replication ------------------------------------------------------------- */
 
-struct message raft_note(enum amqp_type type, uint64_t key, uint64_t write, uint64_t body,
-                         uint64_t tag);
+struct message raft_make_message(enum amqp_type type, uint64_t key, uint64_t write, uint64_t body,
+                                 uint64_t tag);
 /* Finds out how much of the log the peer has. */
 void raft_probe(struct world *world, uint32_t id, struct mesh_peer *peer);
 /* Resends to peers that are or seem to be behind. */
-void raft_ask_again(struct world *world, uint32_t id);
+void raft_resend_to_lagging(struct world *world, uint32_t id);
 void raft_replicate(struct world *world, uint32_t id);
 void raft_commit(struct world *world, uint32_t id);
-void raft_append_got(struct world *world, uint32_t id, uint32_t from, const struct message *what);
-void raft_appended(struct world *world, uint32_t id, uint32_t from, const struct message *answer);
-void raft_snapshot_got(struct world *world, uint32_t id, uint32_t from, const struct message *what);
+void raft_handle_append(struct world *world, uint32_t id, uint32_t from,
+                        const struct message *what);
+void raft_handle_append_reply(struct world *world, uint32_t id, uint32_t from,
+                              const struct message *answer);
+void raft_handle_snapshot(struct world *world, uint32_t id, uint32_t from,
+                          const struct message *what);
 /* Tells the leader that more of the log is on disk. */
 void raft_synced(struct world *world, uint32_t id);
 
@@ -206,7 +209,7 @@ static inline uint64_t raft_expires_ns(const struct raft_command *c) /* 0: never
     return c->ttl_ms == 0 ? 0 : c->at_ns + c->ttl_ms * MS_NS;
 }
 uint32_t raft_command_new(struct world *world, const struct raft_command *like);
-bool raft_command_lives(const struct world *world, uint32_t command, uint32_t born);
+bool raft_command_is_live(const struct world *world, uint32_t command, uint32_t born);
 void raft_unref(struct world *world, uint32_t command, enum ledger_cause cause);
 static inline uint32_t raft_last(const struct raft *r)
 {
@@ -222,13 +225,14 @@ static inline uint32_t raft_term_at(const struct world *world, const struct raft
     return index == r->cut ? r->cut_term : raft_slot(world, r, index)->term;
 }
 void raft_log_add(struct world *world, uint32_t id, uint32_t command, uint32_t term);
-void raft_log_cut(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause);
+void raft_log_truncate(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause);
 /* Discards the log up to `index`, which a snapshot now covers. */
 void raft_log_release(struct world *world, uint32_t id, uint32_t index, uint32_t term);
 void raft_log_open(struct world *world, uint32_t id); /* Opens the log files at startup. */
 void raft_log_sync(struct world *world, uint32_t id); /* Writes and syncs the new entries. */
 void raft_log_synced(struct world *world, uint32_t id, const struct payload *payload);
-void raft_log_tidy(struct world *world, uint32_t id); /* Moves a full WAL file to segments. */
+void raft_log_move_to_segments(struct world *world,
+                               uint32_t id); /* Moves a full WAL file to segments. */
 /* Called when a segment has been synced. */
 void raft_log_flushed(struct world *world, uint32_t id);
 
@@ -246,7 +250,7 @@ uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot);
 /* --- raft_limits.c: TTL and length limits ----------------------------------------------------- */
 
 /* Makes the leader propose any changed settings. */
-void raft_settings_look(struct world *world, uint32_t id);
+void raft_propose_changed_settings(struct world *world, uint32_t id);
 void raft_set(struct world *world, uint32_t id, const struct raft_command *c);
 void raft_expire(struct world *world, uint32_t id, uint64_t now_ns);
 /* Dead-letters or drops a message that is neither ready nor with a consumer. */
@@ -256,8 +260,8 @@ void raft_expire_arm(struct world *world, uint32_t id);
 /* Called when the first message has expired. */
 void raft_time_passed(struct world *world, uint32_t id);
 /* Rejects a publish if the queue is full. Returns false if the message is accepted. */
-bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
-                  bool tracked);
+bool raft_reject_if_full(struct world *world, uint32_t id, uint32_t channel,
+                         const struct message *what, bool tracked);
 
 /* --- raft_queue.c: the state machine ---------------------------------------------------------- */
 

@@ -8,12 +8,12 @@
  */
 #include "sim/rabbitmq/broker.h"
 
-#define FREE_AGAIN(most) ((most)*8 / 10) /* LOW_LIMIT */
+#define RESUME_LENGTH(max_length) ((max_length)*8 / 10) /* LOW_LIMIT */
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
 /* The leader reads the settings from the broker that declared the queue. */
-void raft_settings_look(struct world *world, uint32_t id)
+void raft_propose_changed_settings(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
     uint32_t root = raft_root(world, id);
@@ -41,7 +41,7 @@ static void letter_send(struct world *world, uint32_t id, const struct entry *de
                         enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t letter = queue_row(world, b);
+    uint32_t letter = queue_alloc_entry(world, b);
     if (letter == 0)
         return;
     *entry_at(world, b, letter) =
@@ -58,11 +58,11 @@ void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_
 {
     struct broker *b = broker_of(world, id);
     const struct entry dead = *entry_at(world, b, entry);
-    bool leads = b->raft.role == RAFT_LEADER, wanted = letters_wanted(world, id);
+    bool is_leader = b->raft.role == RAFT_LEADER, wanted = letters_are_enabled(world, id);
     b->dropped += !wanted;
-    if (leads && wanted)
+    if (is_leader && wanted)
         letter_send(world, id, &dead, cause);
-    else if (leads)
+    else if (is_leader)
         trace(world, id, TRACE_QUEUE_DROPPED, dead.write, trace_lost(0, (unsigned)cause, 0));
     raft_finish(world, id, entry, cause);
 }
@@ -71,7 +71,7 @@ static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause
 {
     struct broker *b = broker_of(world, id);
     uint32_t entry = b->ready.first;
-    queue_pull(world, b, entry);
+    queue_remove_ready(world, b, entry);
     raft_discard(world, id, entry, cause);
 }
 
@@ -91,13 +91,13 @@ void raft_limit(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct raft *r = &b->raft;
-    uint64_t most = r->settings[RAFT_MAX_LENGTH];
-    bool rejects = most != 0 && r->settings[RAFT_REJECTS] != 0;
-    if (rejects && b->ready_count > most)
+    uint64_t max_length = r->settings[RAFT_MAX_LENGTH];
+    bool rejects = max_length != 0 && r->settings[RAFT_REJECTS] != 0;
+    if (rejects && b->ready_count > max_length)
         r->refuses = 1;
-    else if (!rejects || b->ready_count <= FREE_AGAIN(most))
+    else if (!rejects || b->ready_count <= RESUME_LENGTH(max_length))
         r->refuses = 0;
-    while (most != 0 && r->settings[RAFT_REJECTS] == 0 && b->ready_count > most)
+    while (max_length != 0 && r->settings[RAFT_REJECTS] == 0 && b->ready_count > max_length)
         drop_first(world, id, LOST_LENGTH);
 }
 
@@ -121,7 +121,7 @@ void raft_expire_arm(struct world *world, uint32_t id)
 
 void raft_time_passed(struct world *world, uint32_t id)
 {
-    const struct raft_command time = {.op = RAFT_NOTHING};
+    const struct raft_command time = {.op = RAFT_NOOP};
     struct raft *r = &broker_of(world, id)->raft;
     if (r->role != RAFT_LEADER)
         return;
@@ -131,8 +131,8 @@ void raft_time_passed(struct world *world, uint32_t id)
 
 /* --- Overflow --------------------------------------------------------------------------------- */
 
-bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
-                  bool tracked)
+bool raft_reject_if_full(struct world *world, uint32_t id, uint32_t channel,
+                         const struct message *what, bool tracked)
 {
     struct broker *b = broker_of(world, id);
     const struct channel *c = channel_at(world, b, channel);
@@ -140,7 +140,7 @@ bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const stru
     if (b->raft.refuses == 0)
         return false;
     if ((c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0)
-        channels_answer(world, id, &to, AMQP_NACK);
+        channels_send_confirm(world, id, &to, AMQP_NACK);
     b->dropped += tracked;
     if (tracked) {
         trace(world, id, TRACE_QUEUE_DROPPED, what->amqp.write, trace_lost(0, LOST_LENGTH, 0));

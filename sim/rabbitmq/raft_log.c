@@ -8,9 +8,9 @@
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define RECORD_BYTES    60u        /* The overhead besides a message's body. */
-#define WAL_MOST        256000000u /* WAL_DEFAULT_MAX_SIZE_BYTES */
-#define SEGMENT_ENTRIES 4096u      /* segment_max_entries */
+#define RECORD_BYTES       60u        /* The overhead besides a message's body. */
+#define RAFT_WAL_MAX_BYTES 256000000u /* WAL_DEFAULT_MAX_SIZE_BYTES */
+#define SEGMENT_ENTRIES    4096u      /* segment_max_entries */
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
@@ -21,25 +21,25 @@ struct raft_command *raft_command(const struct world *world, uint32_t command)
     return vector_at(&world->region, message_tracking_commands(world), command);
 }
 
-uint32_t raft_command_new(struct world *world, const struct raft_command *like)
+uint32_t raft_command_new(struct world *world, const struct raft_command *prototype)
 {
-    struct vector *commands = message_tracking_commands_need(world);
+    struct vector *commands = message_tracking_ensure_commands(world);
     if (commands == NULL ||
-        (commands->count == 0 && vector_push(&world->region, commands, sizeof *like) == NULL))
+        (commands->count == 0 && vector_push(&world->region, commands, sizeof *prototype) == NULL))
         return 0;
     uint32_t command = raft_command(world, 0)->write;
     if (command != 0)
         raft_command(world, 0)->write = raft_command(world, command)->write;
-    else if (vector_push(&world->region, commands, sizeof *like) != NULL)
+    else if (vector_push(&world->region, commands, sizeof *prototype) != NULL)
         command = commands->count - 1;
     else
         return 0;
-    *raft_command(world, command) = *like;
+    *raft_command(world, command) = *prototype;
     raft_command(world, command)->born = ++raft_command(world, 0)->born;
     return command;
 }
 
-bool raft_command_lives(const struct world *world, uint32_t command, uint32_t born)
+bool raft_command_is_live(const struct world *world, uint32_t command, uint32_t born)
 {
     return command != 0 && command < message_tracking_commands(world)->count &&
            raft_command(world, command)->refs != 0 && raft_command(world, command)->born == born;
@@ -73,7 +73,7 @@ void raft_log_add(struct world *world, uint32_t id, uint32_t command, uint32_t t
         c->at_ns = world->now_ns;
 }
 
-void raft_log_cut(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause)
+void raft_log_truncate(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause)
 {
     struct raft *r = &broker_of(world, id)->raft;
     while (raft_last(r) > last && r->log.count != 0) {
@@ -139,15 +139,15 @@ static uint64_t bytes_of(const struct world *world, const struct raft *r, uint32
 
 static uint32_t file_new(struct world *world, uint32_t id, const char *end, uint64_t number)
 {
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     index_name_file(world, id, &name, end, number);
-    return file_create(world, id, words);
+    return file_create(world, id, path);
 }
 
 /* Deletes the old WAL file and frees its in-memory copy, once all of its entries are in segments
  * on disk. */
-static void old_file_leaves(struct world *world, struct raft *r)
+static void remove_old_wal_file(struct world *world, struct raft *r)
 {
     file_remove(world, r->old_file);
     r->flushed = r->old_last;
@@ -164,7 +164,7 @@ static void roll_over(struct world *world, uint32_t id)
     r->old_table_bytes = r->table_bytes;
     r->table_bytes = 0;
     r->file = file_new(world, id, "wal-", 1 + ++r->files);
-    raft_log_tidy(world, id);
+    raft_log_move_to_segments(world, id);
 }
 
 /* Deletes the segments of an attempt that failed because the disk was full or the process died. */
@@ -196,7 +196,7 @@ static bool segment_write(struct world *world, uint32_t id, uint32_t first, uint
     return true;
 }
 
-void raft_log_tidy(struct world *world, uint32_t id)
+void raft_log_move_to_segments(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
     if (r->old_file == 0 || r->flushing != 0)
@@ -212,14 +212,14 @@ void raft_log_tidy(struct world *world, uint32_t id)
     if (!good)
         component_log(world, id, "ra: no space left on device");
     else if (r->flushing == 0)
-        old_file_leaves(world, r);
+        remove_old_wal_file(world, r);
 }
 
 void raft_log_flushed(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
     if (r->flushing != 0 && --r->flushing == 0 && r->flush_failed == 0)
-        old_file_leaves(world, r);
+        remove_old_wal_file(world, r);
 }
 
 void raft_log_sync(struct world *world, uint32_t id)
@@ -250,7 +250,7 @@ void raft_log_synced(struct world *world, uint32_t id, const struct payload *pay
     /* The log may have been truncated during the fsync. */
     up_to = up_to < r->written ? up_to : r->written;
     r->synced = r->synced < up_to ? up_to : r->synced;
-    if (r->old_file == 0 && file_at(world, r->file)->length >= WAL_MOST)
+    if (r->old_file == 0 && file_at(world, r->file)->length >= RAFT_WAL_MAX_BYTES)
         roll_over(world, id);
 }
 
@@ -260,14 +260,14 @@ void raft_log_synced(struct world *world, uint32_t id, const struct payload *pay
 void raft_log_open(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     index_name_file(world, id, &name, "wal-", 1 + r->files);
-    r->file = file_find(world, id, words);
+    r->file = file_find(world, id, path);
     if (r->file != 0)
         return;
     raft_snapshot_forget(world, id, false);
-    raft_log_cut(world, id, r->cut, LOST_DISK);
+    raft_log_truncate(world, id, r->cut, LOST_DISK);
     raft_forget_queue(world, id, LOST_DISK);
     vector_clear(&world->region, &r->segments);
     r->cut = r->cut_term = r->written = r->synced = r->flushed = 0;

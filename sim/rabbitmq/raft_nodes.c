@@ -3,7 +3,7 @@
 
 #include "sim/rabbitmq/broker.h"
 
-bool raft_is(const struct world *world, uint32_t id)
+bool raft_is_quorum_node(const struct world *world, uint32_t id)
 {
     return broker_of(world, id)->quorum != 0;
 }
@@ -28,36 +28,37 @@ uint32_t raft_root(const struct world *world, uint32_t id)
     return root != 0 ? root : id; /* The declaring broker may have been removed. */
 }
 
-bool mesh_together(const struct world *world, uint32_t one, uint32_t other)
+bool mesh_same_cluster(const struct world *world, uint32_t one, uint32_t other)
 {
     return component_at(world, other)->kind == KIND_RABBITMQ &&
            strcmp(root_name(world, one), root_name(world, other)) == 0;
 }
 
-bool raft_together(const struct world *world, uint32_t one, uint32_t other)
+bool raft_same_queue(const struct world *world, uint32_t one, uint32_t other)
 {
-    return mesh_together(world, one, other) && raft_is(world, one) && raft_is(world, other);
+    return mesh_same_cluster(world, one, other) && raft_is_quorum_node(world, one) &&
+           raft_is_quorum_node(world, other);
 }
 
 uint32_t raft_majority(const struct world *world, uint32_t id)
 {
     uint32_t nodes = 0;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
-        nodes += raft_together(world, id, i);
+        nodes += raft_same_queue(world, id, i);
     return nodes / 2 + 1;
 }
 
-bool raft_say(struct world *world, uint32_t id, uint32_t node, const struct message *what)
+bool raft_send(struct world *world, uint32_t id, uint32_t node, const struct message *what)
 {
     const struct mesh_peer *peer = mesh_peer(world, id, node);
-    return peer != NULL && peer->up != 0 && mesh_say(world, id, peer, what);
+    return peer != NULL && peer->up != 0 && mesh_send(world, id, peer, what);
 }
 
-void raft_say_all(struct world *world, uint32_t id, const struct message *what)
+void raft_broadcast(struct world *world, uint32_t id, const struct message *what)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        raft_say(world, id, peer->node, what);
+        raft_send(world, id, peer->node, what);
 }
 
 /* --- Names in to= and from= ------------------------------------------------------------------- */

@@ -27,7 +27,7 @@ void raft_publish(struct world *world, uint32_t id, uint32_t channel, const stru
                   bool tracked)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
-    if (raft_refuses(world, id, channel, what, tracked))
+    if (raft_reject_if_full(world, id, channel, what, tracked))
         return;
     const struct raft_command enqueue = {.op = RAFT_ENQUEUE,
                                          .key = what->amqp.key,
@@ -99,7 +99,7 @@ static struct row_links live_links(const struct world *world, const struct broke
 
 /* Removes the message from the queue's live list, although it may still have to be written to a
  * consumer's socket. */
-static void leaves_queue(struct world *world, struct broker *b, uint32_t entry)
+static void remove_from_live_list(struct world *world, struct broker *b, uint32_t entry)
 {
     row_list_take_out(live_links(world, b), &b->raft.live, entry);
 }
@@ -116,7 +116,7 @@ void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_c
             trace(world, id, TRACE_QUEUE_ACKED, e->write, 0);
     }
     if (e->state != ENTRY_WRITING)
-        leaves_queue(world, b, entry);
+        remove_from_live_list(world, b, entry);
     e->state = ENTRY_SETTLED;
     queue_count_memory(world, id, e);
     raft_unref(world, command, cause);
@@ -131,7 +131,7 @@ void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t c
     uint32_t hint = b->ready.last;
     row_list_put_last(live_links(world, b), &b->raft.live, entry);
     if (consumer == 0) {
-        queue_put(world, b, entry, &hint);
+        queue_insert_ready(world, b, entry, &hint);
     } else {
         e->channel = consumer;
         e->state = ENTRY_UNACKED;
@@ -142,7 +142,7 @@ void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t c
     queue_count_memory(world, id, e);
 }
 
-static void write_out(struct world *world, uint32_t id, uint32_t consumer)
+static void send_consumer_deliveries(struct world *world, uint32_t id, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
     struct raft_consumer *to = raft_consumer_at(world, &b->raft, consumer);
@@ -170,7 +170,7 @@ void raft_write_out(struct world *world, uint32_t id, uint32_t channel)
     const struct broker *b = broker_of(world, id);
     uint32_t serial = channel_at(world, b, channel)->serial;
     for (uint32_t i = 0; (i = consumer_find(world, &b->raft, id, channel, serial, i)) != 0;)
-        write_out(world, id, i);
+        send_consumer_deliveries(world, id, i);
 }
 
 static uint32_t consumer_next(const struct world *world, struct raft *r)
@@ -193,13 +193,13 @@ static void check_out_first(struct world *world, uint32_t id, uint32_t consumer)
     uint32_t entry = b->ready.first;
     struct entry *e = entry_at(world, b, entry);
     struct raft_consumer *c = raft_consumer_at(world, &b->raft, consumer);
-    queue_pull(world, b, entry);
+    queue_remove_ready(world, b, entry);
     b->redelivered += (e->flags & AMQP_REDELIVERED) != 0;
     e->channel = consumer;
     e->given_ns = world->now_ns;
     e->state = c->no_ack != 0 ? ENTRY_WRITING : ENTRY_UNACKED;
     if (c->no_ack != 0)
-        leaves_queue(world, b, entry);
+        remove_from_live_list(world, b, entry);
     queue_count_memory(world, id, e);
     if (c->no_ack != 0 && c->node != id) {
         raft_finish(world, id, entry, LOST_WORKER);
@@ -211,7 +211,7 @@ static void check_out_first(struct world *world, uint32_t id, uint32_t consumer)
     if (c->unsent == 0 && c->node == id)
         c->unsent = entry;
     if (c->node == id)
-        write_out(world, id, consumer);
+        send_consumer_deliveries(world, id, consumer);
 }
 
 static void check_out(struct world *world, uint32_t id)
@@ -234,7 +234,7 @@ static void check_out_backlog(struct world *world, uint32_t id, uint32_t consume
 }
 
 /* Removes the consumer, and returns the number of messages that are requeued. */
-static uint32_t consumer_leaves(struct world *world, uint32_t id, uint32_t consumer)
+static uint32_t remove_quorum_consumer(struct world *world, uint32_t id, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
     struct raft_consumer *c = raft_consumer_at(world, &b->raft, consumer);
@@ -250,7 +250,7 @@ static uint32_t consumer_leaves(struct world *world, uint32_t id, uint32_t consu
         b->unacked_count--;
         count++;
         e->flags |= AMQP_REDELIVERED;
-        queue_put(world, b, entry, &hint);
+        queue_insert_ready(world, b, entry, &hint);
         queue_count_memory(world, id, e);
         if (b->raft.role == RAFT_LEADER)
             trace(world, id, TRACE_REQUEUED, e->write, 0);
@@ -267,7 +267,7 @@ static void enqueue(struct world *world, uint32_t id, uint32_t command)
     struct raft_command *c = raft_command(world, command);
     const struct confirm to = {c->channel, c->serial, c->tag, c->write, 0};
     const uint64_t ttl_ms = (b->raft.settings[RAFT_TTL_NS] + MS_NS - 1) / MS_NS;
-    uint32_t entry = queue_row(world, b);
+    uint32_t entry = queue_alloc_entry(world, b);
     if (entry == 0)
         return;
     c->refs++;
@@ -287,7 +287,7 @@ static void enqueue(struct world *world, uint32_t id, uint32_t command)
         trace(world, id, TRACE_QUEUED, c->write, b->ready_count);
     raft_entry_put(world, id, entry, 0);
     if (c->node == id && c->asks != 0)
-        channels_answer(world, id, &to, AMQP_CONFIRM);
+        channels_send_confirm(world, id, &to, AMQP_CONFIRM);
 }
 
 /* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue-quorum.1).
@@ -299,13 +299,13 @@ static void entry_return(struct world *world, uint32_t id, uint32_t entry)
     uint32_t hint = 0;
     e->flags |= AMQP_REDELIVERED;
     e->place = ++b->places;
-    queue_put(world, b, entry, &hint);
+    queue_insert_ready(world, b, entry, &hint);
     queue_count_memory(world, id, e);
     if (b->raft.role == RAFT_LEADER)
         trace(world, id, TRACE_NACKED, e->write, 0);
 }
 
-static void settle(struct world *world, uint32_t id, const struct raft_command *c)
+static void apply_settlement(struct world *world, uint32_t id, const struct raft_command *c)
 {
     struct broker *b = broker_of(world, id);
     uint32_t consumer = 0;
@@ -360,19 +360,19 @@ static void connection_cancel(struct world *world, uint32_t id, const struct raf
     const struct raft *r = &broker_of(world, id)->raft;
     uint32_t returned = 0;
     for (uint32_t i = 0; (i = consumer_find(world, r, c->node, c->channel, c->serial, i)) != 0;)
-        returned += consumer_leaves(world, id, i);
+        returned += remove_quorum_consumer(world, id, i);
     if (returned != 0)
         queue_note_return(world, id, (uint32_t)c->key, returned);
 }
 
 /* Removes a node's consumers. If the node was only unreachable, its consumers are still
  * connected, so it subscribes them again. */
-static void node_leaves(struct world *world, uint32_t id, uint32_t node)
+static void remove_node_consumers(struct world *world, uint32_t id, uint32_t node)
 {
     const struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->raft.consumers.count; i++)
         if (raft_consumer_at(world, &b->raft, i)->node == node)
-            consumer_leaves(world, id, i);
+            remove_quorum_consumer(world, id, i);
     for (uint32_t i = 1; node == id && i <= b->channels.count; i++)
         if (channel_at(world, b, i)->socket != 0 &&
             (channel_at(world, b, i)->flags & (CHANNEL_CONSUMES | CHANNEL_CLOSED)) ==
@@ -386,8 +386,8 @@ static bool seen_before(struct world *world, struct raft *r, const struct raft_c
 {
     struct raft_seen *row = NULL;
     for (uint32_t i = 0; i < r->seen.count && row == NULL; i++) {
-        struct raft_seen *one = vector_at(&world->region, &r->seen, i);
-        row = one->node == c->node ? one : NULL;
+        struct raft_seen *candidate = vector_at(&world->region, &r->seen, i);
+        row = candidate->node == c->node ? candidate : NULL;
     }
     if (row == NULL)
         row = vector_push(&world->region, &r->seen, sizeof *row);
@@ -405,7 +405,7 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
         return;
     c->index = r->applied;
     switch ((enum raft_op)c->op) {
-    case RAFT_NOTHING:
+    case RAFT_NOOP:
         r->expires = 0;
         break;
     case RAFT_ENQUEUE:
@@ -417,13 +417,13 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
     case RAFT_SETTLE:
     case RAFT_RETURN:
     case RAFT_DISCARD:
-        settle(world, id, c);
+        apply_settlement(world, id, c);
         break;
     case RAFT_CANCEL:
         connection_cancel(world, id, c);
         break;
     case RAFT_NODE_GONE:
-        node_leaves(world, id, c->argument);
+        remove_node_consumers(world, id, c->argument);
         break;
     case RAFT_SETTING:
         raft_set(world, id, c);

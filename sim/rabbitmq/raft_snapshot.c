@@ -14,14 +14,14 @@
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define CURSOR_EVERY   2048u    /* RELEASE_CURSOR_EVERY */
-#define CURSOR_MOST    3200000u /* RELEASE_CURSOR_EVERY_MAX */
-#define SNAPSHOT_EVERY 8192u    /* SNAPSHOT_INTERVAL */
-#define HEAD_BYTES     200u
-#define MESSAGE_BYTES  32u
+#define CURSOR_EVERY        2048u    /* RELEASE_CURSOR_EVERY */
+#define CURSOR_INTERVAL_MAX 3200000u /* RELEASE_CURSOR_EVERY_MAX */
+#define SNAPSHOT_EVERY      8192u    /* SNAPSHOT_INTERVAL */
+#define HEAD_BYTES          200u
+#define MESSAGE_BYTES       32u
 
 /* The header of a captured state, which is identical on all nodes at the same index. */
-struct raft_picture {
+struct raft_state_header {
     uint64_t places;
     uint64_t settings[RAFT_SETTINGS];
     uint32_t turn, refuses;
@@ -29,7 +29,7 @@ struct raft_picture {
     uint32_t enqueued, interval;
     uint32_t unused;
 };
-struct picture_message {
+struct captured_message {
     uint32_t command, born;
     uint32_t place;
     uint32_t consumer; /* 0 if the message is ready. */
@@ -39,77 +39,78 @@ struct picture_message {
 /* --- Capturing state -------------------------------------------------------------------------- */
 
 /* The arrays that follow the header. */
-struct parts {
+struct state_arrays {
     struct raft_consumer *consumers;
     struct raft_seen *seen;
-    struct picture_message *messages;
+    struct captured_message *messages;
 };
 
-static struct parts parts_of(struct raft_picture *head)
+static struct state_arrays captured_state_arrays(struct raft_state_header *head)
 {
-    struct parts parts = {.consumers = (struct raft_consumer *)(void *)(head + 1)};
-    parts.seen = (struct raft_seen *)(void *)(parts.consumers + head->consumers);
-    parts.messages = (struct picture_message *)(void *)(parts.seen + head->seen);
-    return parts;
+    struct state_arrays state_arrays = {.consumers = (struct raft_consumer *)(void *)(head + 1)};
+    state_arrays.seen = (struct raft_seen *)(void *)(state_arrays.consumers + head->consumers);
+    state_arrays.messages = (struct captured_message *)(void *)(state_arrays.seen + head->seen);
+    return state_arrays;
 }
 
-static void messages_draw(const struct world *world, uint32_t id, struct picture_message *to)
+static void capture_live_messages(const struct world *world, uint32_t id,
+                                  struct captured_message *to)
 {
     const struct broker *b = broker_of(world, id);
     for (uint32_t i = b->raft.live.first; i != 0; i = entry_at(world, b, i)->newer) {
         const struct entry *e = entry_at(world, b, i);
         struct raft_command *command = raft_command(world, (uint32_t)e->tag);
         command->refs++;
-        *to++ = (struct picture_message){(uint32_t)e->tag, command->born, (uint32_t)e->place,
-                                         e->channel, e->flags};
+        *to++ = (struct captured_message){(uint32_t)e->tag, command->born, (uint32_t)e->place,
+                                          e->channel, e->flags};
     }
 }
 
 /* Captures the queue's current state. */
-static struct raft_snapshot picture_take(struct world *world, uint32_t id)
+static struct raft_snapshot capture_queue_state(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
     const struct raft *r = &b->raft;
-    const struct raft_picture head = {.places = b->places,
-                                      .turn = r->turn,
-                                      .refuses = r->refuses,
-                                      .consumers = r->consumers.count,
-                                      .seen = r->seen.count,
-                                      .messages = b->ready_count + b->unacked_count,
-                                      .enqueued = r->enqueued,
-                                      .interval = r->interval};
+    const struct raft_state_header head = {.places = b->places,
+                                           .turn = r->turn,
+                                           .refuses = r->refuses,
+                                           .consumers = r->consumers.count,
+                                           .seen = r->seen.count,
+                                           .messages = b->ready_count + b->unacked_count,
+                                           .enqueued = r->enqueued,
+                                           .interval = r->interval};
     struct raft_snapshot snapshot = {.index = r->applied,
                                      .term = raft_term_at(world, r, r->applied)};
     snapshot.bytes = (uint32_t)(sizeof head + head.consumers * sizeof(struct raft_consumer) +
                                 head.seen * sizeof(struct raft_seen) +
-                                head.messages * sizeof(struct picture_message));
+                                head.messages * sizeof(struct captured_message));
     snapshot.state = arena_take(&world->region, snapshot.bytes);
     if (snapshot.state == 0)
         return (struct raft_snapshot){0}; /* The region is full, so the simulation stops. */
-    struct raft_picture *state = arena_at(&world->region, snapshot.state);
+    struct raft_state_header *state = arena_at(&world->region, snapshot.state);
     *state = head;
     memcpy(state->settings, r->settings, sizeof state->settings);
-    const struct parts parts = parts_of(state);
+    const struct state_arrays state_arrays = captured_state_arrays(state);
     for (uint32_t i = 0; i < head.consumers; i++) {
-        parts.consumers[i] = *raft_consumer_at(world, r, i + 1);
-        parts.consumers[i].unsent = 0;
-        parts.consumers[i].unacked = (struct row_list){0, 0};
+        state_arrays.consumers[i] = *raft_consumer_at(world, r, i + 1);
+        state_arrays.consumers[i].unsent = 0;
+        state_arrays.consumers[i].unacked = (struct row_list){0, 0};
     }
     for (uint32_t i = 0; i < head.seen; i++)
-        parts.seen[i] = *(struct raft_seen *)vector_at(&world->region, &r->seen, i);
-    messages_draw(world, id, parts.messages);
+        state_arrays.seen[i] = *(struct raft_seen *)vector_at(&world->region, &r->seen, i);
+    capture_live_messages(world, id, state_arrays.messages);
     return snapshot;
 }
 
 /* Frees a captured state. The caller deletes its file, because only the caller knows whether the
  * disk still exists. */
-static void picture_give(struct world *world, struct raft_snapshot *snapshot)
+static void free_captured_state(struct world *world, struct raft_snapshot *snapshot)
 {
     if (snapshot->state != 0) {
-        struct raft_picture *state = arena_at(&world->region, snapshot->state);
-        const struct parts parts = parts_of(state);
+        struct raft_state_header *state = arena_at(&world->region, snapshot->state);
+        const struct state_arrays state_arrays = captured_state_arrays(state);
         for (uint32_t i = 0; i < state->messages; i++)
-            raft_unref(world, parts.messages[i].command, LOST_BEHIND);
+            raft_unref(world, state_arrays.messages[i].command, LOST_BEHIND);
         arena_give(&world->region, snapshot->state, snapshot->bytes);
     }
     *snapshot = (struct raft_snapshot){0};
@@ -117,7 +118,7 @@ static void picture_give(struct world *world, struct raft_snapshot *snapshot)
 
 uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot)
 {
-    return HEAD_BYTES + snapshot->bytes / (uint32_t)sizeof(struct picture_message) * MESSAGE_BYTES;
+    return HEAD_BYTES + snapshot->bytes / (uint32_t)sizeof(struct captured_message) * MESSAGE_BYTES;
 }
 
 /* --- Writing to disk -------------------------------------------------------------------------- */
@@ -125,12 +126,12 @@ uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot)
 static void snapshot_write(struct world *world, uint32_t id, struct raft_snapshot snapshot)
 {
     struct raft *r = raft_of(world, id);
-    char words[48];
-    struct text name = TEXT(words);
+    char path[48];
+    struct text name = TEXT(path);
     uint64_t written = 0;
     index_name_file(world, id, &name, "snapshot-", 1 + ++r->snapshots);
     r->writing = snapshot;
-    r->writing.file = file_create(world, id, words);
+    r->writing.file = file_create(world, id, path);
     if (file_append(world, r->writing.file, raft_snapshot_wire_bytes(&snapshot), &written) !=
         FILE_OK)
         component_log(world, id, "ra: no space left on device");
@@ -146,12 +147,12 @@ void raft_snapshot_synced(struct world *world, uint32_t id, const struct payload
     r->writing = (struct raft_snapshot){0};
     if (payload->u64[2] != FILE_OK) {
         file_remove(world, done.file);
-        picture_give(world, &done);
+        free_captured_state(world, &done);
         return;
     }
     if (r->kept.file != 0)
         file_remove(world, r->kept.file);
-    picture_give(world, &r->kept);
+    free_captured_state(world, &r->kept);
     r->kept = done;
     r->installs = 0;
     if (r->cut < done.index)
@@ -165,10 +166,10 @@ void raft_snapshot_forget(struct world *world, uint32_t id, bool files)
         file_remove(world, r->kept.file);
     if (files && r->writing.file != 0)
         file_remove(world, r->writing.file);
-    picture_give(world, &r->kept);
-    picture_give(world, &r->writing);
+    free_captured_state(world, &r->kept);
+    free_captured_state(world, &r->writing);
     for (uint32_t i = 0; i < r->cursors.count; i++)
-        picture_give(world, vector_at(&world->region, &r->cursors, i));
+        free_captured_state(world, vector_at(&world->region, &r->cursors, i));
     vector_clear(&world->region, &r->cursors);
     r->enqueued = r->interval = r->installs = 0;
 }
@@ -181,11 +182,11 @@ void raft_snapshot_stop(struct world *world, uint32_t id)
     if (r->installs == 0) {
         if (r->writing.file != 0)
             file_remove(world, r->writing.file);
-        picture_give(world, &r->writing);
+        free_captured_state(world, &r->writing);
         return;
     }
     raft_snapshot_forget(world, id, true);
-    raft_log_cut(world, id, r->cut, LOST_BEHIND);
+    raft_log_truncate(world, id, r->cut, LOST_BEHIND);
     raft_forget_queue(world, id, LOST_BEHIND);
     r->cut = r->cut_term = r->written = r->synced = 0;
 }
@@ -193,7 +194,7 @@ void raft_snapshot_stop(struct world *world, uint32_t id)
 /* --- When to take a snapshot ------------------------------------------------------------------ */
 
 /* Returns true if a snapshot at this index is worthwhile. Only one is written at a time. */
-static bool is_due(const struct world *world, const struct raft *r, uint32_t index)
+static bool is_raft_snapshot_due(const struct world *world, const struct raft *r, uint32_t index)
 {
     const struct raft_segment *oldest =
         r->segments.count == 0 ? NULL : vector_at(&world->region, &r->segments, 0);
@@ -202,14 +203,15 @@ static bool is_due(const struct world *world, const struct raft *r, uint32_t ind
 }
 
 /* Removes and returns the newest cursor whose messages are all gone, and frees the older ones. */
-static struct raft_snapshot cursor_pass(struct world *world, struct raft *r, uint32_t oldest_live)
+static struct raft_snapshot pop_released_cursor(struct world *world, struct raft *r,
+                                                uint32_t oldest_live)
 {
     struct raft_snapshot best = {0};
     uint32_t passed = 0;
     struct raft_snapshot *cursors =
         r->cursors.count == 0 ? NULL : vector_at(&world->region, &r->cursors, 0);
     for (; passed < r->cursors.count && cursors[passed].index < oldest_live; passed++) {
-        picture_give(world, &best);
+        free_captured_state(world, &best);
         best = cursors[passed];
     }
     if (passed == 0)
@@ -223,12 +225,12 @@ static struct raft_snapshot cursor_pass(struct world *world, struct raft *r, uin
 static void cursor_store(struct world *world, uint32_t id, uint32_t total)
 {
     struct raft *r = raft_of(world, id);
-    uint32_t most = total < CURSOR_MOST ? total : CURSOR_MOST;
+    uint32_t capped_total = total < CURSOR_INTERVAL_MAX ? total : CURSOR_INTERVAL_MAX;
     r->enqueued = 0;
     if (total == 0)
         return;
-    r->interval = most > CURSOR_EVERY ? most : CURSOR_EVERY;
-    const struct raft_snapshot cursor = picture_take(world, id);
+    r->interval = capped_total > CURSOR_EVERY ? capped_total : CURSOR_EVERY;
+    const struct raft_snapshot cursor = capture_queue_state(world, id);
     struct raft_snapshot *row = vector_push(&world->region, &r->cursors, sizeof *row);
     if (row != NULL)
         *row = cursor;
@@ -244,50 +246,50 @@ void raft_cursor(struct world *world, uint32_t id)
         cursor_store(world, id, total);
     if (total == 0) {
         r->interval = r->enqueued = 0;
-        snapshot = cursor_pass(world, r, UINT32_MAX);
-        picture_give(world, &snapshot);
-        if (is_due(world, r, r->applied))
-            snapshot_write(world, id, picture_take(world, id));
+        snapshot = pop_released_cursor(world, r, UINT32_MAX);
+        free_captured_state(world, &snapshot);
+        if (is_raft_snapshot_due(world, r, r->applied))
+            snapshot_write(world, id, capture_queue_state(world, id));
         return;
     }
     if (r->cursors.count == 0)
         return;
     uint32_t oldest = (uint32_t)entry_at(world, b, r->live.first)->tag;
-    snapshot = cursor_pass(world, r, raft_command(world, oldest)->index);
-    if (snapshot.state != 0 && is_due(world, r, snapshot.index))
+    snapshot = pop_released_cursor(world, r, raft_command(world, oldest)->index);
+    if (snapshot.state != 0 && is_raft_snapshot_due(world, r, snapshot.index))
         snapshot_write(world, id, snapshot);
     else
-        picture_give(world, &snapshot);
+        free_captured_state(world, &snapshot);
 }
 
 /* --- Installing the leader's snapshot --------------------------------------------------------- */
 
 /* Loads a snapshot's messages. They are only placeholders, because later log entries will remove
  * them from the queue. */
-static void messages_load(struct world *world, uint32_t id, struct raft_picture *state)
+static void messages_load(struct world *world, uint32_t id, struct raft_state_header *state)
 {
     struct broker *b = broker_of(world, id);
-    const struct raft_command over = {.op = RAFT_ENQUEUE, .refs = 1, .settled = 1};
+    const struct raft_command placeholder = {.op = RAFT_ENQUEUE, .refs = 1, .settled = 1};
     for (uint32_t i = 0; i < state->messages; i++) {
-        struct picture_message *one = &parts_of(state).messages[i];
-        if (raft_command_lives(world, one->command, one->born))
-            raft_command(world, one->command)->refs++;
+        struct captured_message *captured = &captured_state_arrays(state).messages[i];
+        if (raft_command_is_live(world, captured->command, captured->born))
+            raft_command(world, captured->command)->refs++;
         else
-            one->command = raft_command_new(world, &over);
-        uint32_t entry = queue_row(world, b);
-        if (entry == 0 || one->command == 0)
+            captured->command = raft_command_new(world, &placeholder);
+        uint32_t entry = queue_alloc_entry(world, b);
+        if (entry == 0 || captured->command == 0)
             return; /* The region is full, so the simulation stops. */
-        struct raft_command *command = raft_command(world, one->command);
+        struct raft_command *command = raft_command(world, captured->command);
         command->refs++;
         *entry_at(world, b, entry) = (struct entry){.write = command->write,
                                                     .key = command->key,
-                                                    .place = one->place,
-                                                    .flags = (uint8_t)one->flags,
+                                                    .place = captured->place,
+                                                    .flags = (uint8_t)captured->flags,
                                                     .published = 1,
                                                     .asker = 1,
                                                     .stored = 1,
-                                                    .tag = one->command};
-        raft_entry_put(world, id, entry, one->consumer);
+                                                    .tag = captured->command};
+        raft_entry_put(world, id, entry, captured->consumer);
     }
 }
 
@@ -301,11 +303,11 @@ void raft_snapshot_install(struct world *world, uint32_t id, const struct raft_s
         return;
     memcpy(arena_at(&world->region, mine.state), arena_at(&world->region, other->state),
            mine.bytes);
-    raft_log_cut(world, id, r->cut, LOST_BEHIND);
+    raft_log_truncate(world, id, r->cut, LOST_BEHIND);
     raft_forget_queue(world, id, LOST_BEHIND);
     raft_snapshot_forget(world, id, true);
-    struct raft_picture *state = arena_at(&world->region, mine.state);
-    const struct parts parts = parts_of(state);
+    struct raft_state_header *state = arena_at(&world->region, mine.state);
+    const struct state_arrays state_arrays = captured_state_arrays(state);
     b->places = state->places;
     memcpy(r->settings, state->settings, sizeof r->settings);
     r->turn = state->turn;
@@ -316,12 +318,12 @@ void raft_snapshot_install(struct world *world, uint32_t id, const struct raft_s
         struct raft_consumer *row =
             vector_push(&world->region, &r->consumers, sizeof(struct raft_consumer));
         if (row != NULL)
-            *row = parts.consumers[i];
+            *row = state_arrays.consumers[i];
     }
     for (uint32_t i = 0; i < state->seen; i++) {
         struct raft_seen *row = vector_push(&world->region, &r->seen, sizeof *row);
         if (row != NULL)
-            *row = parts.seen[i];
+            *row = state_arrays.seen[i];
     }
     messages_load(world, id, state);
     raft_log_release(world, id, mine.index, mine.term);

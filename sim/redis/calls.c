@@ -7,23 +7,23 @@
 static const struct {
     uint16_t type;
     const char *name;
-} heard_names[] = {{RESP_SET, "set"},
-                   {RESP_GET, "get"},
-                   {RESP_INCR, "incr"},
-                   {RESP_DEL, "del"},
-                   {RESP_WAIT, "wait"},
-                   {RESP_PING, "ping"},
-                   {RESP_CLUSTER_SLOTS, "cluster|slots"},
-                   {RESP_PSUBSCRIBE, "psubscribe"},
-                   {RESP_POST, "publish"},
-                   {RESP_REPLCONF, "replconf"},
-                   {RESP_PSYNC, "psync"},
-                   {RESP_ACK, "replconf"},
-                   {RESP_INFO, "info"},
-                   {RESP_SUBSCRIBE, "subscribe"},
-                   {RESP_PUBLISH, "publish"},
-                   {RESP_SLAVEOF, "slaveof"}};
-#define HEARD_NAMES (sizeof heard_names / sizeof *heard_names)
+} simulated_commands[] = {{RESP_SET, "set"},
+                          {RESP_GET, "get"},
+                          {RESP_INCR, "incr"},
+                          {RESP_DEL, "del"},
+                          {RESP_WAIT, "wait"},
+                          {RESP_PING, "ping"},
+                          {RESP_CLUSTER_SLOTS, "cluster|slots"},
+                          {RESP_PSUBSCRIBE, "psubscribe"},
+                          {RESP_POST, "publish"},
+                          {RESP_REPLCONF, "replconf"},
+                          {RESP_PSYNC, "psync"},
+                          {RESP_ACK, "replconf"},
+                          {RESP_INFO, "info"},
+                          {RESP_SUBSCRIBE, "subscribe"},
+                          {RESP_PUBLISH, "publish"},
+                          {RESP_SLAVEOF, "slaveof"}};
+#define SIMULATED_COMMAND_COUNT (sizeof simulated_commands / sizeof *simulated_commands)
 
 /* This plus a calls_type_index identifies a correction row. Its `ns` is the time that simulated
  * clients' commands took at earlier CPU speeds beyond `heard_ns` each (modulo 2^64). */
@@ -32,13 +32,13 @@ static const struct {
 /* The size of calls->rows_of. Higher command numbers are found by searching. */
 #define INDEXED 512u
 
-#define ERROR_WORDS_MOST 128u /* The limit is needed because scripts can invent error codes. */
+#define ERROR_CODES_MAX 128u /* The limit is needed because scripts can invent error codes. */
 
-const char *calls_heard_name(uint32_t type)
+const char *calls_simulated_name(uint32_t type)
 {
-    for (size_t i = 0; i < HEARD_NAMES; i++)
-        if (heard_names[i].type == type)
-            return heard_names[i].name;
+    for (size_t i = 0; i < SIMULATED_COMMAND_COUNT; i++)
+        if (simulated_commands[i].type == type)
+            return simulated_commands[i].name;
     return "NULL";
 }
 
@@ -98,28 +98,30 @@ static void error_count(struct world *world, uint32_t id, const char *word)
             return;
         }
     }
-    if (calls->errors.count == ERROR_WORDS_MOST ||
+    if (calls->errors.count == ERROR_CODES_MAX ||
         (row = vector_push(&world->region, &calls->errors, sizeof *row)) == NULL)
         return;
     *row = (struct error_count){.count = 1};
     text_add(&TEXT(row->word), word);
 }
 
-void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
+void calls_record_reply(struct query *query, uint32_t begun, bool ran, uint64_t ns)
 {
     const struct reply *reply = query->reply;
-    const char *said = reply_bytes(reply) + begun;
-    bool failed = reply->used > begun && *said == '-';
+    const char *reply_text = reply_bytes(reply) + begun;
+    bool failed = reply->used > begun && *reply_text == '-';
     if (!component_at(query->world, query->id)->up || (!ran && !failed))
         return;
     if (failed && !query->counted) {
         char word[24] = "";
         size_t i = 0;
-        for (; i + 1 < sizeof word && begun + i + 2 < reply->used && said[i + 1] > ' ' &&
-               said[i + 1] <= '~';
+        for (; i + 1 < sizeof word && begun + i + 2 < reply->used && reply_text[i + 1] > ' ' &&
+               reply_text[i + 1] <= '~';
              i++)
-            word[i] = (char)(said[i + 1] == ':' || said[i + 1] == '#' ? '_' : said[i + 1]);
-        error_count(query->world, query->id, said[i + 1] == ' ' && i > 0 ? word : "ERR");
+            word[i] =
+                (char)(reply_text[i + 1] == ':' || reply_text[i + 1] == '#' ? '_'
+                                                                            : reply_text[i + 1]);
+        error_count(query->world, query->id, reply_text[i + 1] == ' ' && i > 0 ? word : "ERR");
     }
     struct call_count *row =
         query->row == NULL ? NULL
@@ -132,7 +134,8 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
     row->failed += ran && failed;
 }
 
-void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer)
+void calls_record_simulated_reply(struct world *world, uint32_t id, uint16_t request,
+                                  uint16_t answer)
 {
     static const char *const words[] = {[RESP_MISCONF] = "MISCONF",
                                         [RESP_OOM] = "OOM",
@@ -151,14 +154,14 @@ void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint1
                        : answer == RESP_ERROR                        ? "ERR"
                        : answer < sizeof words / sizeof *words       ? words[answer]
                                                                      : NULL;
-    unsigned place = calls_place(request);
+    unsigned index = calls_type_index(request);
     if (word != NULL)
         error_count(world, id, word);
     if (word == NULL || answer == RESP_ERROR || answer == RESP_NOMASTERLINK) {
-        calls->heard[place]++;
-        calls->heard_failed[place] += word != NULL;
+        calls->heard[index]++;
+        calls->heard_failed[index] += word != NULL;
     } else {
-        calls->heard_rejected[place]++;
+        calls->heard_rejected[index]++;
     }
 }
 
@@ -169,11 +172,11 @@ void calls_follow_speed(struct world *world, uint32_t id)
     calls->heard_ns = (uint32_t)cpu_time_ns(world, id, TURN_COMMAND_NS);
     if (before_ns == 0 || before_ns == calls->heard_ns)
         return;
-    for (unsigned place = 0; place < CALLS_PLACES; place++) {
+    for (unsigned index = 0; index < CALLS_TYPE_COUNT; index++) {
         struct call_count *row =
-            calls->heard[place] == 0 ? NULL : count_of(world, id, EARLIER_SPEEDS + place);
+            calls->heard[index] == 0 ? NULL : count_of(world, id, EARLIER_SPEEDS + index);
         if (row != NULL)
-            row->ns += calls->heard[place] * (before_ns - calls->heard_ns);
+            row->ns += calls->heard[index] * (before_ns - calls->heard_ns);
     }
 }
 
@@ -186,7 +189,7 @@ void calls_forget(struct world *world, uint32_t id)
     *calls = (struct calls){0};
 }
 
-static void line_add(struct text *text, const char *name, struct call_count count)
+static void append_cmdstat_line(struct text *text, const char *name, struct call_count count)
 {
     if (count.calls + count.rejected == 0)
         return;
@@ -199,19 +202,19 @@ static void line_add(struct text *text, const char *name, struct call_count coun
 
 /* Adds the simulated clients' calls of this command to `count`, unless `done` shows that an
  * earlier line has included them. */
-static struct call_count with_heard(const struct world *world, const struct calls *calls,
-                                    const char *name, struct call_count count, bool *done)
+static struct call_count add_simulated_calls(const struct world *world, const struct calls *calls,
+                                             const char *name, struct call_count count, bool *done)
 {
-    for (size_t i = 0; i < HEARD_NAMES; i++) {
-        unsigned place = calls_place(heard_names[i].type);
-        if (done[i] || strcmp(name, heard_names[i].name) != 0)
+    for (size_t i = 0; i < SIMULATED_COMMAND_COUNT; i++) {
+        unsigned index = calls_type_index(simulated_commands[i].type);
+        if (done[i] || strcmp(name, simulated_commands[i].name) != 0)
             continue;
         done[i] = true;
-        count.calls += calls->heard[place];
-        const struct call_count *earlier = count_find(world, calls, EARLIER_SPEEDS + place);
-        count.ns += calls->heard[place] * calls->heard_ns + (earlier == NULL ? 0 : earlier->ns);
-        count.rejected += calls->heard_rejected[place];
-        count.failed += calls->heard_failed[place];
+        count.calls += calls->heard[index];
+        const struct call_count *earlier = count_find(world, calls, EARLIER_SPEEDS + index);
+        count.ns += calls->heard[index] * calls->heard_ns + (earlier == NULL ? 0 : earlier->ns);
+        count.rejected += calls->heard_rejected[index];
+        count.failed += calls->heard_failed[index];
     }
     return count;
 }
@@ -219,7 +222,7 @@ static struct call_count with_heard(const struct world *world, const struct call
 void calls_commands_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct calls *calls = &store_at(world, id)->tools.calls;
-    bool done[HEARD_NAMES] = {0};
+    bool done[SIMULATED_COMMAND_COUNT] = {0};
     calls_follow_speed(world, id);
     text_add(text, "# Commandstats\n");
     for (uint32_t i = 0; i < calls->commands.count; i++) {
@@ -228,11 +231,12 @@ void calls_commands_add(struct world *world, uint32_t id, struct text *text)
         if (row->command >= EARLIER_SPEEDS)
             continue;
         text_add_lower(&TEXT(name), command_numbered((uint32_t)row->command)->name);
-        line_add(text, name, with_heard(world, calls, name, *row, done));
+        append_cmdstat_line(text, name, add_simulated_calls(world, calls, name, *row, done));
     }
-    for (size_t i = 0; i < HEARD_NAMES; i++)
-        line_add(text, heard_names[i].name,
-                 with_heard(world, calls, heard_names[i].name, (struct call_count){0}, done));
+    for (size_t i = 0; i < SIMULATED_COMMAND_COUNT; i++)
+        append_cmdstat_line(text, simulated_commands[i].name,
+                            add_simulated_calls(world, calls, simulated_commands[i].name,
+                                                (struct call_count){0}, done));
 }
 
 /* Lists the errors by name, the order in which Redis walks its radix tree. */

@@ -72,7 +72,7 @@ static void all_flushed(struct world *world, uint32_t id, uint32_t position)
     store->dirty += keys;
     key_apply(world, &store->keys, position);
     trace(world, id, TRACE_FLUSHED, keys + deleted, position);
-    if (entry_is_asked(journal_entry(world, position)))
+    if (entry_is_intended(journal_entry(world, position)))
         return;
     journal_lose(world, id, 0, position, world->now_ns, LOST_COMMAND);
     struct key_row *row;

@@ -4,37 +4,37 @@
 #include "sim/engine/hot.h"
 #include "sim/net/resp.h"
 
-COLD bool client_buffers_grow(struct world *world, struct client_buffers *letters)
+COLD bool client_buffers_grow(struct world *world, struct client_buffers *buffers)
 {
-    uint32_t limit = letters->limit == 0 ? 4 : letters->limit * 2;
-    ref at = arena_grow(&world->region, letters->at, letters->limit * sizeof(struct letter),
+    uint32_t limit = buffers->limit == 0 ? 4 : buffers->limit * 2;
+    ref at = arena_grow(&world->region, buffers->at, buffers->limit * sizeof(struct letter),
                         limit * sizeof(struct letter));
     if (at == 0)
         return false;
-    letters->at = at;
-    letters->limit = limit;
+    buffers->at = at;
+    buffers->limit = limit;
     return true;
 }
 
-void client_buffers_clear(struct world *world, struct client_buffers *letters)
+void client_buffers_clear(struct world *world, struct client_buffers *buffers)
 {
-    for (uint32_t i = 0; i < letters->count; i++)
-        letter_take(world, letters, i);
-    letters->count = 0;
+    for (uint32_t i = 0; i < buffers->count; i++)
+        letter_take(world, buffers, i);
+    buffers->count = 0;
 }
 
-uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *letters)
+uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *buffers)
 {
     uint64_t count = 0;
-    for (uint32_t i = 0; i < letters->count; i++)
-        count += letter_at(world, letters, i)->message.payload != 0;
+    for (uint32_t i = 0; i < buffers->count; i++)
+        count += letter_at(world, buffers, i)->message.payload != 0;
     return count;
 }
 
-void client_buffers_forget(struct world *world, struct client_buffers *letters, uint32_t connection)
+void client_buffers_forget(struct world *world, struct client_buffers *buffers, uint32_t connection)
 {
-    for (uint32_t i = 0; i < letters->count; i++) {
-        struct letter *letter = letter_at(world, letters, i);
+    for (uint32_t i = 0; i < buffers->count; i++) {
+        struct letter *letter = letter_at(world, buffers, i);
         if (letter->connection != connection)
             continue;
         letter->connection = 0;

@@ -22,18 +22,18 @@ struct client_buffers {
 };
 
 static inline struct letter *letter_at(const struct world *world,
-                                       const struct client_buffers *letters, uint32_t i)
+                                       const struct client_buffers *buffers, uint32_t i)
 {
-    return (struct letter *)arena_at(&world->region, letters->at) + i;
+    return (struct letter *)arena_at(&world->region, buffers->at) + i;
 }
-bool client_buffers_grow(struct world *world, struct client_buffers *letters);
+bool client_buffers_grow(struct world *world, struct client_buffers *buffers);
 /* Appends a message and keeps its payload. Returns false if the region is full. */
-static inline bool letter_push(struct world *world, struct client_buffers *letters,
+static inline bool letter_push(struct world *world, struct client_buffers *buffers,
                                uint32_t connection, bool link, const struct message *message)
 {
-    if (letters->count == letters->limit && !client_buffers_grow(world, letters))
+    if (buffers->count == buffers->limit && !client_buffers_grow(world, buffers))
         return false;
-    struct letter *letter = letter_at(world, letters, letters->count++);
+    struct letter *letter = letter_at(world, buffers, buffers->count++);
     letter->connection = connection;
     letter->link = link;
     letter->message = *message;
@@ -43,10 +43,10 @@ static inline bool letter_push(struct world *world, struct client_buffers *lette
 }
 /* Returns message `i`, whose payload is released at the end of the current event. The slot stays
  * in the buffer. */
-static inline struct letter letter_take(struct world *world, struct client_buffers *letters,
+static inline struct letter letter_take(struct world *world, struct client_buffers *buffers,
                                         uint32_t i)
 {
-    struct letter *letter = letter_at(world, letters, i);
+    struct letter *letter = letter_at(world, buffers, i);
     const struct letter taken = *letter;
     if (taken.message.payload != 0) {
         payload_drop(world, &letter->message);
@@ -54,10 +54,10 @@ static inline struct letter letter_take(struct world *world, struct client_buffe
     }
     return taken;
 }
-void client_buffers_clear(struct world *world, struct client_buffers *letters);
+void client_buffers_clear(struct world *world, struct client_buffers *buffers);
 /* Detaches the buffered messages from a connection that has been closed. */
-void client_buffers_forget(struct world *world, struct client_buffers *letters,
+void client_buffers_forget(struct world *world, struct client_buffers *buffers,
                            uint32_t connection);
-uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *letters);
+uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *buffers);
 
 #endif

@@ -8,11 +8,11 @@
 
 /* Each client has a fixed reply buffer, and only output beyond it uses more memory
  * (PROTO_REPLY_CHUNK_BYTES). */
-#define OWN_BUFFER_BYTES 16384u
+#define FIXED_REPLY_BUFFER_BYTES 16384u
 
 /* The bits of a connection's cookie from this one upward hold the client's index plus 1. The
  * lower bits belong to the event loop. */
-#define COOKIE_PLACE_SHIFT 8u
+#define COOKIE_INDEX_SHIFT 8u
 
 static struct store_client *client_at(const struct world *world, const struct store *store,
                                       uint32_t i)
@@ -23,10 +23,10 @@ static struct store_client *client_at(const struct world *world, const struct st
 HOT struct store_client *client_of(const struct world *world, const struct store *store,
                                    uint32_t id, uint32_t connection)
 {
-    uint64_t place = connection == 0 ? 0 : tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
-    if (place - 1 >= store->clients.count)
+    uint64_t slot = connection == 0 ? 0 : tcp_cookie(world, connection, id) >> COOKIE_INDEX_SHIFT;
+    if (slot - 1 >= store->clients.count)
         return NULL;
-    struct store_client *client = client_at(world, store, (uint32_t)place - 1);
+    struct store_client *client = client_at(world, store, (uint32_t)slot - 1);
     return client->connection == connection ? client : NULL;
 }
 
@@ -39,10 +39,10 @@ struct store_client *client_find(const struct world *world, uint32_t id, uint32_
 
 static void client_refuse(struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct message answer = {.bytes = resp_answer_bytes(RESP_MAXCLIENTS, 0),
-                                   .type = RESP_MAXCLIENTS};
+    const struct message reply = {.bytes = resp_answer_bytes(RESP_MAXCLIENTS, 0),
+                                  .type = RESP_MAXCLIENTS};
     store_at(world, id)->rejected++;
-    tcp_send_last(world, connection, id, &answer);
+    tcp_send_last(world, connection, id, &reply);
 }
 
 bool store_is_full(const struct world *world, uint32_t id)
@@ -77,7 +77,7 @@ void client_accept(struct world *world, uint32_t id, uint32_t connection)
                                     .number = (uint32_t)store->connections_received + 2,
                                     .since_s = (uint32_t)clock_s(world),
                                     .heard_s = (uint32_t)clock_s(world)};
-    tcp_set_cookie(world, connection, id, (uint64_t)store->clients.count << COOKIE_PLACE_SHIFT);
+    tcp_set_cookie(world, connection, id, (uint64_t)store->clients.count << COOKIE_INDEX_SHIFT);
 }
 
 /* The last client moves into the freed slot. */
@@ -89,18 +89,18 @@ void client_remove(struct world *world, uint32_t id, uint32_t connection)
         return;
     redis_client_close(world, id, connection);
     client_output(world, id, connection, -(int64_t)client->output);
-    uint64_t place = tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
+    uint64_t slot = tcp_cookie(world, connection, id) >> COOKIE_INDEX_SHIFT;
     struct store_client *last = client_at(world, store, store->clients.count - 1);
     uint32_t moved = last->connection;
     *client = *last;
     *last = (struct store_client){0};
     store->clients.count--;
-    uint64_t cookie = tcp_cookie(world, moved, id) & ((1u << COOKIE_PLACE_SHIFT) - 1);
+    uint64_t cookie = tcp_cookie(world, moved, id) & ((1u << COOKIE_INDEX_SHIFT) - 1);
     if (moved != connection)
-        tcp_set_cookie(world, moved, id, cookie | place << COOKIE_PLACE_SHIFT);
+        tcp_set_cookie(world, moved, id, cookie | slot << COOKIE_INDEX_SHIFT);
 }
 
-void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_t type)
+void client_record_command(struct world *world, uint32_t id, uint32_t connection, uint32_t type)
 {
     struct store_client *client = client_find(world, id, connection);
     if (client == NULL)
@@ -112,16 +112,16 @@ void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_
 void clients_clear(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    visitors_clear(world, id);
+    redis_clients_free_state(world, id);
     vector_clear(&world->region, &store->clients);
     store->output_bytes = 0;
 }
 
 /* --- Output buffers --------------------------------------------------------------------------- */
 
-static uint64_t beyond_own(uint64_t bytes)
+static uint64_t bytes_beyond_fixed_buffer(uint64_t bytes)
 {
-    return bytes > OWN_BUFFER_BYTES ? bytes - OWN_BUFFER_BYTES : 0;
+    return bytes > FIXED_REPLY_BUFFER_BYTES ? bytes - FIXED_REPLY_BUFFER_BYTES : 0;
 }
 
 bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more)
@@ -132,29 +132,29 @@ bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_
         return false;
     uint64_t before = client->output, after = before + (uint64_t)more;
     client->output = after;
-    if (before <= OWN_BUFFER_BYTES && after <= OWN_BUFFER_BYTES)
+    if (before <= FIXED_REPLY_BUFFER_BYTES && after <= FIXED_REPLY_BUFFER_BYTES)
         return false;
-    store->output_bytes += beyond_own(after) - beyond_own(before);
-    return after > OWN_BUFFER_BYTES;
+    store->output_bytes += bytes_beyond_fixed_buffer(after) - bytes_beyond_fixed_buffer(before);
+    return after > FIXED_REPLY_BUFFER_BYTES;
 }
 
 void client_limit_check(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store_client *client = client_find(world, id, connection);
-    if (client == NULL || beyond_own(client->output) == 0 ||
+    if (client == NULL || bytes_beyond_fixed_buffer(client->output) == 0 ||
         repl_replica_of(world, id, connection) != NULL)
         return;
     struct output_limit limits[OUTPUT_CLASSES];
     output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
     const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
-    bool listens = pubsub_is_subscriber(world, id, connection) ||
-                   (visitor != NULL && redis_client_listens(visitor));
-    const struct output_limit *limit = &limits[listens ? OUTPUT_PUBSUB : OUTPUT_NORMAL];
-    if (!output_over(world, limit, beyond_own(client->output), &client->soft_s))
+    bool is_subscriber = pubsub_is_subscriber(world, id, connection) ||
+                         (visitor != NULL && redis_client_is_subscribed(visitor));
+    const struct output_limit *limit = &limits[is_subscriber ? OUTPUT_PUBSUB : OUTPUT_NORMAL];
+    if (!output_over(world, limit, bytes_beyond_fixed_buffer(client->output), &client->soft_s))
         return;
     if (limit == &limits[OUTPUT_PUBSUB])
         trace(world, id, TRACE_SUBSCRIBER_CUT, tcp_peer(world, connection, id),
-              beyond_own(client->output));
+              bytes_beyond_fixed_buffer(client->output));
     client_limit_log(world, id, connection, client->output);
     pubsub_cut(world, id, connection);
     loop_closed(world, id, connection);
@@ -179,7 +179,7 @@ bool clients_sums_agree(const struct world *world, uint32_t id)
         const struct store_client *client = client_at(world, store, i);
         if (client->output != loop_output(world, id, client->connection))
             return false;
-        bytes += beyond_own(client->output);
+        bytes += bytes_beyond_fixed_buffer(client->output);
     }
     return bytes == store->output_bytes;
 }

@@ -20,7 +20,7 @@ struct store_client *client_find(const struct world *world, uint32_t id, uint32_
 void client_accept(struct world *world, uint32_t id, uint32_t connection);
 void client_remove(struct world *world, uint32_t id, uint32_t connection);
 void clients_clear(struct world *world, uint32_t id);
-void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_t type);
+void client_record_command(struct world *world, uint32_t id, uint32_t connection, uint32_t type);
 /* Adjusts the client's pending output by `more` bytes, which may be negative. Returns true if
  * the output exceeds the client's fixed buffer, so that a limit may apply. */
 bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);

@@ -8,7 +8,7 @@
 #include "sim/engine/world.h"
 
 /* A master and its slots, as seen by the node that knows the newest epoch. */
-struct cluster_seat {
+struct cluster_master_info {
     uint32_t node;
     uint32_t first, slots; /* The first slot and the number of slots. */
     uint64_t per_second;   /* Commands in the last second. */
@@ -16,17 +16,18 @@ struct cluster_seat {
     bool answers;          /* False if the master refuses requests for its slots or is down. */
 };
 
-enum cluster_belief { BELIEF_WELL, BELIEF_SILENT /* fail? */, BELIEF_FAILED /* fail */ };
+enum cluster_belief { BELIEF_HEALTHY, BELIEF_SUSPECTED /* fail? */, BELIEF_FAILED /* fail */ };
 
 /* Returns true if the server is a cluster node. */
 bool cluster_has(const struct world *world, uint32_t store);
 /* Fills in up to `max` masters in slot order. Returns the number of masters, or 0 if there is no
  * cluster. */
-unsigned cluster_seats(const struct world *world, struct cluster_seat *seats, unsigned most);
+unsigned cluster_list_masters(const struct world *world, struct cluster_master_info *seats,
+                              unsigned max);
 /* Returns the master's `i`th replica, according to the replicas themselves, or 0 after the last. */
 uint32_t cluster_replica(const struct world *world, uint32_t master, unsigned i);
 enum cluster_belief cluster_belief(const struct world *world, uint32_t by, uint32_t about);
 /* Returns true if the node's cluster_state is ok. */
-bool cluster_says_ok(const struct world *world, uint32_t node);
+bool cluster_state_is_ok(const struct world *world, uint32_t node);
 
 #endif

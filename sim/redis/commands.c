@@ -187,11 +187,11 @@ static bool elsewhere(struct world *world, uint32_t id, uint32_t connection,
     uint32_t slot = step != NULL ? slot_of(step->key, string_of(step->key).bytes)
                                  : slot_of_number(request->command.key),
              to = 0;
-    enum resp_type why = cluster_refuses(world, id, slot, reads, false, &to);
+    enum resp_type why = cluster_check_slot(world, id, slot, reads, false, &to);
     const struct redis_client_state *visitor =
         why == RESP_MOVED ? redis_client_state_of(world, id, connection) : NULL;
     if (visitor != NULL && visitor->reads_only != 0)
-        why = cluster_refuses(world, id, slot, reads, true, &to);
+        why = cluster_check_slot(world, id, slot, reads, true, &to);
     if (why == RESP_OK)
         return false;
     *answer = answer_of(request, why, 0, 0);
@@ -229,7 +229,7 @@ static struct message run_any(struct world *world, uint32_t id, uint32_t connect
     if (answer.type != RESP_NONE)
         return answer;
     if (type == RESP_CLUSTER_SLOTS)
-        return cluster_slots_answer(world, id, request->flags == RESP_SLOTS_OF_REPLICAS);
+        return cluster_slots_reply(world, id, request->flags == RESP_SLOTS_OF_REPLICAS);
     if (type != RESP_GET && loop_holds_writes(world, id)) {
         loop_hold(world, id, connection, request);
         return (struct message){0};
@@ -249,16 +249,16 @@ static COLD struct message run_stuck(struct world *world, uint32_t id, uint32_t 
     struct message answer;
     if (request->type != RESP_PSYNC && run_replica(world, id, connection, request, &answer))
         return answer;
-    calls_heard_error(world, id, request->type, RESP_BUSY);
+    calls_record_simulated_reply(world, id, request->type, RESP_BUSY);
     return answer_of(request, RESP_BUSY, 0, 0);
 }
 
 static void answer_count(struct world *world, uint32_t id, uint16_t type, uint16_t answer)
 {
     if (answer == RESP_OK || answer == RESP_NIL)
-        store_at(world, id)->tools.calls.heard[calls_place(type)]++;
+        store_at(world, id)->tools.calls.heard[calls_type_index(type)]++;
     else if (answer != RESP_NONE || type == RESP_WAIT || type == RESP_ACK || type == RESP_PSYNC)
-        calls_heard_error(world, id, type, answer);
+        calls_record_simulated_reply(world, id, type, answer);
 }
 
 static COLD struct message run_checked(struct world *world, uint32_t id, uint32_t connection,
@@ -296,7 +296,7 @@ struct message command_run(struct world *world, uint32_t id, uint32_t connection
     struct store *store = store_at(world, id);
     uint16_t type = request->type;
     if (type == RESP_QUERY)
-        return query_heard(world, id, connection, request);
+        return query_handle_request(world, id, connection, request);
     if (type < RESP_SET || type > RESP_DEL || !runs_freely(world, id, store))
         return run_checked(world, id, connection, request);
     store->commands++;

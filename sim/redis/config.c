@@ -112,7 +112,7 @@ static bool twice(const struct query *query, uint32_t word, int place)
 static bool names_good(struct query *query)
 {
     for (uint32_t i = 2; i < query->count; i += 2) {
-        const char *name = query->words[i].at, *why = config_kept(name);
+        const char *name = query->words[i].at, *why = config_set_refusal(name);
         if (!redis_has_setting(name)) {
             reply_error_of(query->reply,
                            "ERR Unknown option or number of arguments for CONFIG SET - '{0}'",
@@ -171,7 +171,7 @@ static bool is_simulated(struct query *query, bool sets)
         bool holds = fixed_value(query->words[i]) != NULL || is_script_limit(query->words[i]);
         int place = setting_find(name);
         bool here = place >= 0 || !redis_has_setting(name) || (!sets && (app || holds)) ||
-                    (sets && config_kept(name) != NULL);
+                    (sets && config_set_refusal(name) != NULL);
         if (!here) {
             reply_not_simulated(query, name, "CONFIG GET *");
             return false;

@@ -8,14 +8,14 @@
 /* Parses a size such as 100, 64kb or 1gb. An empty string is 0, as in Redis (memtoull). */
 bool config_memory(const char *words, uint64_t *bytes);
 /* Parses a setting's value. On failure, returns false and writes Redis's error message to `why`. */
-bool config_value(struct world *world, uint32_t id, unsigned place, const char *words,
+bool config_value(struct world *world, uint32_t id, unsigned index, const char *words,
                   uint64_t *value, struct text *why);
 /* Gets the minimum and maximum that Redis accepts for a numeric setting. */
-void config_limits(unsigned place, int64_t *least, uint64_t *most);
+void config_limits(unsigned index, int64_t *min, uint64_t *max);
 /* Appends a size in redis.conf format, using the largest exact unit, for example 64mb. */
 void config_memory_add(struct text *text, uint64_t bytes);
 /* Appends the value as CONFIG GET shows it. */
-void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned place);
+void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned index);
 
 /* --- output_limit.c --------------------------------------------------------------------------- */
 #define OUTPUT_LIMITS_BYTES 240

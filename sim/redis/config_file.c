@@ -12,17 +12,17 @@
 /* --- CONFIG REWRITE --------------------------------------------------------------------------- */
 
 /* Copies one running setting to the file that the next start reads. */
-void config_keep(struct world *world, uint32_t id, unsigned place)
+void config_keep(struct world *world, uint32_t id, unsigned index)
 {
-    uint64_t value = parameter_get(world, id, place);
-    bool text = store_parameters[place].unit == UNIT_TEXT;
+    uint64_t value = parameter_get(world, id, index);
+    bool text = store_parameters[index].unit == UNIT_TEXT;
     if (text)
         value = string_take(world, string_at(world, (ref)value));
     uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
-    uint64_t before = values[place];
+    uint64_t before = values[index];
     if (text && value == 0)
         return;
-    values[place] = value;
+    values[index] = value;
     if (text)
         string_give(world, (ref)before);
 }
@@ -71,29 +71,31 @@ void config_memory_add(struct text *text, uint64_t bytes)
     text_printf(text, "%" PRIu64 "%s", bytes, units[unit]);
 }
 
-static void line_add(const struct world *world, uint32_t id, unsigned place, struct text *line)
+static void format_config_line(const struct world *world, uint32_t id, unsigned index,
+                               struct text *line)
 {
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    const struct parameter *row = &store_parameters[place];
-    const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[place]) : "";
+    const struct parameter *row = &store_parameters[index];
+    const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[index]) : "";
     text_clear(line);
-    if (!store_is_redis_setting(place) || place == STORE_RDB_KEY_SAVE_DELAY ||
-        (place == STORE_REPLICAOF && value[0] == '\0'))
+    if (!store_is_redis_setting(index) || index == STORE_RDB_KEY_SAVE_DELAY ||
+        (index == STORE_REPLICAOF && value[0] == '\0'))
         return;
     text_printf(line, "%s ", row->name);
     size_t named = line->used;
     if (row->unit == UNIT_REDIS)
-        config_memory_add(line, file[place]);
+        config_memory_add(line, file[index]);
     else
-        parameter_add(line, world, row, file[place]);
+        parameter_add(line, world, row, file[index]);
     if (line->used == named)
         text_add(line, "\"\"");
-    if (place == STORE_REPLICAOF)
+    if (index == STORE_REPLICAOF)
         text_printf(line, " %u", store_port(world, repl_component(world, value)));
 }
 
 /* Returns the Redis server on this machine that uses the file, or 0. */
-static uint32_t reader_of(const struct world *world, uint32_t machine, const char *path)
+static uint32_t find_config_file_owner(const struct world *world, uint32_t machine,
+                                       const char *path)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (component_at(world, id)->machine == machine && path[0] != '\0' &&
@@ -103,23 +105,24 @@ static uint32_t reader_of(const struct world *world, uint32_t machine, const cha
 }
 
 bool store_tell_machine(const struct world *world, uint32_t machine, const struct command *words,
-                        struct text *answer)
+                        struct text *output)
 {
     const char *tool = command_word(words, 0);
     bool cat = strcmp(tool, "cat") == 0 && words->count == 2;
     bool grep = strcmp(tool, "grep") == 0 && words->count == 3;
-    const char *path = command_word(words, cat ? 1 : 2), *part = grep ? command_word(words, 1) : "";
+    const char *path = command_word(words, cat ? 1 : 2),
+               *pattern = grep ? command_word(words, 1) : "";
     if (!cat && !grep)
         return false;
-    uint32_t id = reader_of(world, machine, path);
+    uint32_t id = find_config_file_owner(world, machine, path);
     for (unsigned i = 0; id != 0 && i < STORE_PARAMETERS; i++) {
-        char said[COMMAND_BYTES];
-        struct text line = TEXT(said);
-        line_add(world, id, i, &line);
-        if (line.used != 0 && strstr(said, part) != NULL)
-            text_printf(answer, "%s\n", said);
+        char line_buffer[COMMAND_BYTES];
+        struct text line = TEXT(line_buffer);
+        format_config_line(world, id, i, &line);
+        if (line.used != 0 && strstr(line_buffer, pattern) != NULL)
+            text_printf(output, "%s\n", line_buffer);
     }
     if (id == 0)
-        text_printf(answer, "%s: %s: No such file or directory\n", tool, path);
+        text_printf(output, "%s: %s: No such file or directory\n", tool, path);
     return true;
 }

@@ -31,43 +31,42 @@ bool config_memory(const char *words, uint64_t *bytes)
 }
 
 /* These are Redis's limits. The limits of the simulation are in store_parameters. */
-void config_limits(unsigned place, int64_t *least, uint64_t *most)
+void config_limits(unsigned index, int64_t *min, uint64_t *max)
 {
-    *least = place == STORE_CLUSTER_NODE_TIMEOUT  ? 0
-             : place == STORE_REPL_BACKLOG_SIZE   ? 1
-             : place == STORE_RDB_KEY_SAVE_DELAY  ? INT32_MIN
-             : place == STORE_SLOWLOG_SLOWER_THAN ? -1
-             : store_parameters[place].unit == UNIT_REDIS
-                 ? 0
-                 : (int64_t)store_parameters[place].minimum;
-    *most = place == STORE_MAXMEMORY              ? UINT64_MAX
-            : place == STORE_MAXCLIENTS           ? UINT32_MAX
-            : place == STORE_PORT                 ? UINT16_MAX
-            : place == STORE_CLUSTER_NODE_TIMEOUT ? INT64_MAX
-            : place >= STORE_SLOWLOG_SLOWER_THAN && place <= STORE_ZSET_MAX_LISTPACK_VALUE
-                ? INT64_MAX
-            : store_parameters[place].unit == UNIT_REDIS ? INT64_MAX
-                                                         : INT32_MAX;
+    *min = index == STORE_CLUSTER_NODE_TIMEOUT          ? 0
+           : index == STORE_REPL_BACKLOG_SIZE           ? 1
+           : index == STORE_RDB_KEY_SAVE_DELAY          ? INT32_MIN
+           : index == STORE_SLOWLOG_SLOWER_THAN         ? -1
+           : store_parameters[index].unit == UNIT_REDIS ? 0
+                                                        : (int64_t)store_parameters[index].minimum;
+    *max = index == STORE_MAXMEMORY              ? UINT64_MAX
+           : index == STORE_MAXCLIENTS           ? UINT32_MAX
+           : index == STORE_PORT                 ? UINT16_MAX
+           : index == STORE_CLUSTER_NODE_TIMEOUT ? INT64_MAX
+           : index >= STORE_SLOWLOG_SLOWER_THAN && index <= STORE_ZSET_MAX_LISTPACK_VALUE
+               ? INT64_MAX
+           : store_parameters[index].unit == UNIT_REDIS ? INT64_MAX
+                                                        : INT32_MAX;
 }
 
-static bool within(unsigned place, bool negative, uint64_t number, struct text *why)
+static bool check_config_range(unsigned index, bool negative, uint64_t number, struct text *why)
 {
-    int64_t least;
-    uint64_t most;
-    config_limits(place, &least, &most);
-    bool enough = negative ? (int64_t)number >= least : least <= 0 || number >= (uint64_t)least;
-    if (enough && (negative || number <= most))
+    int64_t min;
+    uint64_t max;
+    config_limits(index, &min, &max);
+    bool meets_minimum = negative ? (int64_t)number >= min : min <= 0 || number >= (uint64_t)min;
+    if (meets_minimum && (negative || number <= max))
         return true;
-    text_printf(why, "argument must be between %" PRId64 " and %" PRIu64 " inclusive", least, most);
+    text_printf(why, "argument must be between %" PRId64 " and %" PRIu64 " inclusive", min, max);
     return false;
 }
 
-static bool number_read(unsigned place, const char *words, uint64_t *value, struct text *why)
+static bool number_read(unsigned index, const char *words, uint64_t *value, struct text *why)
 {
-    const struct parameter *row = &store_parameters[place];
+    const struct parameter *row = &store_parameters[index];
     int64_t number = 0;
-    bool memory = row->unit == UNIT_REDIS || place == STORE_HASH_MAX_LISTPACK_VALUE ||
-                  place == STORE_ZSET_MAX_LISTPACK_VALUE || place == STORE_STREAM_NODE_MAX_BYTES;
+    bool memory = row->unit == UNIT_REDIS || index == STORE_HASH_MAX_LISTPACK_VALUE ||
+                  index == STORE_ZSET_MAX_LISTPACK_VALUE || index == STORE_STREAM_NODE_MAX_BYTES;
     if (memory ? !config_memory(words, value) : !string_number(string_of(words), &number)) {
         text_add(why, memory ? "argument must be a memory value"
                              : "argument couldn't be parsed into an integer");
@@ -75,11 +74,11 @@ static bool number_read(unsigned place, const char *words, uint64_t *value, stru
     }
     if (!memory)
         *value = (uint64_t)number;
-    if (!within(place, number < 0, *value, why))
+    if (!check_config_range(index, number < 0, *value, why))
         return false;
     if (number < 0 || *value < row->minimum)
         *value = row->minimum;
-    if (*value > row->maximum || (number < 0 && place == STORE_SLOWLOG_SLOWER_THAN))
+    if (*value > row->maximum || (number < 0 && index == STORE_SLOWLOG_SLOWER_THAN))
         *value = row->maximum; /* A threshold of -1 disables the slow log. */
     return true;
 }
@@ -91,9 +90,9 @@ static bool number_read(unsigned place, const char *words, uint64_t *value, stru
     "volatile-lru|volatile-lfu|volatile-random|volatile-ttl|allkeys-lru|allkeys-lfu|"              \
     "allkeys-random|noeviction"
 
-static const char *choices_of(unsigned place)
+static const char *choices_of(unsigned index)
 {
-    return place == STORE_MAXMEMORY_POLICY ? POLICIES : store_parameters[place].named;
+    return index == STORE_MAXMEMORY_POLICY ? POLICIES : store_parameters[index].named;
 }
 
 /* Returns the index of a word in "a|b|c", or -1 if it is absent. */
@@ -112,15 +111,15 @@ static int choice_find(const char *named, const char *words)
     return -1;
 }
 
-static bool choice_read(unsigned place, const char *words, uint64_t *value, struct text *why)
+static bool choice_read(unsigned index, const char *words, uint64_t *value, struct text *why)
 {
-    int choice = choice_find(store_parameters[place].named, words);
+    int choice = choice_find(store_parameters[index].named, words);
     if (choice >= 0) {
         *value = (uint64_t)choice;
         return true;
     }
     text_add(why, "argument(s) must be one of the following: ");
-    for (const char *c = choices_of(place); *c != '\0'; c++) {
+    for (const char *c = choices_of(index); *c != '\0'; c++) {
         if (*c == '|')
             text_add(why, ", ");
         else
@@ -143,76 +142,76 @@ static bool boolean_read(const char *words, uint64_t *value, struct text *why)
 static bool save_rules_strict(const char *words)
 {
     unsigned count = 0;
-    bool good = words[0] != '\0';
-    while (good) {
+    bool is_valid = words[0] != '\0';
+    while (is_valid) {
         char word[24] = "";
         struct text text = TEXT(word);
         int64_t number;
         for (; *words != '\0' && *words != ' '; words++)
             text_add_char(&text, *words);
-        good = string_number(string_of(word), &number) && number >= (count % 2 == 0);
+        is_valid = string_number(string_of(word), &number) && number >= (count % 2 == 0);
         count++;
         if (*words++ == '\0')
-            return good && count % 2 == 0;
+            return is_valid && count % 2 == 0;
     }
     return words[0] == '\0' && count == 0;
 }
 
-static bool text_read(struct world *world, uint32_t id, unsigned place, const char *words,
+static bool text_read(struct world *world, uint32_t id, unsigned index, const char *words,
                       uint64_t *value, struct text *why)
 {
     char limits[OUTPUT_LIMITS_BYTES], flags[EVENT_FLAGS_BYTES];
-    const char *wrong = NULL;
-    if (place == STORE_NOTIFY)
-        wrong = events_read(words, flags);
-    if (place == STORE_SAVE && !(save_rules_strict(words) && save_rules_valid(words)))
-        wrong = "Invalid save parameters";
-    if (place == STORE_OUTPUT_BUFFER_LIMIT)
-        wrong = output_limits_change(world, id, words, limits);
-    if (wrong != NULL) {
-        text_add(why, wrong);
+    const char *error_text = NULL;
+    if (index == STORE_NOTIFY)
+        error_text = events_read(words, flags);
+    if (index == STORE_SAVE && !(save_rules_strict(words) && save_rules_valid(words)))
+        error_text = "Invalid save parameters";
+    if (index == STORE_OUTPUT_BUFFER_LIMIT)
+        error_text = output_limits_change(world, id, words, limits);
+    if (error_text != NULL) {
+        text_add(why, error_text);
         return false;
     }
-    *value = string_take(world, place == STORE_OUTPUT_BUFFER_LIMIT ? limits : words);
+    *value = string_take(world, index == STORE_OUTPUT_BUFFER_LIMIT ? limits : words);
     return *value != 0;
 }
 
 /* --- All settings ----------------------------------------------------------------------------- */
 
-bool config_value(struct world *world, uint32_t id, unsigned place, const char *words,
+bool config_value(struct world *world, uint32_t id, unsigned index, const char *words,
                   uint64_t *value, struct text *why)
 {
-    switch (store_parameters[place].unit) {
+    switch (store_parameters[index].unit) {
     case UNIT_BOOLEAN:
         return boolean_read(words, value, why);
     case UNIT_CHOICE:
-        return choice_read(place, words, value, why);
+        return choice_read(index, words, value, why);
     case UNIT_TEXT:
-        return text_read(world, id, place, words, value, why);
+        return text_read(world, id, index, words, value, why);
     default:
-        return number_read(place, words, value, why);
+        return number_read(index, words, value, why);
     }
 }
 
-void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned place)
+void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned index)
 {
-    const struct parameter *row = &store_parameters[place];
-    if (place == STORE_OUTPUT_BUFFER_LIMIT) {
+    const struct parameter *row = &store_parameters[index];
+    if (index == STORE_OUTPUT_BUFFER_LIMIT) {
         char limits[OUTPUT_LIMITS_BYTES];
         output_limits_change(world, id, "", limits);
         text_add(text, limits);
-    } else if (place == STORE_NOTIFY) {
+    } else if (index == STORE_NOTIFY) {
         char flags[EVENT_FLAGS_BYTES];
-        events_read(parameter_text(world, id, place), flags);
+        events_read(parameter_text(world, id, index), flags);
         text_add(text, flags);
-    } else if (place == STORE_REPLICAOF) {
-        const char *master = parameter_text(world, id, place);
+    } else if (index == STORE_REPLICAOF) {
+        const char *master = parameter_text(world, id, index);
         text_add(text, master);
         if (master[0] != '\0')
             text_printf(text, " %u", store_port(world, repl_component(world, master)));
     } else if (row->unit == UNIT_REDIS) {
-        text_add_u64(text, parameter_get(world, id, place)); /* Redis shows sizes in bytes. */
+        text_add_u64(text, parameter_get(world, id, index)); /* Redis shows sizes in bytes. */
     } else {
-        parameter_add(text, world, row, parameter_get(world, id, place));
+        parameter_add(text, world, row, parameter_get(world, id, index));
     }
 }

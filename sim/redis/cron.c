@@ -98,7 +98,8 @@ void cron_evict(struct world *world, uint32_t id)
 static bool needs_timer_drift(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
-    return (store->tools.takeover.state == TAKEOVER_WAITS && store->tools.takeover.until_ns == 0) ||
+    return (store->tools.takeover.state == TAKEOVER_WAITING &&
+            store->tools.takeover.until_ns == 0) ||
            (store->repl.shutdown_until_ns != 0 &&
             parameter_get(world, id, STORE_REPL_PING_REPLICA_PERIOD) == 1);
 }

@@ -4,27 +4,27 @@
  */
 #include "sim/redis/store_state.h"
 
-#define SAMPLES       20u             /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
-#define BUCKETS_MOST  (20u * SAMPLES) /* The maximum number of buckets visited per sample. */
-#define STALE_PERCENT 10u             /* ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE */
-#define CYCLE_NS      (25 * MS_NS)    /* A quarter of the interval between cycles. */
-#define LOOK_NS       100u            /* The CPU time to check a key. */
-#define DELETE_NS     1000u           /* The CPU time to delete a key. */
+#define SAMPLES            20u             /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
+#define EXPIRE_BUCKETS_MAX (20u * SAMPLES) /* The maximum number of buckets visited per sample. */
+#define STALE_PERCENT      10u             /* ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE */
+#define CYCLE_NS           (25 * MS_NS)    /* A quarter of the interval between cycles. */
+#define EXPIRE_CHECK_NS    100u            /* The CPU time to check a key. */
+#define DELETE_NS          1000u           /* The CPU time to delete a key. */
 
 /* Maps a hash bucket to an index in the table of expiring keys. That table is in insertion
  * order, whereas a real hash table scatters its keys. The mapping is a permutation of all
  * `bits`-bit numbers. */
-static uint32_t scattered(uint32_t bucket, unsigned bits)
+static uint32_t bucket_to_expiry_index(uint32_t bucket, unsigned bits)
 {
     static const uint32_t odd[] = {0x9e3779b1u, 0x85ebca6bu, 0xc2b2ae35u, 0x27d4eb2fu};
     uint32_t mask = (uint32_t)(((uint64_t)1 << bits) - 1);
-    uint32_t place = bucket;
+    uint32_t index = bucket;
     for (unsigned round = 0; round < sizeof odd / sizeof odd[0]; round++) {
-        place = (place + (odd[round] >> 7)) & mask;
-        place ^= place >> (bits + 1) / 2;
-        place = place * odd[round] & mask;
+        index = (index + (odd[round] >> 7)) & mask;
+        index ^= index >> (bits + 1) / 2;
+        index = index * odd[round] & mask;
     }
-    return place ^ place >> (bits + 1) / 2;
+    return index ^ index >> (bits + 1) / 2;
 }
 
 static unsigned table_bits(uint32_t rows)
@@ -36,15 +36,15 @@ static unsigned table_bits(uint32_t rows)
 }
 
 /* Returns the key with a TTL at this index, or NULL if there is none. */
-static const struct key_extra *timed(const struct world *world, const struct keyspace *keys,
-                                     uint32_t place)
+static const struct key_extra *expiring_key_at(const struct world *world,
+                                               const struct keyspace *keys, uint32_t index)
 {
-    if (place >= keys->extras.count)
+    if (index >= keys->extras.count)
         return NULL;
-    const struct key_extra *extra = vector_at(&world->region, &keys->extras, place);
+    const struct key_extra *extra = vector_at(&world->region, &keys->extras, index);
     const struct key_row *row = key_row(world, keys, extra->key);
-    bool there = row != NULL && row->extra == place + 1 && (row->use & KEY_EXPIRES) != 0;
-    return there ? extra : NULL;
+    bool is_current = row != NULL && row->extra == index + 1 && (row->use & KEY_EXPIRES) != 0;
+    return is_current ? extra : NULL;
 }
 
 static bool expire_one(struct world *world, uint32_t id, const struct key_extra *extra)
@@ -58,21 +58,22 @@ static bool expire_one(struct world *world, uint32_t id, const struct key_extra 
 
 /* Samples the next twenty keys. Returns the percentage that had expired, or 100 if no key was
  * found. */
-static uint32_t expire_some(struct world *world, uint32_t id, uint64_t *spent_ns)
+static uint32_t expire_next_sample(struct world *world, uint32_t id, uint64_t *spent_ns)
 {
     struct store *store = store_at(world, id);
     unsigned bits = table_bits(store->keys.extras.count);
     uint32_t sampled = 0, expired = 0;
     uint64_t wanted = store->keys.expires < SAMPLES ? store->keys.expires : SAMPLES;
-    for (uint32_t looked = 0; sampled < wanted && looked < BUCKETS_MOST; looked++) {
+    for (uint32_t visited = 0; sampled < wanted && visited < EXPIRE_BUCKETS_MAX; visited++) {
         uint32_t bucket = (uint32_t)(store->expire_cursor++ & (((uint64_t)1 << bits) - 1));
-        const struct key_extra *extra = timed(world, &store->keys, scattered(bucket, bits));
+        const struct key_extra *extra =
+            expiring_key_at(world, &store->keys, bucket_to_expiry_index(bucket, bits));
         if (extra == NULL)
             continue;
         sampled++;
         expired += expire_one(world, id, extra);
     }
-    *spent_ns += sampled * LOOK_NS + expired * DELETE_NS;
+    *spent_ns += sampled * EXPIRE_CHECK_NS + expired * DELETE_NS;
     return sampled == 0 ? 100 : expired * 100 / sampled;
 }
 
@@ -82,7 +83,7 @@ void expire_cycle(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint64_t spent_ns = 0;
-    while (store->keys.expires > 0 && expire_some(world, id, &spent_ns) > STALE_PERCENT &&
+    while (store->keys.expires > 0 && expire_next_sample(world, id, &spent_ns) > STALE_PERCENT &&
            cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
         ;
     uint64_t took_ns = cpu_time_ns(world, id, spent_ns);
@@ -96,7 +97,7 @@ void expire_all(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     for (uint32_t i = 0; i < store->keys.extras.count; i++) {
-        const struct key_extra *extra = timed(world, &store->keys, i);
+        const struct key_extra *extra = expiring_key_at(world, &store->keys, i);
         if (extra != NULL)
             expire_one(world, id, extra);
     }

@@ -134,7 +134,7 @@ static void row_expire(struct world *world, struct keyspace *keys, struct key_ro
     if (extra == NULL)
         return;
     extra->expire_ms = entry_expire_ms(entry);
-    extra->asked = entry_is_asked(entry);
+    extra->asked = entry_is_intended(entry);
     if ((row->use & KEY_EXPIRES) == 0) {
         keys->expires++;
         named_count(world, keys, entry->key, 0, 1);

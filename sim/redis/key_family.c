@@ -15,7 +15,8 @@ static uint32_t last_at(const struct world *world, uint32_t member, uint32_t key
     return row == NULL ? 0 : row->last;
 }
 
-static COLD uint32_t kin_tip(const struct world *world, uint32_t first, uint32_t key, uint32_t tip)
+static COLD uint32_t family_latest_entry(const struct world *world, uint32_t first, uint32_t key,
+                                         uint32_t tip)
 {
     for (uint32_t i = ledger_next_kin(world, first); i != first; i = ledger_next_kin(world, i)) {
         uint32_t last = last_at(world, i, key);
@@ -27,14 +28,14 @@ static COLD uint32_t kin_tip(const struct world *world, uint32_t first, uint32_t
 uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key)
 {
     uint32_t first = ledger_member(world, store);
-    return kin_tip(world, first, key, last_at(world, first, key));
+    return family_latest_entry(world, first, key, last_at(world, first, key));
 }
 
 uint32_t key_row_tip(const struct world *world, const struct keyspace *keys,
                      const struct key_row *row, uint32_t key)
 {
     bool alone = ledger_next_kin(world, keys->member) == keys->member;
-    return alone ? row->last : kin_tip(world, keys->member, key, row->last);
+    return alone ? row->last : family_latest_entry(world, keys->member, key, row->last);
 }
 
 void key_families_join(struct world *world, uint32_t store, uint32_t other)
@@ -56,13 +57,13 @@ void key_family_leave(struct world *world, uint32_t store)
     uint32_t first = ledger_member(world, store);
     if (first == 0) /* The server's settings were rejected, so it never held a key. */
         return;
-    uint32_t heir = ledger_next_kin(world, first);
-    while (heir != first && journal_store(world, heir) == 0)
-        heir = ledger_next_kin(world, heir);
-    if (heir == first)
+    uint32_t successor = ledger_next_kin(world, first);
+    while (successor != first && journal_store(world, successor) == 0)
+        successor = ledger_next_kin(world, successor);
+    if (successor == first)
         return;
     struct keyspace *keys = &store_at(world, store)->keys;
-    struct keyspace *to = &store_at(world, journal_store(world, heir))->keys;
+    struct keyspace *to = &store_at(world, journal_store(world, successor))->keys;
     const struct key_row *row;
     for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;) {
         struct key_row *other = row->last == 0 ? NULL : key_need(world, to, key);

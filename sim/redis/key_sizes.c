@@ -195,7 +195,7 @@ static uint64_t own_bytes(const struct world *world, const struct journal_entry 
 {
     uint32_t first = entry->op == OP_FLUSH ? position : entry_command_first(world, position);
     if ((entry->flags & ENTRY_SAID) != 0)
-        return journal_said_bytes(world, position);
+        return journal_command_bytes(world, position);
     if (first < position)
         return joined_bytes(world, first, position);
     switch ((enum journal_op)entry->op) {

@@ -7,8 +7,8 @@
  */
 #include "sim/redis/keyspace.h"
 
-#define INDEX_FIRST 64u
-#define DRAWS_MOST  64u
+#define KEY_INDEX_INITIAL_SLOTS 64u
+#define KEY_DRAW_ATTEMPTS_MAX   64u
 
 static struct key_slot *slots_of(const struct world *world, const struct keyspace *keys)
 {
@@ -49,7 +49,7 @@ struct key_row *key_row(const struct world *world, const struct keyspace *keys, 
 static COLD bool index_grow(struct world *world, struct keyspace *keys)
 {
     struct keyspace old = *keys;
-    uint32_t count = old.index_count == 0 ? INDEX_FIRST : old.index_count * 2;
+    uint32_t count = old.index_count == 0 ? KEY_INDEX_INITIAL_SLOTS : old.index_count * 2;
     ref at = arena_take(&world->region, (uint64_t)count * sizeof(struct key_slot));
     if (at == 0)
         return false;
@@ -77,7 +77,7 @@ static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
 
 /* Returns the block's slot, allocating its rows if necessary. The slot's `place` is 0 if the
  * region is full. */
-static struct key_slot block_need(struct world *world, struct keyspace *keys, uint32_t block)
+static struct key_slot ensure_key_block(struct world *world, struct keyspace *keys, uint32_t block)
 {
     uint32_t at = keys->index_count == 0 ? 0 : slot_find(world, keys, block);
     if (keys->index_count != 0 && slots_of(world, keys)[at].place != 0)
@@ -96,9 +96,9 @@ static struct key_slot block_need(struct world *world, struct keyspace *keys, ui
     return slots_of(world, keys)[at] = (struct key_slot){block, keys->blocks};
 }
 
-static COLD void block_turn_to(struct world *world, struct keyspace *keys, uint32_t key)
+static COLD void select_key_block(struct world *world, struct keyspace *keys, uint32_t key)
 {
-    keys->last = block_need(world, keys, key >> KEY_BLOCK_SHIFT);
+    keys->last = ensure_key_block(world, keys, key >> KEY_BLOCK_SHIFT);
     uint32_t *reach = &keys->reach[key >> KEY_FAMILY_SHIFT];
     if ((key & KEY_NUMBER_MASK) >= *reach)
         *reach = ((key & KEY_NUMBER_MASK) / KEY_REACH + 1) * KEY_REACH;
@@ -107,7 +107,7 @@ static COLD void block_turn_to(struct world *world, struct keyspace *keys, uint3
 struct key_row *key_need(struct world *world, struct keyspace *keys, uint32_t key)
 {
     if (key >> KEY_BLOCK_SHIFT != keys->last.block || keys->last.place == 0)
-        block_turn_to(world, keys, key);
+        select_key_block(world, keys, key);
     return keys->last.place == 0 ? NULL : row_at(world, keys, keys->last.place, key);
 }
 
@@ -131,7 +131,7 @@ struct key_row *key_next(const struct world *world, const struct keyspace *keys,
 
 uint32_t key_draw(const struct world *world, const struct keyspace *keys, struct stream *stream)
 {
-    for (unsigned i = 0; i < DRAWS_MOST && keys->index_count != 0; i++) {
+    for (unsigned i = 0; i < KEY_DRAW_ATTEMPTS_MAX && keys->index_count != 0; i++) {
         uint64_t drawn = stream_below(stream, (uint64_t)keys->index_count * KEY_BLOCK_ROWS);
         struct key_slot slot = slots_of(world, keys)[drawn / KEY_BLOCK_ROWS];
         uint32_t key = slot.block << KEY_BLOCK_SHIFT | (uint32_t)(drawn % KEY_BLOCK_ROWS);

@@ -7,11 +7,11 @@
  */
 #include "sim/redis/key_use.h"
 
-#define COUNTER_BITS  8u
-#define COUNTER_MOST  255u
-#define COUNTER_FIRST 5u /* LFU_INIT_VAL, which keeps a new key from being evicted first. */
-#define MINUTES_MOST  65535u
-#define SECONDS_MOST  0xffffffu /* LRU_CLOCK_MAX */
+#define COUNTER_BITS        8u
+#define LFU_COUNTER_MAX     255u
+#define LFU_COUNTER_INITIAL 5u /* LFU_INIT_VAL, which keeps a new key from being evicted first. */
+#define LFU_MINUTES_MAX     65535u
+#define LRU_SECONDS_MAX     0xffffffu /* LRU_CLOCK_MAX */
 
 /* The simulation starts at second 0. The minute clock starts far from that, just as a real
  * clock's minutes are far from any LRU time that is misread as minutes. */
@@ -29,30 +29,30 @@ static bool counts_uses(const struct world *world, uint32_t id)
 
 static uint32_t minute_now(const struct world *world)
 {
-    return (uint32_t)(clock_s(world) / 60 + MINUTES_AHEAD) & MINUTES_MOST;
+    return (uint32_t)(clock_s(world) / 60 + MINUTES_AHEAD) & LFU_MINUTES_MAX;
 }
 
-static void use_put(struct key_row *row, uint32_t use)
+static void set_key_use_bits(struct key_row *row, uint32_t use)
 {
     row->use = (row->use & KEY_FLAGS) | use << KEY_USE_SHIFT;
 }
 
-static void counter_put(const struct world *world, struct key_row *row, uint32_t counter)
+static void set_lfu_counter(const struct world *world, struct key_row *row, uint32_t counter)
 {
-    use_put(row, minute_now(world) << COUNTER_BITS | counter);
+    set_key_use_bits(row, minute_now(world) << COUNTER_BITS | counter);
 }
 
 uint32_t key_idle_s(const struct world *world, const struct key_row *row)
 {
     uint32_t now = (uint32_t)clock_s(world), used = row->use >> KEY_USE_SHIFT;
-    return now >= used ? now - used : now + SECONDS_MOST - used;
+    return now >= used ? now - used : now + LRU_SECONDS_MAX - used;
 }
 
 uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_row *row)
 {
-    uint32_t use = row->use >> KEY_USE_SHIFT, counter = use & COUNTER_MOST;
-    uint32_t then = use >> COUNTER_BITS & MINUTES_MOST, now = minute_now(world);
-    uint64_t minutes = now >= then ? now - then : MINUTES_MOST - then + now;
+    uint32_t use = row->use >> KEY_USE_SHIFT, counter = use & LFU_COUNTER_MAX;
+    uint32_t then = use >> COUNTER_BITS & LFU_MINUTES_MAX, now = minute_now(world);
+    uint64_t minutes = now >= then ? now - then : LFU_MINUTES_MAX - then + now;
     uint64_t decay = parameter_get(world, id, STORE_LFU_DECAY_TIME);
     uint64_t lost = decay == 0 ? 0 : minutes / decay;
     return lost > counter ? 0 : counter - (uint32_t)lost;
@@ -62,11 +62,11 @@ uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_
 static COLD void count_use(struct world *world, uint32_t id, struct key_row *row)
 {
     uint32_t counter = key_frequency(world, id, row);
-    uint64_t above = counter > COUNTER_FIRST ? counter - COUNTER_FIRST : 0;
+    uint64_t above = counter > LFU_COUNTER_INITIAL ? counter - LFU_COUNTER_INITIAL : 0;
     uint64_t one_in = above * parameter_get(world, id, STORE_LFU_LOG_FACTOR) + 1;
-    if (counter < COUNTER_MOST && stream_below(&store_at(world, id)->sampling, one_in) == 0)
+    if (counter < LFU_COUNTER_MAX && stream_below(&store_at(world, id)->sampling, one_in) == 0)
         counter++;
-    counter_put(world, row, counter);
+    set_lfu_counter(world, row, counter);
 }
 
 void key_used(struct world *world, uint32_t id, struct key_row *row)
@@ -74,12 +74,12 @@ void key_used(struct world *world, uint32_t id, struct key_row *row)
     if (counts_uses(world, id))
         count_use(world, id, row);
     else
-        use_put(row, (uint32_t)clock_s(world));
+        set_key_use_bits(row, (uint32_t)clock_s(world));
 }
 
 /* Returns true if the entry continues the previous entry's command on the same key. A command
  * accesses a key only once, however many entries it creates. */
-static bool goes_on(const struct world *world, uint32_t position)
+static bool continues_same_command(const struct world *world, uint32_t position)
 {
     if (position < 2)
         return false;
@@ -91,10 +91,10 @@ void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t
                  bool existed)
 {
     if (!counts_uses(world, id))
-        use_put(row, (uint32_t)clock_s(world));
+        set_key_use_bits(row, (uint32_t)clock_s(world));
     else if (!existed)
-        counter_put(world, row, COUNTER_FIRST);
-    else if (!child_active(world, id) && !goes_on(world, position))
+        set_lfu_counter(world, row, LFU_COUNTER_INITIAL);
+    else if (!child_active(world, id) && !continues_same_command(world, position))
         count_use(world, id, row);
 }
 
@@ -106,7 +106,7 @@ void key_counted(struct world *world, uint32_t id, struct key_row *row)
 
 void key_time_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position)
 {
-    if (!goes_on(world, position))
+    if (!continues_same_command(world, position))
         key_counted(world, id, row);
 }
 
@@ -116,9 +116,9 @@ void keys_loaded(struct world *world, uint32_t id)
     struct key_row untouched = {0};
     if (!counts_uses(world, id))
         return;
-    counter_put(world, &untouched, COUNTER_FIRST);
+    set_lfu_counter(world, &untouched, LFU_COUNTER_INITIAL);
     store_at(world, id)->keys.range.use = untouched.use;
     for (uint32_t key = UINT32_MAX;
          (row = key_next(world, &store_at(world, id)->keys, &key)) != NULL;)
-        counter_put(world, row, COUNTER_FIRST);
+        set_lfu_counter(world, row, LFU_COUNTER_INITIAL);
 }

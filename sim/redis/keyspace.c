@@ -90,14 +90,14 @@ static bool name_slots_grow(struct world *world, struct key_names *names, uint32
 
 void key_names_expect(struct world *world, uint32_t count)
 {
-    struct key_names *names = journal_names_need(world);
+    struct key_names *names = journal_ensure_names(world);
     if (names != NULL && count <= KEY_NUMBER_MASK)
         name_slots_grow(world, names, names->rows.count + count);
 }
 
 static uint32_t named(struct world *world, uint32_t database, struct string name, bool make)
 {
-    struct key_names *names = journal_names_need(world);
+    struct key_names *names = journal_ensure_names(world);
     if (names == NULL)
         return UINT32_MAX;
     uint32_t hash = hash_of(name, database);

@@ -197,7 +197,7 @@ static void letter_run(struct world *world, uint32_t id, const struct letter *le
 {
     struct store *store = store_at(world, id);
     if (bus_is_message(&letter->message)) {
-        bus_hear(world, id, letter->connection, &letter->message);
+        bus_handle_message(world, id, letter->connection, &letter->message);
         return;
     }
     if (letter->link != 0) {
@@ -205,11 +205,11 @@ static void letter_run(struct world *world, uint32_t id, const struct letter *le
         repl_link_message(world, id, &letter->message);
         return;
     }
-    client_heard(world, id, letter->connection, letter->message.type);
+    client_record_command(world, id, letter->connection, letter->message.type);
     struct message answer = command_run(world, id, letter->connection, &letter->message);
-    slowlog_heard(world, id, letter->connection, &letter->message);
+    slowlog_add_simulated(world, id, letter->connection, &letter->message);
     if (store->visitors.monitors != 0)
-        monitor_heard_message(world, id, letter->connection, &letter->message);
+        monitor_feed_message(world, id, letter->connection, &letter->message);
     if (answer.type != RESP_NONE)
         outbox_push(world, id, letter->connection, &answer);
 }
@@ -251,7 +251,7 @@ void loop_release(struct world *world, uint32_t id)
     for (uint32_t i = count; i < store->held.count; i++)
         *letter_at(world, &store->held, i - count) = *letter_at(world, &store->held, i);
     store->held.count -= count;
-    waiting_go_on(world, id);
+    waiting_resume_paused(world, id);
 }
 
 /* Behind an endless script they stay in the inbox: all at first, then those of its master. */

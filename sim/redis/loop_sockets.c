@@ -5,27 +5,28 @@
 #include "sim/redis/loop.h"
 
 /* While Redis loads its files, it periodically replies to clients (processEventsWhileBlocked). */
-static COLD void answer_loading(struct world *world, uint32_t id, uint32_t connection)
+static COLD void reply_while_loading(struct world *world, uint32_t id, uint32_t connection)
 {
     struct message request;
     while (tcp_receive(world, connection, id, &request)) {
         if (bus_is_message(&request)) {
-            bus_hear(world, id, connection, &request);
+            bus_handle_message(world, id, connection, &request);
             continue;
         }
-        struct message told = watched_run(world, id, connection, &request);
-        if (told.type == RESP_NONE) /* Pub/Sub needs no keys, so Redis allows it while loading. */
-            told = pubsub_run(world, id, connection, &request);
-        if (told.type != RESP_NONE) {
-            tcp_send(world, connection, id, &told);
+        struct message allowed_reply = watched_run(world, id, connection, &request);
+        if (allowed_reply.type ==
+            RESP_NONE) /* Pub/Sub needs no keys, so Redis allows it while loading. */
+            allowed_reply = pubsub_run(world, id, connection, &request);
+        if (allowed_reply.type != RESP_NONE) {
+            tcp_send(world, connection, id, &allowed_reply);
             continue;
         }
-        struct message answer = {
+        struct message loading_error = {
             .bytes = resp_answer_bytes(RESP_LOADING, 0),
             .type = RESP_LOADING,
             .reply = {.write = request.command.write, .tag = request.command.tag}};
-        calls_heard_error(world, id, request.type, RESP_LOADING);
-        tcp_send(world, connection, id, &answer);
+        calls_record_simulated_reply(world, id, request.type, RESP_LOADING);
+        tcp_send(world, connection, id, &loading_error);
     }
     pubsub_write(world, id);
 }
@@ -35,7 +36,7 @@ void loop_readable(struct world *world, uint32_t id, uint32_t connection)
     struct store *store = store_at(world, id);
     if (store->loading == LOADING_FILES) {
         if (!repl_is_link(world, id, connection))
-            answer_loading(world, id, connection);
+            reply_while_loading(world, id, connection);
         return;
     }
     uint64_t cookie = tcp_cookie(world, connection, id);

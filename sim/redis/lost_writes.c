@@ -11,7 +11,8 @@ static bool writes_value(const struct journal_entry *entry)
 
 /* Returns true if loading the files would restore an older entry of the key that is not a
  * deletion. */
-static bool older_kept(const struct world *world, uint32_t position, uint64_t restored)
+static bool has_older_persisted_value(const struct world *world, uint32_t position,
+                                      uint64_t restored)
 {
     for (uint32_t p = journal_entry(world, position)->previous; p != 0;) {
         const struct journal_entry *entry = journal_entry(world, p);
@@ -22,7 +23,7 @@ static bool older_kept(const struct world *world, uint32_t position, uint64_t re
     return false;
 }
 
-static bool is_there(const struct world *world, uint32_t id, uint32_t key)
+static bool key_currently_exists(const struct world *world, uint32_t id, uint32_t key)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
     const struct key_row *row = key_row(world, keys, key);
@@ -32,7 +33,7 @@ static bool is_there(const struct world *world, uint32_t id, uint32_t key)
 
 /* Skips PFCOUNT entries. They only cache the count in the value, so the write before them is
  * still the key's last. */
-static uint32_t before_counts(const struct world *world, uint32_t position)
+static uint32_t skip_pfcount_entries(const struct world *world, uint32_t position)
 {
     const struct journal_entry *entry;
     while (position != 0 && (entry = journal_entry(world, position))->op == OP_EDIT &&
@@ -42,15 +43,15 @@ static uint32_t before_counts(const struct world *world, uint32_t position)
 }
 
 /* Returns true if the only change after the write was the expiry of a TTL that an app had set. */
-static bool expires_behind(const struct world *world, uint32_t tip, uint32_t position)
+static bool only_expired_after(const struct world *world, uint32_t tip, uint32_t position)
 {
     const struct journal_entry *last = journal_entry(world, tip);
-    return last->op == OP_EXPIRED && entry_is_asked(last) &&
-           before_counts(world, last->previous) == position;
+    return last->op == OP_EXPIRED && entry_is_intended(last) &&
+           skip_pfcount_entries(world, last->previous) == position;
 }
 
 /* Returns true for a SET whose TTL has expired by `time_ns`. */
-static bool is_over(const struct world *world, uint32_t position, uint64_t time_ns)
+static bool set_has_expired(const struct world *world, uint32_t position, uint64_t time_ns)
 {
     return (journal_entry(world, position)->flags & ENTRY_PXAT) != 0 &&
            entry_expire_ms(journal_entry(world, position + 1)) <= time_ns / MS_NS;
@@ -59,33 +60,35 @@ static bool is_over(const struct world *world, uint32_t position, uint64_t time_
 bool store_key_of(const struct world *world, uint64_t write, struct store_kept *kept,
                   struct store_key *key)
 {
-    struct ledger_life life;
-    if (!ledger_of(world, write, &life) || life.service == 0 || life.position == 0 ||
-        component_at(world, life.service)->kind != KIND_STORE)
+    struct ledger_life history;
+    if (!ledger_of(world, write, &history) || history.service == 0 || history.position == 0 ||
+        component_at(world, history.service)->kind != KIND_STORE)
         return false;
-    const struct journal_entry *entry = journal_entry(world, life.position);
-    uint32_t id = life.service, position = (uint32_t)life.position;
-    uint32_t tip = before_counts(world, key_tip(world, id, entry->key));
-    if (tip != position && !expires_behind(world, tip, position))
+    const struct journal_entry *entry = journal_entry(world, history.position);
+    uint32_t id = history.service, position = (uint32_t)history.position;
+    uint32_t tip = skip_pfcount_entries(world, key_tip(world, id, entry->key));
+    if (tip != position && !only_expired_after(world, tip, position))
         return false;
     /* If the write was lost, the value that expired may be an older one that was restored. */
-    bool expired = tip != position && (life.lost == 0 || !journal_holds(world, id, tip));
+    bool expired = tip != position && (history.lost == 0 || !journal_holds(world, id, tip));
     if (kept->store != id)
         *kept = (struct store_kept){id, store_restores(world, id, true)};
     *key = (struct store_key){.store = id,
                               .key = entry->key,
                               .deleted = expired || entry->op == OP_DEL ||
-                                         is_over(world, position, world->now_ns),
-                              .lost = expired ? !journal_holds(world, id, tip) : life.lost != 0,
-                              .there = is_there(world, id, entry->key),
+                                         set_has_expired(world, position, world->now_ns),
+                              .lost = expired ? !journal_holds(world, id, tip) : history.lost != 0,
+                              .there = key_currently_exists(world, id, entry->key),
                               .on_disk = expired || position <= kept->position,
-                              .older_on_disk = older_kept(world, position, kept->position)};
+                              .older_on_disk =
+                                  has_older_persisted_value(world, position, kept->position)};
     return !key->deleted || (key->lost ? key->there : !key->on_disk && key->older_on_disk);
 }
 
 /* Returns true if the process held the entry after the fault or, if it is not running, would
  * load it from its files. */
-static bool is_kept(const struct world *world, uint32_t id, uint32_t position, uint64_t fault_ns)
+static bool entry_survived_fault(const struct world *world, uint32_t id, uint32_t position,
+                                 uint64_t fault_ns)
 {
     const struct component *store = component_at(world, id);
     bool power = component_at(world, store->machine)->up == 0;
@@ -94,8 +97,8 @@ static bool is_kept(const struct world *world, uint32_t id, uint32_t position, u
 }
 
 /* Returns the entry that deleted the key between the write and the fault, or 0. */
-static uint32_t deletion_behind(const struct world *world, uint32_t id, uint32_t position,
-                                uint64_t fault_ns)
+static uint32_t find_later_deletion(const struct world *world, uint32_t id, uint32_t position,
+                                    uint64_t fault_ns)
 {
     uint32_t found = 0, key = journal_entry(world, position)->key;
     for (uint32_t p = key_tip(world, id, key); p > position;) {
@@ -111,45 +114,45 @@ static uint32_t deletion_behind(const struct world *world, uint32_t id, uint32_t
 bool store_key_found(const struct world *world, uint64_t write, uint64_t fault_ns,
                      struct store_key *key)
 {
-    struct ledger_life life;
-    if (!ledger_of(world, write, &life) || life.service == 0 || life.position == 0 ||
-        component_at(world, life.service)->kind != KIND_STORE)
+    struct ledger_life history;
+    if (!ledger_of(world, write, &history) || history.service == 0 || history.position == 0 ||
+        component_at(world, history.service)->kind != KIND_STORE)
         return false;
-    uint32_t id = life.service, position = (uint32_t)life.position;
-    uint32_t deletion = deletion_behind(world, id, position, fault_ns);
+    uint32_t id = history.service, position = (uint32_t)history.position;
+    uint32_t deletion = find_later_deletion(world, id, position, fault_ns);
     uint32_t kept = deletion != 0 ? deletion : position;
     const struct journal_entry *entry = journal_entry(world, position);
-    if (deletion != 0 && !entry_is_asked(journal_entry(world, deletion)))
+    if (deletion != 0 && !entry_is_intended(journal_entry(world, deletion)))
         return false; /* Another client deleted the key, or it was evicted. */
-    while (kept != 0 && !is_kept(world, id, kept, fault_ns))
+    while (kept != 0 && !entry_survived_fault(world, id, kept, fault_ns))
         kept = journal_entry(world, kept)->previous;
     *key = (struct store_key){.store = id,
                               .key = entry->key,
                               .deleted = deletion != 0 || entry->op == OP_DEL ||
-                                         is_over(world, position, fault_ns),
+                                         set_has_expired(world, position, fault_ns),
                               .there = kept != 0 && writes_value(journal_entry(world, kept)) &&
-                                       !is_over(world, kept, fault_ns)};
+                                       !set_has_expired(world, kept, fault_ns)};
     key->lost = key->deleted ? key->there : kept != position;
     return !key->deleted || key->there;
 }
 
-bool store_write_taken(const struct world *world, struct ledger_life *life)
+bool store_write_was_lost(const struct world *world, struct ledger_life *history)
 {
-    if (life->service == 0 || component_at(world, life->service)->kind != KIND_STORE)
+    if (history->service == 0 || component_at(world, history->service)->kind != KIND_STORE)
         return false;
-    if (journal_holds(world, life->service, life->position))
-        return life->lost != 0;
-    if (life->state == WRITE_UNKNOWN && life->lost != 0)
+    if (journal_holds(world, history->service, history->position))
+        return history->lost != 0;
+    if (history->state == WRITE_UNKNOWN && history->lost != 0)
         return true;
-    life->lost_at_ns = journal_dropped_ns(world, life->service, (uint32_t)life->position);
-    if (life->lost_at_ns != 0 || life->store == 0 || life->store == life->service)
-        return life->lost_at_ns != 0;
+    history->lost_at_ns = journal_dropped_ns(world, history->service, (uint32_t)history->position);
+    if (history->lost_at_ns != 0 || history->store == 0 || history->store == history->service)
+        return history->lost_at_ns != 0;
     /* The new master never had the write. */
-    life->lost_at_ns = journal_dropped_ns(world, life->store, (uint32_t)life->position);
-    if (life->lost_at_ns == 0)
-        life->lost_at_ns = component_at(world, life->store)->up != 0
-                               ? world->now_ns
-                               : store_at(world, life->store)->down_ns;
+    history->lost_at_ns = journal_dropped_ns(world, history->store, (uint32_t)history->position);
+    if (history->lost_at_ns == 0)
+        history->lost_at_ns = component_at(world, history->store)->up != 0
+                                  ? world->now_ns
+                                  : store_at(world, history->store)->down_ns;
     return true;
 }
 

@@ -59,15 +59,15 @@ static const char *limit_read(const char **words, bool whole, struct output_limi
 
 static const char *limits_read(const char *words, bool whole, struct output_limit *limits)
 {
-    const char *wrong = NULL;
-    while (wrong == NULL) {
+    const char *error_text = NULL;
+    while (error_text == NULL) {
         while (*words == ' ')
             words++;
         if (*words == '\0')
             break;
-        wrong = limit_read(&words, whole, limits);
+        error_text = limit_read(&words, whole, limits);
     }
-    return wrong;
+    return error_text;
 }
 
 bool output_limits_read(const char *words, struct output_limit limits[OUTPUT_CLASSES])
@@ -86,12 +86,12 @@ const char *output_limits_change(const struct world *world, uint32_t id, const c
     struct output_limit limits[OUTPUT_CLASSES];
     struct text text = {.at = changed, .bytes = OUTPUT_LIMITS_BYTES};
     output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
-    const char *wrong = limits_read(words, true, limits);
+    const char *error_text = limits_read(words, true, limits);
     text_clear(&text);
     for (unsigned i = 0; i < OUTPUT_CLASSES; i++)
         text_printf(&text, "%s%" PRIu64 " %" PRIu64 " %" PRIu64, names[i], limits[i].hard,
                     limits[i].soft, limits[i].soft_s);
-    return wrong;
+    return error_text;
 }
 
 bool output_over(const struct world *world, const struct output_limit *limit, uint64_t bytes,

@@ -12,8 +12,8 @@
 #include "sim/net/bus_message.h"
 #include "sim/redis/commands/query.h"
 
-#define RING_FIRST  64u
-#define WRITE_BYTES 65536u /* NET_MAX_WRITES_PER_EVENT */
+#define PUBSUB_RING_INITIAL 64u
+#define WRITE_BYTES         65536u /* NET_MAX_WRITES_PER_EVENT */
 /* The CPU time of write(2) to a subscriber, paid once per loop iteration (pubsub.fanout.1). */
 #define WRITE_NS 3000u
 
@@ -38,7 +38,7 @@ static struct published *published_at(const struct world *world, const struct pu
 
 static bool ring_grow(struct world *world, struct pubsub *pubsub)
 {
-    uint32_t limit = pubsub->limit == 0 ? RING_FIRST : pubsub->limit * 2;
+    uint32_t limit = pubsub->limit == 0 ? PUBSUB_RING_INITIAL : pubsub->limit * 2;
     ref ring = arena_take(&world->region, (uint64_t)limit * sizeof(struct published));
     if (ring == 0)
         return false;
@@ -69,7 +69,7 @@ static void ring_trim(struct world *world, struct pubsub *pubsub)
     }
 }
 
-static void spread(struct world *world, uint32_t id, const struct published *message)
+static void queue_for_subscribers(struct world *world, uint32_t id, const struct published *message)
 {
     struct pubsub *pubsub = pubsub_of(world, id);
     uint32_t count = pubsub->subscribers.count;
@@ -88,8 +88,8 @@ static void spread(struct world *world, uint32_t id, const struct published *mes
 }
 
 /* Marks the messages that the subscriber has not received as lost for its server. */
-static void subscriber_fails(struct world *world, const struct pubsub *pubsub,
-                             const struct subscriber *subscriber, enum missed why)
+static void mark_pending_messages_missed(struct world *world, const struct pubsub *pubsub,
+                                         const struct subscriber *subscriber, enum missed why)
 {
     for (uint64_t i = subscriber->at; i < pubsub->next; i++)
         bus_message_fails(world, published_at(world, pubsub, i)->post, why);
@@ -155,7 +155,7 @@ void pubsub_cut(struct world *world, uint32_t id, uint32_t connection)
 {
     const struct subscriber *subscriber = subscriber_find(world, id, connection);
     if (subscriber != NULL)
-        subscriber_fails(world, pubsub_of(world, id), subscriber, MISSED_BEHIND);
+        mark_pending_messages_missed(world, pubsub_of(world, id), subscriber, MISSED_BEHIND);
 }
 
 uint64_t pubsub_waiting(const struct world *world, uint32_t id, uint32_t connection)
@@ -175,7 +175,7 @@ void pubsub_closed(struct world *world, uint32_t id, uint32_t connection)
         const struct subscriber *subscriber = subscriber_at(world, pubsub, i);
         if (subscriber->connection != connection)
             continue;
-        subscriber_fails(world, pubsub, subscriber, MISSED_BUS);
+        mark_pending_messages_missed(world, pubsub, subscriber, MISSED_BUS);
         uint32_t last = pubsub->subscribers.count - 1;
         for (; i < last; i++) /* Keep the others in order. */
             *subscriber_at(world, pubsub, i) = *subscriber_at(world, pubsub, i + 1);
@@ -190,7 +190,7 @@ void pubsub_clear(struct world *world, uint32_t id)
 {
     struct pubsub *pubsub = pubsub_of(world, id);
     for (uint32_t i = 0; i < pubsub->subscribers.count; i++)
-        subscriber_fails(world, pubsub, subscriber_at(world, pubsub, i), MISSED_BUS);
+        mark_pending_messages_missed(world, pubsub, subscriber_at(world, pubsub, i), MISSED_BUS);
     vector_clear(&world->region, &pubsub->subscribers);
     ring_trim(world, pubsub);
     if (pubsub->limit != 0)
@@ -206,17 +206,17 @@ void pubsub_clear(struct world *world, uint32_t id)
 #define PUSH_BYTES      30u /* The size of the header: *4, pmessage and the room pattern. */
 
 /* Delivers the message to simulated servers, which subscribe to room:*. */
-static uint32_t servers_hear(struct world *world, uint32_t id, struct string channel, ref post,
-                             uint32_t bytes)
+static uint32_t deliver_to_simulated_servers(struct world *world, uint32_t id,
+                                             struct string channel, ref post, uint32_t bytes)
 {
     uint32_t count = pubsub_of(world, id)->subscribers.count;
     if (channel.bytes < ROOM_BYTES || memcmp(channel.at, ROOM, ROOM_BYTES) != 0)
         return 0;
-    spread(world, id, &(struct published){post, bytes});
+    queue_for_subscribers(world, id, &(struct published){post, bytes});
     return count;
 }
 
-void pubsub_room_words(struct world *world, ref post, struct string words[2])
+void pubsub_room_arguments(struct world *world, ref post, struct string words[2])
 {
     const struct bus_message *p = bus_message_at(world, post);
     struct message scratch = {0};
@@ -233,30 +233,32 @@ void pubsub_room_words(struct world *world, ref post, struct string words[2])
     words[1] = (struct string){letters, p->body};
 }
 
-static uint32_t room_hear(struct world *world, uint32_t id, ref post)
+static uint32_t deliver_room_message(struct world *world, uint32_t id, ref post)
 {
     const struct bus_message *p = bus_message_at(world, post);
     uint32_t bytes = resp_request_bytes(RESP_PUSHED, p->room.first, p->body), count = 0;
     struct string words[2] = {{"", 0}, {"", 0}};
     if (store_at(world, id)->visitors.listeners != 0) {
-        pubsub_room_words(world, post, words);
-        count = channels_hear(world, id, words[0], words[1]);
+        pubsub_room_arguments(world, post, words);
+        count = pubsub_deliver_to_apps(world, id, words[0], words[1]);
     }
-    return count + servers_hear(world, id, (struct string){ROOM, ROOM_BYTES}, post, bytes);
+    return count +
+           deliver_to_simulated_servers(world, id, (struct string){ROOM, ROOM_BYTES}, post, bytes);
 }
 
-uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
+uint32_t pubsub_deliver_local(struct world *world, uint32_t id, ref post)
 {
     struct string channel, words;
     if (post == 0)
         return 0;
-    if (!bus_message_said(world, post, &channel, &words))
-        return room_hear(world, id, post);
+    if (!bus_message_published_text(world, post, &channel, &words))
+        return deliver_room_message(world, id, post);
     if (bus_message_at(world, post)->shard != 0)
-        return shards_hear(world, id, channel, words);
+        return shards_deliver(world, id, channel, words);
     uint32_t bytes =
         PUSH_BYTES + (uint32_t)(resp_bulk_bytes(channel.bytes) + resp_bulk_bytes(words.bytes));
-    return channels_hear(world, id, channel, words) + servers_hear(world, id, channel, 0, bytes);
+    return pubsub_deliver_to_apps(world, id, channel, words) +
+           deliver_to_simulated_servers(world, id, channel, 0, bytes);
 }
 
 /* Delivers the message locally, and forwards it to the replicas or, in a cluster, to the other
@@ -264,7 +266,7 @@ uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
 static uint32_t publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
 {
     struct store *store = store_at(world, id);
-    uint32_t count = pubsub_hear(world, id, post);
+    uint32_t count = pubsub_deliver_local(world, id, post);
     if (store->cluster != 0)
         bus_publish(world, id, post, bytes);
     else if (store->repl.master == 0)
@@ -275,23 +277,24 @@ static uint32_t publish(struct world *world, uint32_t id, ref post, uint32_t byt
 static uint32_t app_publish(struct world *world, uint32_t id, struct string channel,
                             struct string words, bool shard)
 {
-    const struct string said[] = {string_of(shard ? "SPUBLISH" : "PUBLISH"), channel, words};
-    ref post = bus_message_new_said(world, channel, words);
+    const struct string arguments[] = {string_of(shard ? "SPUBLISH" : "PUBLISH"), channel, words};
+    ref post = bus_message_new_published(world, channel, words);
     if (post == 0)
         return 0;
     bus_message_at(world, post)->shard = shard;
-    uint32_t count = publish(world, id, post, words_said_bytes(said, 3));
+    uint32_t count = publish(world, id, post, arguments_resp_bytes(arguments, 3));
     bus_message_drop(world, post);
     return count;
 }
 
-uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words)
+uint32_t pubsub_publish_from_app(struct world *world, uint32_t id, struct string channel,
+                                 struct string words)
 {
     return app_publish(world, id, channel, words, false);
 }
 
-uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
-                           struct string words)
+uint32_t pubsub_spublish_from_app(struct world *world, uint32_t id, struct string channel,
+                                  struct string words)
 {
     return app_publish(world, id, channel, words, true);
 }

@@ -44,16 +44,17 @@ struct message pubsub_run(struct world *world, uint32_t id, uint32_t connection,
                           const struct message *request);
 /* Delivers a message, such as one from the replication stream or the cluster bus, to this
  * server's subscribers. Returns the number of receivers. */
-uint32_t pubsub_hear(struct world *world, uint32_t id, ref post);
+uint32_t pubsub_deliver_local(struct world *world, uint32_t id, ref post);
 /* Builds the channel name and the text of a simulated server's message. The message only has a
  * size, so its text is filled with letters. */
-void pubsub_room_words(struct world *world, ref post, struct string words[2]);
+void pubsub_room_arguments(struct world *world, ref post, struct string words[2]);
 /* Publishes an app's message. Returns the number of receivers on this server. */
-uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words);
+uint32_t pubsub_publish_from_app(struct world *world, uint32_t id, struct string channel,
+                                 struct string words);
 /* Implements SPUBLISH. In a cluster, only the slot's master and its replicas receive the
  * message. */
-uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
-                           struct string words);
+uint32_t pubsub_spublish_from_app(struct world *world, uint32_t id, struct string channel,
+                                  struct string words);
 
 /* Writes as much as the subscribers' sockets accept. */
 void pubsub_write(struct world *world, uint32_t id);

@@ -4,12 +4,12 @@
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/persistence/aof_files.h"
 
-#define DUMP_NAME "dump.rdb"
-#define LOG_NAME  "appendonly.aof."
+#define DUMP_NAME       "dump.rdb"
+#define AOF_NAME_PREFIX "appendonly.aof."
 
-static bool is_log(const struct file *file)
+static bool is_aof_file(const struct file *file)
 {
-    return strncmp(file->name, LOG_NAME, strlen(LOG_NAME)) == 0;
+    return strncmp(file->name, AOF_NAME_PREFIX, strlen(AOF_NAME_PREFIX)) == 0;
 }
 
 static bool ends_with(const char *name, const char *end)
@@ -23,7 +23,7 @@ uint32_t real_file_next(const struct world *world, uint32_t store, uint32_t file
     uint32_t machine = component_at(world, store)->machine;
     while ((file = file_next(world, machine, file)) != 0) {
         const struct file *at = file_at(world, file);
-        if (at->owner == store && (is_log(at) || strcmp(at->name, DUMP_NAME) == 0))
+        if (at->owner == store && (is_aof_file(at) || strcmp(at->name, DUMP_NAME) == 0))
             return file;
     }
     return 0;
@@ -31,11 +31,11 @@ uint32_t real_file_next(const struct world *world, uint32_t store, uint32_t file
 
 void real_file_add_path(struct text *text, const struct world *world, uint32_t file)
 {
-    text_add(text, is_log(file_at(world, file)) ? "appendonlydir/" : "");
+    text_add(text, is_aof_file(file_at(world, file)) ? "appendonlydir/" : "");
     text_add(text, file_at(world, file)->name);
 }
 
-char *writing_room(struct writing *writing, uint32_t bytes)
+char *writing_buffer(struct writing *writing, uint32_t bytes)
 {
     if (writing->room == 0 || bytes >= writing->room_bytes) {
         writing->room_bytes = 2 * bytes + 64;
@@ -67,7 +67,7 @@ static void manifest_lines(struct output *output, void *what)
 /* --- File contents ---------------------------------------------------------------------------- */
 
 /* Rebuilds the keys from the time when the file was created, as loading it would. */
-static void keys_of(struct world *world, uint32_t file, struct keyspace *keys)
+static void rebuild_snapshot_keys(struct world *world, uint32_t file, struct keyspace *keys)
 {
     uint32_t picture = (uint32_t)file_at(world, file)->mark[SNAPSHOT_PICTURE];
     for (uint32_t i = 0; i < journal_picture_rows(world, picture); i++) {
@@ -83,11 +83,12 @@ static void keys_write(struct output *output, struct writing *writing)
 {
     const uint64_t *mark = output->file->mark;
     struct keyspace keys = {.store = writing->store};
-    bool log = ends_with(output->file->name, ".aof");
-    keys_of(writing->world, writing->file, &keys);
+    bool is_aof_base = ends_with(output->file->name, ".aof");
+    rebuild_snapshot_keys(writing->world, writing->file, &keys);
     writing->keys = &keys;
-    writing->base = is_log(output->file);
-    output_part(output, 0, mark[SNAPSHOT_BYTES], log ? base_write : snapshot_write, writing);
+    writing->base = is_aof_file(output->file);
+    output_part(output, 0, mark[SNAPSHOT_BYTES], is_aof_base ? base_write : snapshot_write,
+                writing);
     output_close(output, mark[SNAPSHOT_BYTES]);
     writing->keys = NULL;
 }
@@ -106,7 +107,7 @@ bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, take_
         output_part(&output, 0, bytes, manifest_lines, &writing);
         output_close(&output, bytes);
     } else if (ends_with(name, ".incr.aof")) {
-        log_write_parts(&output, &writing);
+        aof_export_incremental(&output, &writing);
     } else {
         keys_write(&output, &writing);
     }

@@ -134,7 +134,7 @@ static const char settings[] =
     " zset-max-listpack-entries zset-max-listpack-value zset-max-ziplist-entries"
     " zset-max-ziplist-value ";
 
-static bool listed(const char *names, const char *name)
+static bool name_is_listed(const char *names, const char *name)
 {
     size_t length = strlen(name);
     if (length == 0 || strchr(name, ' ') != NULL)
@@ -152,26 +152,26 @@ static bool listed(const char *names, const char *name)
 const char *redis_group(const char *name)
 {
     for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++)
-        if (listed(commands[i].names, name))
+        if (name_is_listed(commands[i].names, name))
             return commands[i].group;
     return NULL;
 }
 
 bool redis_has_command(const char *name)
 {
-    return redis_group(name) != NULL || listed(subcommands, name);
+    return redis_group(name) != NULL || name_is_listed(subcommands, name);
 }
 
-const char *config_kept(const char *name)
+const char *config_set_refusal(const char *name)
 {
-    return listed(immutable_settings, name)   ? "can't set immutable config"
-           : listed(protected_settings, name) ? "can't set protected config"
-                                              : NULL;
+    return name_is_listed(immutable_settings, name)   ? "can't set immutable config"
+           : name_is_listed(protected_settings, name) ? "can't set protected config"
+                                                      : NULL;
 }
 
 bool redis_has_setting(const char *name)
 {
-    return listed(settings, name) || config_kept(name) != NULL;
+    return name_is_listed(settings, name) || config_set_refusal(name) != NULL;
 }
 
 void answer_not_simulated(struct text *answer, const char *what, const char *here)

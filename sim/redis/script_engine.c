@@ -5,19 +5,19 @@
 
 #include <stddef.h>
 
-static const struct script_engine *the_engine;
+static const struct script_engine *registered_engine;
 
 void script_engine_set(const struct script_engine *engine)
 {
-    the_engine = engine;
+    registered_engine = engine;
 }
 
 const struct script_engine *script_engine(void)
 {
-    return the_engine;
+    return registered_engine;
 }
 
-static uint32_t turned(uint32_t word, unsigned bits)
+static uint32_t sha1_rotate_left(uint32_t word, unsigned bits)
 {
     return word << bits | word >> (32 - bits);
 }
@@ -29,17 +29,17 @@ static void sha1_block(uint32_t sum[5], const unsigned char *block)
         words[i] = (uint32_t)block[4 * i] << 24 | (uint32_t)block[4 * i + 1] << 16 |
                    (uint32_t)block[4 * i + 2] << 8 | block[4 * i + 3];
     for (size_t i = 16; i < 80; i++)
-        words[i] = turned(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
+        words[i] = sha1_rotate_left(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
     uint32_t a = sum[0], b = sum[1], c = sum[2], d = sum[3], e = sum[4];
     for (size_t i = 0; i < 80; i++) {
         uint32_t mixed = i < 20   ? ((b & c) | (~b & d)) + 0x5a827999u
                          : i < 40 ? (b ^ c ^ d) + 0x6ed9eba1u
                          : i < 60 ? ((b & c) | (b & d) | (c & d)) + 0x8f1bbcdcu
                                   : (b ^ c ^ d) + 0xca62c1d6u;
-        uint32_t next = turned(a, 5) + mixed + e + words[i];
+        uint32_t next = sha1_rotate_left(a, 5) + mixed + e + words[i];
         e = d;
         d = c;
-        c = turned(b, 30);
+        c = sha1_rotate_left(b, 30);
         b = a;
         a = next;
     }

@@ -6,8 +6,8 @@
 
 #include "sim/redis/commands/scripts.h"
 
-#define WORDS_MOST 32u  /* SLOWLOG_ENTRY_MAX_ARGC */
-#define WORD_MOST  128u /* SLOWLOG_ENTRY_MAX_STRING */
+#define SLOWLOG_ARGUMENTS_MAX      32u  /* SLOWLOG_ENTRY_MAX_ARGC */
+#define SLOWLOG_ARGUMENT_BYTES_MAX 128u /* SLOWLOG_ENTRY_MAX_STRING */
 
 static struct tools *tools_of(const struct world *world, uint32_t id)
 {
@@ -16,80 +16,83 @@ static struct tools *tools_of(const struct world *world, uint32_t id)
 
 /* --- SLOWLOG ---------------------------------------------------------------------------------- */
 
-void slowlog_trim(struct world *world, uint32_t id, uint64_t most)
+void slowlog_trim(struct world *world, uint32_t id, uint64_t max_entries)
 {
     struct vector *rows = &tools_of(world, id)->slowlog;
-    uint32_t gone = rows->count > most ? rows->count - (uint32_t)most : 0;
-    for (uint32_t i = 0; i < gone; i++) {
+    uint32_t removed = rows->count > max_entries ? rows->count - (uint32_t)max_entries : 0;
+    for (uint32_t i = 0; i < removed; i++) {
         const struct slow *row = vector_at(&world->region, rows, i);
         arena_give(&world->region, row->words, row->bytes);
     }
-    if (gone > 0 && rows->count > gone)
-        memmove(vector_at(&world->region, rows, 0), vector_at(&world->region, rows, gone),
-                (rows->count - gone) * sizeof(struct slow));
-    rows->count -= gone;
+    if (removed > 0 && rows->count > removed)
+        memmove(vector_at(&world->region, rows, 0), vector_at(&world->region, rows, removed),
+                (rows->count - removed) * sizeof(struct slow));
+    rows->count -= removed;
 }
 
 /* Formats an argument, and truncates a long one as "xxxx... (72 more bytes)". */
-static void shown_add(struct text *text, struct string word)
+static void format_slowlog_argument(struct text *text, struct string word)
 {
     text_clear(text);
-    text_add_bytes(text, word.at, word.bytes < WORD_MOST ? word.bytes : WORD_MOST);
-    if (word.bytes <= WORD_MOST)
+    text_add_bytes(text, word.at,
+                   word.bytes < SLOWLOG_ARGUMENT_BYTES_MAX ? word.bytes
+                                                           : SLOWLOG_ARGUMENT_BYTES_MAX);
+    if (word.bytes <= SLOWLOG_ARGUMENT_BYTES_MAX)
         return;
     text_add(text, "... (");
-    text_add_u64(text, word.bytes - WORD_MOST);
+    text_add_u64(text, word.bytes - SLOWLOG_ARGUMENT_BYTES_MAX);
     text_add(text, " more bytes)");
 }
 
 /* Packs the arguments, followed by the client's name. With more than 32 arguments, the last one
  * is replaced by a count of the rest. */
-static uint32_t words_pack(char *packed, const struct string *words, uint32_t count,
-                           struct string name)
+static uint32_t pack_slowlog_arguments(char *packed, const struct string *words, uint32_t count,
+                                       struct string name)
 {
-    char *to = packed, shown[WORD_MOST + 40];
+    char *to = packed, shown[SLOWLOG_ARGUMENT_BYTES_MAX + 40];
     struct text text = TEXT(shown);
-    for (uint32_t i = 0; i < count && i < WORDS_MOST; i++) {
-        shown_add(&text, words[i]);
-        if (i + 1 == WORDS_MOST && count > WORDS_MOST) {
+    for (uint32_t i = 0; i < count && i < SLOWLOG_ARGUMENTS_MAX; i++) {
+        format_slowlog_argument(&text, words[i]);
+        if (i + 1 == SLOWLOG_ARGUMENTS_MAX && count > SLOWLOG_ARGUMENTS_MAX) {
             text_clear(&text);
             text_add(&text, "... (");
-            text_add_u64(&text, count - WORDS_MOST + 1);
+            text_add_u64(&text, count - SLOWLOG_ARGUMENTS_MAX + 1);
             text_add(&text, " more arguments)");
         }
         to = string_pack(to, (struct string){shown, (uint32_t)text.used});
     }
-    if (name.bytes > WORD_MOST)
-        name.bytes = WORD_MOST;
+    if (name.bytes > SLOWLOG_ARGUMENT_BYTES_MAX)
+        name.bytes = SLOWLOG_ARGUMENT_BYTES_MAX;
     return (uint32_t)(string_pack(to, name) - packed);
 }
 
 static bool is_slow(const struct world *world, uint32_t id, uint64_t ns)
 {
-    uint64_t least_us = parameter_get(world, id, STORE_SLOWLOG_SLOWER_THAN);
-    return ns / US_NS >= least_us &&
-           least_us != store_parameters[STORE_SLOWLOG_SLOWER_THAN].maximum;
+    uint64_t threshold_us = parameter_get(world, id, STORE_SLOWLOG_SLOWER_THAN);
+    return ns / US_NS >= threshold_us &&
+           threshold_us != store_parameters[STORE_SLOWLOG_SLOWER_THAN].maximum;
 }
 
 /* Returns the name that an app has set for its connection, or a simulated client's component
  * name. */
-static struct string name_of(const struct world *world, uint32_t id, uint32_t connection,
-                             uint32_t peer)
+static struct string slowlog_client_name(const struct world *world, uint32_t id,
+                                         uint32_t connection, uint32_t peer)
 {
-    const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
-    return visitor == NULL && peer != 0 ? string_of(component_at(world, peer)->name)
-           : visitor == NULL || visitor->name_bytes == 0
+    const struct redis_client_state *client = redis_client_state_of(world, id, connection);
+    return client == NULL && peer != 0 ? string_of(component_at(world, peer)->name)
+           : client == NULL || client->name_bytes == 0
                ? string_of("")
-               : (struct string){arena_at(&world->region, visitor->name), visitor->name_bytes};
+               : (struct string){arena_at(&world->region, client->name), client->name_bytes};
 }
 
 static void slow_push(struct world *world, uint32_t id, uint32_t connection,
                       const struct string *words, uint32_t count, uint64_t ns)
 {
     struct tools *tools = tools_of(world, id);
-    char packed[(WORDS_MOST + 1) * (WORD_MOST + 48)];
+    char packed[(SLOWLOG_ARGUMENTS_MAX + 1) * (SLOWLOG_ARGUMENT_BYTES_MAX + 48)];
     uint32_t peer = connection == 0 ? 0 : tcp_peer(world, connection, id);
-    uint32_t bytes = words_pack(packed, words, count, name_of(world, id, connection, peer));
+    uint32_t bytes = pack_slowlog_arguments(packed, words, count,
+                                            slowlog_client_name(world, id, connection, peer));
     ref at = arena_take(&world->region, bytes);
     struct slow *row = at == 0 ? NULL : vector_push(&world->region, &tools->slowlog, sizeof *row);
     if (row == NULL)
@@ -100,7 +103,7 @@ static void slow_push(struct world *world, uint32_t id, uint32_t connection,
                          .id = tools->slow_next++,
                          .peer = peer,
                          .port = peer == 0 ? 0 : tcp_port(world, connection, peer),
-                         .count = count < WORDS_MOST ? count : WORDS_MOST,
+                         .count = count < SLOWLOG_ARGUMENTS_MAX ? count : SLOWLOG_ARGUMENTS_MAX,
                          .words = at,
                          .bytes = bytes};
     slowlog_trim(world, id, parameter_get(world, id, STORE_SLOWLOG_MAX_LEN));
@@ -118,9 +121,9 @@ void slowlog_saved(struct world *world, uint32_t id)
 {
     struct tools *tools = tools_of(world, id);
     const struct string word = string_of(tools->saves == SAVE_ORDERED ? "SAVE" : "FLUSHALL");
-    if (tools->saves != SAVE_OF_ITSELF)
+    if (tools->saves != SAVE_AUTOMATIC)
         slowlog_add(world, id, 0, &word, 1, world->now_ns - tools->waits_ns);
-    tools->saves = SAVE_OF_ITSELF;
+    tools->saves = SAVE_AUTOMATIC;
 }
 
 static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t connection,
@@ -143,8 +146,8 @@ static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t co
     slow_push(world, id, connection, words, value > 0 ? 3 : 2, ns);
 }
 
-void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
-                   const struct message *request)
+void slowlog_add_simulated(struct world *world, uint32_t id, uint32_t connection,
+                           const struct message *request)
 {
     uint64_t value = request->type == RESP_SET ? request->command.value_bytes : 0;
     uint64_t cost_ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
@@ -176,9 +179,9 @@ void latency_forget(struct world *world, uint32_t id, enum latency_event event)
 /* Only the worst sample of each second is kept. */
 void latency_add(struct world *world, uint32_t id, enum latency_event event, uint64_t ns)
 {
-    uint64_t least_ms = parameter_get(world, id, STORE_LATENCY_THRESHOLD), ms = ns / MS_NS;
+    uint64_t threshold_ms = parameter_get(world, id, STORE_LATENCY_THRESHOLD), ms = ns / MS_NS;
     struct tools *tools = tools_of(world, id);
-    if (least_ms == 0 || ms < least_ms)
+    if (threshold_ms == 0 || ms < threshold_ms)
         return;
     if (tools->latency == 0)
         tools->latency = arena_take(&world->region, LATENCY_EVENTS * sizeof(struct latency));

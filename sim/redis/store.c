@@ -222,7 +222,7 @@ bool store_core_is_full(const struct world *world, uint32_t id)
 {
     uint64_t of_child = child_active(world, id) ? CORE_FULL : 0;
     return component_at(world, id)->up && process_cpu(world, id) >= CORE_FULL + of_child &&
-           process_works(world, id);
+           process_is_runnable(world, id);
 }
 
 static const struct over_time store_over_time[] = {

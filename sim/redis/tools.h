@@ -10,7 +10,7 @@
 #include "sim/net/resp.h"
 
 /* server.failover_state of Redis 7.0 */
-enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITS, TAKEOVER_RUNS };
+enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
 
 /* The state of FAILOVER, in which a healthy master hands over its role. The master pauses writes
  * until the replica has caught up, so nothing is lost. */
@@ -68,14 +68,15 @@ struct flow_samples {
 };
 
 /* INFO commandstats and errorstats */
-#define CALLS_PLACES (RESP_TYPES_END + 8)
+#define CALLS_TYPE_COUNT (RESP_TYPES_END + 8)
 struct call_count {
     uint64_t command; /* See command_number. */
     uint64_t calls, ns, rejected, failed;
 };
 struct calls {
     /* The calls of simulated clients, indexed by calls_type_index. */
-    uint64_t heard[CALLS_PLACES], heard_rejected[CALLS_PLACES], heard_failed[CALLS_PLACES];
+    uint64_t heard[CALLS_TYPE_COUNT], heard_rejected[CALLS_TYPE_COUNT],
+        heard_failed[CALLS_TYPE_COUNT];
     struct vector commands; /* struct call_count, for the commands of apps and `tell`. */
     struct vector errors;
     uint64_t error_replies;
@@ -88,7 +89,7 @@ struct calls {
 
 /* Maps a message type to an index. A server accepts at most four request types each from the
  * replication and Sentinel protocols. */
-static inline unsigned calls_place(unsigned type)
+static inline unsigned calls_type_index(unsigned type)
 {
     if (type < RESP_TYPES_END)
         return type;
@@ -138,11 +139,12 @@ void pause_cron(struct world *world, uint32_t id); /* Ends the pause if it has e
 struct query;
 /* Records a parsed command that ran for `ns` or was rejected. Its reply starts at offset
  * `begun`. */
-void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns);
+void calls_record_reply(struct query *query, uint32_t begun, bool ran, uint64_t ns);
 /* Records the reply to a simulated client's request, which may be an error. */
-void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer);
+void calls_record_simulated_reply(struct world *world, uint32_t id, uint16_t request,
+                                  uint16_t answer);
 /* Returns "set" for RESP_SET, and "NULL" for a type without a name. */
-const char *calls_heard_name(uint32_t type);
+const char *calls_simulated_name(uint32_t type);
 /* Runs ten times per second, so that a new cpu-speed does not change the time of earlier
  * commands. */
 void calls_follow_speed(struct world *world, uint32_t id);
@@ -155,17 +157,17 @@ void info_sample(struct world *world, uint32_t id); /* Runs ten times per second
 
 /* --- slowlog.c -----------------------------------------------------------------------------------
  */
-enum save_order { SAVE_OF_ITSELF, SAVE_ORDERED, SAVE_OF_FLUSHALL };
+enum save_order { SAVE_AUTOMATIC, SAVE_ORDERED, SAVE_OF_FLUSHALL };
 /* Logs a simulated client's command if it was slow. */
-void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
-                   const struct message *request);
+void slowlog_add_simulated(struct world *world, uint32_t id, uint32_t connection,
+                           const struct message *request);
 /* Logs a parsed command if it was slow, and also records it for LATENCY. Connection 0 is `tell`. */
 void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *words,
                  uint32_t count, uint64_t ns);
 /* Called when a foreground save has finished. */
 void slowlog_saved(struct world *world, uint32_t id);
 /* Keeps the newest `max_entries` entries. */
-void slowlog_trim(struct world *world, uint32_t id, uint64_t most);
+void slowlog_trim(struct world *world, uint32_t id, uint64_t max_entries);
 void latency_add(struct world *world, uint32_t id, enum latency_event event, uint64_t ns);
 void latency_wait_begins(struct world *world, uint32_t id);
 void latency_wait_ends(struct world *world, uint32_t id, enum latency_event event);

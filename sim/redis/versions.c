@@ -117,7 +117,7 @@ static const struct key_row *store_peek_row(struct world *world, uint32_t id, co
     if (id == 0 || component_kind(world, id) != &store_kind)
         return NULL;
     if (store_at(world, id)->cluster != 0)
-        cluster_refuses(world, id, slot_of(name, strlen(name)), true, false, &id);
+        cluster_check_slot(world, id, slot_of(name, strlen(name)), true, false, &id);
     if (component_kind(world, id) != &store_kind || !store_is_up(world, id))
         return NULL;
     const struct keyspace *keys = &store_at(world, id)->keys;

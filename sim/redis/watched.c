@@ -77,7 +77,7 @@ static void apps_hear(struct world *world, uint32_t id, const struct message *re
                                                                 : store_port(world, master));
     text_add_char(&text, ',');
     text_add_u64(&text, request->hello.config_epoch);
-    channels_hear(world, id, channel, (struct string){words, (uint32_t)text.used});
+    pubsub_deliver_to_apps(world, id, channel, (struct string){words, (uint32_t)text.used});
 }
 
 static struct message run_publish(struct world *world, uint32_t id, const struct message *request)

@@ -9,7 +9,7 @@ static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};
 
 /* --- Sliding window --------------------------------------------------------------------------- */
 
-static void window_empty(struct world *world, struct breaker *b)
+static void breaker_clear_window(struct world *world, struct breaker *b)
 {
     if (b->ring != 0)
         arena_give(&world->region, b->ring, b->size * sizeof(struct results));
@@ -20,18 +20,18 @@ static void window_empty(struct world *world, struct breaker *b)
 
 /* Sizes the window for the current state and settings. If its size or type changes, it starts
  * empty. */
-static bool window_fit(struct world *world, uint32_t id, struct breaker *b)
+static bool breaker_resize_window(struct world *world, uint32_t id, struct breaker *b)
 {
     bool half = b->state == BREAKER_HALF_OPEN;
-    uint32_t size =
-        (uint32_t)cure_get(world, id, half ? MITIGATION_HALF_OPEN_CALLS : MITIGATION_WINDOW_SIZE);
-    uint32_t by_time = !half && cure_get(world, id, MITIGATION_WINDOW_TYPE) != 0;
-    b->minimum = cure_get(world, id, MITIGATION_MINIMUM_CALLS);
+    uint32_t size = (uint32_t)mitigation_setting(
+        world, id, half ? MITIGATION_HALF_OPEN_CALLS : MITIGATION_WINDOW_SIZE);
+    uint32_t by_time = !half && mitigation_setting(world, id, MITIGATION_WINDOW_TYPE) != 0;
+    b->minimum = mitigation_setting(world, id, MITIGATION_MINIMUM_CALLS);
     if (!by_time && b->minimum > size)
         b->minimum = size;
     if (b->size == size && b->by_time == by_time)
         return true;
-    window_empty(world, b);
+    breaker_clear_window(world, b);
     b->ring = arena_take(&world->region, size * sizeof(struct results));
     b->size = b->ring != 0 ? size : 0;
     b->by_time = by_time;
@@ -47,7 +47,7 @@ static void results_add(struct results *to, bool failed, bool slow)
     to->slow_failed += slow && failed;
 }
 
-static void results_take(struct results *from, struct results old)
+static void results_subtract(struct results *from, struct results old)
 {
     from->calls -= old.calls;
     from->failed -= old.failed;
@@ -60,7 +60,7 @@ static void window_add(struct world *world, struct breaker *b, bool failed, bool
     struct results *ring = arena_at(&world->region, b->ring);
     uint64_t head = b->by_time ? world->now_ns / SECOND_NS : b->head + 1;
     for (uint64_t i = b->head + 1; i <= head && b->sum.calls != 0; i++) {
-        results_take(&b->sum, ring[i % b->size]);
+        results_subtract(&b->sum, ring[i % b->size]);
         ring[i % b->size] = (struct results){0, 0, 0, 0};
     }
     b->head = head;
@@ -72,7 +72,7 @@ static void window_add(struct world *world, struct breaker *b, bool failed, bool
 
 static uint64_t open_until(const struct world *world, uint32_t id, const struct breaker *b)
 {
-    return b->since_ns + cure_get(world, id, MITIGATION_OPEN_WAIT) * MS_NS;
+    return b->since_ns + mitigation_setting(world, id, MITIGATION_OPEN_WAIT) * MS_NS;
 }
 
 static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
@@ -80,7 +80,7 @@ static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     const struct payload payload = {.u32 = {0, gate}};
     world_cancel_timer(world, &b->timer);
-    if (b->state != BREAKER_OPEN || cure_get(world, id, MITIGATION_AUTOMATIC) == 0)
+    if (b->state != BREAKER_OPEN || mitigation_setting(world, id, MITIGATION_AUTOMATIC) == 0)
         return;
     uint64_t at_ns = open_until(world, id, b);
     b->timer = world_at(world, at_ns > world->now_ns ? at_ns : world->now_ns, id,
@@ -96,7 +96,7 @@ static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum 
     if (state == BREAKER_OPEN) {
         mitigations_of(world, id)->opened++;
     } else {
-        window_empty(world, b);
+        breaker_clear_window(world, b);
         b->not_permitted = 0;
     }
     b->state = state;
@@ -105,7 +105,8 @@ static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum 
     breaker_arm(world, id, gate);
 }
 
-static void breaker_turn(struct world *world, uint32_t id, uint32_t gate, enum breaker_state state)
+static void breaker_transition(struct world *world, uint32_t id, uint32_t gate,
+                               enum breaker_state state)
 {
     static const enum trace_id traces[] = {TRACE_BREAKER_CLOSED, TRACE_BREAKER_HALF_OPEN,
                                            TRACE_BREAKER_OPEN};
@@ -122,11 +123,11 @@ bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     if (b->state == BREAKER_OPEN && world->now_ns >= open_until(world, id, b))
-        breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
+        breaker_transition(world, id, gate, BREAKER_HALF_OPEN);
     if (b->state == BREAKER_CLOSED)
         return true;
     if (b->state == BREAKER_HALF_OPEN &&
-        b->permits < cure_get(world, id, MITIGATION_HALF_OPEN_CALLS)) {
+        b->permits < mitigation_setting(world, id, MITIGATION_HALF_OPEN_CALLS)) {
         b->permits++;
         return true;
     }
@@ -134,26 +135,29 @@ bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
     return false;
 }
 
-static bool reaches(uint64_t count, uint64_t of, uint64_t share)
+static bool rate_reaches_threshold(uint64_t count, uint64_t total, uint64_t threshold)
 {
-    return count * MITIGATION_ALL >= of * share;
+    return count * MITIGATION_ALL >= total * threshold;
 }
 
 /* A result counts toward the current state, regardless of when its call started. */
 void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
-    if (cure_get(world, id, MITIGATION_BREAKER) == 0 ||
-        (b->state == BREAKER_OPEN ? b->size == 0 : !window_fit(world, id, b)))
+    if (mitigation_setting(world, id, MITIGATION_BREAKER) == 0 ||
+        (b->state == BREAKER_OPEN ? b->size == 0 : !breaker_resize_window(world, id, b)))
         return;
-    window_add(world, b, failed, took_ns > cure_get(world, id, MITIGATION_SLOW_DURATION) * MS_NS);
+    window_add(world, b, failed,
+               took_ns > mitigation_setting(world, id, MITIGATION_SLOW_DURATION) * MS_NS);
     if (b->state == BREAKER_OPEN || b->sum.calls < b->minimum)
         return;
-    if (reaches(b->sum.failed, b->sum.calls, cure_get(world, id, MITIGATION_FAILURE_RATE)) ||
-        reaches(b->sum.slow, b->sum.calls, cure_get(world, id, MITIGATION_SLOW_RATE)))
-        breaker_turn(world, id, gate, BREAKER_OPEN);
+    if (rate_reaches_threshold(b->sum.failed, b->sum.calls,
+                               mitigation_setting(world, id, MITIGATION_FAILURE_RATE)) ||
+        rate_reaches_threshold(b->sum.slow, b->sum.calls,
+                               mitigation_setting(world, id, MITIGATION_SLOW_RATE)))
+        breaker_transition(world, id, gate, BREAKER_OPEN);
     else if (b->state == BREAKER_HALF_OPEN)
-        breaker_turn(world, id, gate, BREAKER_CLOSED);
+        breaker_transition(world, id, gate, BREAKER_CLOSED);
 }
 
 void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
@@ -161,16 +165,16 @@ void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
     gate_at(world, id, gate)->breaker.timer = 0;
     /* If the process is paused, the next call makes the transition. */
     if (!component_at(world, id)->paused)
-        breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
+        breaker_transition(world, id, gate, BREAKER_HALF_OPEN);
 }
 
 void breaker_changed(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
-    if (cure_get(world, id, MITIGATION_BREAKER) == 0)
+    if (mitigation_setting(world, id, MITIGATION_BREAKER) == 0)
         breaker_forget(world, id, gate);
     else if (b->state == BREAKER_HALF_OPEN && b->size != 0 &&
-             b->size != cure_get(world, id, MITIGATION_HALF_OPEN_CALLS))
+             b->size != mitigation_setting(world, id, MITIGATION_HALF_OPEN_CALLS))
         /* The window restarts empty, so the permits must be reset too. */
         breaker_enter(world, id, gate, BREAKER_HALF_OPEN);
     else
@@ -185,7 +189,7 @@ void breaker_forget(struct world *world, uint32_t id, uint32_t gate)
 /* --- Metrics and the actuator endpoint -------------------------------------------------------- */
 
 /* Returns the worst state among the component's breakers. */
-static enum breaker_state cures_breaker_state(const struct world *world, uint32_t id)
+static enum breaker_state worst_breaker_state(const struct world *world, uint32_t id)
 {
     uint32_t worst = BREAKER_CLOSED;
     for (uint32_t gate = 1; gate <= mitigations_of(world, id)->gates.count; gate++)
@@ -196,7 +200,7 @@ static enum breaker_state cures_breaker_state(const struct world *world, uint32_
 
 bool mitigation_read_state(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = cures_breaker_state(world, id);
+    value->number = worst_breaker_state(world, id);
     text_add_lower(&TEXT(value->words), state_names[value->number]);
     return true;
 }
@@ -212,7 +216,7 @@ bool mitigation_read_open_time(struct world *world, uint32_t id, struct value *v
 
 /* Appends a rate, given in thousandths of a percent, with at least one decimal, as Java prints
  * it. */
-static void rate_add(struct text *text, const char *name, int64_t rate)
+static void append_breaker_rate(struct text *text, const char *name, int64_t rate)
 {
     text_add(text, name);
     text_add_decimal(text, rate, 3);
@@ -227,20 +231,20 @@ static int64_t rate_of(const struct breaker *b, uint64_t count)
     return (int64_t)(count * MITIGATION_ALL / b->sum.calls);
 }
 
-static void details_add(struct text *text, const struct world *world, uint32_t id,
-                        const struct breaker *b)
+static void append_breaker_details(struct text *text, const struct world *world, uint32_t id,
+                                   const struct breaker *b)
 {
     static const char *const names[] = {
         "\"bufferedCalls\":", ",\"failedCalls\":", ",\"slowCalls\":", ",\"slowFailedCalls\":",
         ",\"notPermittedCalls\":"};
     const uint64_t counts[] = {b->sum.calls, b->sum.failed, b->sum.slow, b->sum.slow_failed,
                                b->not_permitted};
-    rate_add(text, "{\"failureRate\":\"", rate_of(b, b->sum.failed));
-    rate_add(text, "\"slowCallRate\":\"", rate_of(b, b->sum.slow));
-    rate_add(text, "\"failureRateThreshold\":\"",
-             (int64_t)cure_get(world, id, MITIGATION_FAILURE_RATE));
-    rate_add(text, "\"slowCallRateThreshold\":\"",
-             (int64_t)cure_get(world, id, MITIGATION_SLOW_RATE));
+    append_breaker_rate(text, "{\"failureRate\":\"", rate_of(b, b->sum.failed));
+    append_breaker_rate(text, "\"slowCallRate\":\"", rate_of(b, b->sum.slow));
+    append_breaker_rate(text, "\"failureRateThreshold\":\"",
+                        (int64_t)mitigation_setting(world, id, MITIGATION_FAILURE_RATE));
+    append_breaker_rate(text, "\"slowCallRateThreshold\":\"",
+                        (int64_t)mitigation_setting(world, id, MITIGATION_SLOW_RATE));
     for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++)
         text_printf(text, "%s%" PRIu64, names[i], counts[i]);
     text_printf(text, ",\"state\":\"%s\"}", state_names[b->state]);
@@ -248,12 +252,13 @@ static void details_add(struct text *text, const struct world *world, uint32_t i
 
 void mitigations_add_actuator(struct text *text, const struct world *world, uint32_t id)
 {
-    uint32_t count =
-        cure_get(world, id, MITIGATION_BREAKER) != 0 ? mitigations_of(world, id)->gates.count : 0;
+    uint32_t count = mitigation_setting(world, id, MITIGATION_BREAKER) != 0
+                         ? mitigations_of(world, id)->gates.count
+                         : 0;
     text_add(text, "{\"circuitBreakers\":{");
     for (uint32_t gate = 1; gate <= count; gate++) {
         text_printf(text, "%s%s\":", gate == 1 ? "\"" : ",\"", gate_at(world, id, gate)->name);
-        details_add(text, world, id, &gate_at(world, id, gate)->breaker);
+        append_breaker_details(text, world, id, &gate_at(world, id, gate)->breaker);
     }
     text_add(text, "}}\n");
 }

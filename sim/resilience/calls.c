@@ -7,7 +7,7 @@
 #include "sim/resilience/gate.h"
 
 /* Minimum delay before an application retries after an immediate exception. */
-#define THROW_NS (100 * US_NS)
+#define IMMEDIATE_RETRY_DELAY_NS (100 * US_NS)
 
 /* The next step of a call. */
 enum phase {
@@ -39,7 +39,7 @@ static struct call *call_at(const struct world *world, uint32_t id, uint32_t cal
                            sizeof(struct call));
 }
 
-static struct row_links links(const struct world *world, uint32_t id)
+static struct row_links mitigation_call_links(const struct world *world, uint32_t id)
 {
     return ROW_LINKS(struct call, before, call_at(world, id, 1));
 }
@@ -47,8 +47,8 @@ static struct row_links links(const struct world *world, uint32_t id)
 /* --- Waiting ---------------------------------------------------------------------------------- */
 
 /* Schedules the call to continue with `phase` after `wait_ns`. */
-static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase phase,
-                    uint64_t wait_ns)
+static void call_schedule_phase(struct world *world, uint32_t id, uint32_t call, enum phase phase,
+                                uint64_t wait_ns)
 {
     struct call *c = call_at(world, id, call);
     const struct payload payload = {.u32 = {call}};
@@ -57,9 +57,11 @@ static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase 
     if (wait_ns != 0)
         c->timer = world_after(world, wait_ns, id, mitigations_of(world, id)->event, &payload);
     else if (phase == PHASE_DUE) /* Attempts in progress take priority over new ones. */
-        row_list_put_last(links(world, id), &mitigations_of(world, id)->ready, call);
+        row_list_put_last(mitigation_call_links(world, id), &mitigations_of(world, id)->ready,
+                          call);
     else
-        row_list_put_first(links(world, id), &mitigations_of(world, id)->ready, call);
+        row_list_put_first(mitigation_call_links(world, id), &mitigations_of(world, id)->ready,
+                           call);
 }
 
 static void call_stop_waiting(struct world *world, uint32_t id, uint32_t call)
@@ -67,9 +69,11 @@ static void call_stop_waiting(struct world *world, uint32_t id, uint32_t call)
     struct call *c = call_at(world, id, call);
     world_cancel(world, c->timer);
     if (c->is_ready)
-        row_list_take_out(links(world, id), &mitigations_of(world, id)->ready, call);
+        row_list_take_out(mitigation_call_links(world, id), &mitigations_of(world, id)->ready,
+                          call);
     else if (c->phase == PHASE_QUEUED)
-        row_list_take_out(links(world, id), &gate_at(world, id, c->gate)->queue, call);
+        row_list_take_out(mitigation_call_links(world, id), &gate_at(world, id, c->gate)->queue,
+                          call);
     c->timer = 0;
     c->is_ready = 0;
 }
@@ -84,7 +88,8 @@ void mitigations_event(struct world *world, uint32_t id, const struct event *eve
     struct call *c = call_at(world, id, call);
     c->timer = 0;
     call_stop_waiting(world, id, call);
-    call_go(world, id, call, c->phase == PHASE_QUEUED ? PHASE_FULL : (enum phase)c->phase, 0);
+    call_schedule_phase(world, id, call,
+                        c->phase == PHASE_QUEUED ? PHASE_FULL : (enum phase)c->phase, 0);
 }
 
 void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
@@ -94,7 +99,7 @@ void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
         uint32_t call = g->queue.first;
         call_stop_waiting(world, id, call);
         g->inside++;
-        call_go(world, id, call, PHASE_INSIDE, 0);
+        call_schedule_phase(world, id, call, PHASE_INSIDE, 0);
     }
 }
 
@@ -106,10 +111,10 @@ uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name)
     for (uint32_t gate = 1; gate <= all->gates.count; gate++)
         if (strncmp(gate_at(world, id, gate)->name, name, NAME_BYTES - 1) == 0)
             return gate;
-    struct gate *made = vector_push(&world->region, &all->gates, sizeof *made);
-    if (made == NULL)
+    struct gate *new_gate = vector_push(&world->region, &all->gates, sizeof *new_gate);
+    if (new_gate == NULL)
         return 0;
-    text_add(&TEXT(made->name), name);
+    text_add(&TEXT(new_gate->name), name);
     return all->gates.count;
 }
 
@@ -121,14 +126,14 @@ uint32_t mitigation_call(struct world *world, uint32_t id, uint32_t gate, uint64
     if (gate == 0)
         return 0;
     if (call != 0)
-        row_list_take_out(links(world, id), &all->free, call);
+        row_list_take_out(mitigation_call_links(world, id), &all->free, call);
     else if (vector_push(&world->region, &all->calls, sizeof(struct call)) != NULL)
         call = all->calls.count;
     else
         return 0;
     *call_at(world, id, call) = (struct call){.gate = gate, .caller = caller, .tries = tries};
     budget_deposit(world, id, gate_at(world, id, gate));
-    call_go(world, id, call, PHASE_DUE, 0);
+    call_schedule_phase(world, id, call, PHASE_DUE, 0);
     return call;
 }
 
@@ -150,7 +155,7 @@ static void permit_release(struct world *world, uint32_t id, const struct call *
 }
 
 /* Releases everything that the call's current attempt holds. */
-static void attempt_leave(struct world *world, uint32_t id, uint32_t call)
+static void attempt_release_resources(struct world *world, uint32_t id, uint32_t call)
 {
     struct call *c = call_at(world, id, call);
     struct gate *g = gate_at(world, id, c->gate);
@@ -166,8 +171,8 @@ static void attempt_leave(struct world *world, uint32_t id, uint32_t call)
 void mitigation_drop(struct world *world, uint32_t id, uint32_t call)
 {
     permit_release(world, id, call_at(world, id, call));
-    attempt_leave(world, id, call);
-    row_list_put_first(links(world, id), &mitigations_of(world, id)->free, call);
+    attempt_release_resources(world, id, call);
+    row_list_put_first(mitigation_call_links(world, id), &mitigations_of(world, id)->free, call);
 }
 
 /* Applies Retry, the outermost decorator: schedules another attempt or fails the call. */
@@ -177,38 +182,40 @@ static enum mitigation_end call_failed(struct world *world, uint32_t id, uint32_
     struct mitigations *all = mitigations_of(world, id);
     struct call *c = call_at(world, id, call);
     struct gate *g = gate_at(world, id, c->gate);
-    bool wanted =
+    bool wants_retry =
         !c->breaker_only && c->tries <= all->rules.retries && (all->rules.ignored >> why & 1) == 0;
-    if (wanted && budget_withdraw(world, id, g)) {
+    if (wants_retry && budget_withdraw(world, id, g)) {
         uint64_t delay_ns = mitigation_retry_delay(world, id, &all->jitter, c->tries);
         c->is_retry = 1;
         g->retrying++;
-        call_go(world, id, call, PHASE_DUE,
-                c->begun_ns == world->now_ns && delay_ns < THROW_NS ? THROW_NS : delay_ns);
+        call_schedule_phase(world, id, call, PHASE_DUE,
+                            c->begun_ns == world->now_ns && delay_ns < IMMEDIATE_RETRY_DELAY_NS
+                                ? IMMEDIATE_RETRY_DELAY_NS
+                                : delay_ns);
         return MITIGATION_RETRIED;
     }
     bool half_open = why == REFUSED_BREAKER && g->breaker.state == BREAKER_HALF_OPEN;
     unsigned error = half_open ? GATE_HALF_OPEN_ERROR : why;
-    all->withheld += wanted;
+    all->withheld += wants_retry;
     g->errors[error]++;
     if ((why >= REFUSED_BREAKER && why <= REFUSED_BUDGET) ||
         why == REFUSED_TIMED_OUT) /* The owner logs other errors. */
         gate_log_error(world, id, c->gate, error);
     mitigation_drop(world, id, call);
-    return wanted ? MITIGATION_WITHHELD : MITIGATION_OVER;
+    return wants_retry ? MITIGATION_WITHHELD : MITIGATION_OVER;
 }
 
 /* The breaker records every exception of a call that it has permitted. That includes those of the
  * rate limiter and the bulkhead, and a breaker's rejection of a call inside a transaction. */
-enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32_t call,
-                                        unsigned why)
+enum mitigation_end mitigation_attempt_ended(struct world *world, uint32_t id, uint32_t call,
+                                             unsigned why)
 {
     const struct call *c = call_at(world, id, call);
     bool ignored = (mitigations_of(world, id)->rules.unrecorded >> why & 1) != 0;
     bool rejected = why == REFUSED_BREAKER && c->phase == PHASE_DUE;
     if (ignored)
         permit_release(world, id, c);
-    attempt_leave(world, id, call);
+    attempt_release_resources(world, id, call);
     if (!rejected && !ignored)
         breaker_record(world, id, c->gate, why != 0, world->now_ns - c->begun_ns);
     budget_record(gate_at(world, id, c->gate), why != 0);
@@ -220,18 +227,18 @@ enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32
 
 /* --- Steps, which return true when the owner has to act on `turn` ----------------------------- */
 
-static bool step_refuse(struct world *world, uint32_t id, struct cure_turn *turn, enum refusal why,
-                        uint64_t *counter)
+static bool step_refuse(struct world *world, uint32_t id, struct mitigation_action *turn,
+                        enum refusal why, uint64_t *counter)
 {
     ++*counter;
     turn->why = why;
-    turn->step = mitigation_answered(world, id, turn->call, why) == MITIGATION_RETRIED
+    turn->step = mitigation_attempt_ended(world, id, turn->call, why) == MITIGATION_RETRIED
                      ? MITIGATION_AGAIN
                      : MITIGATION_FAILED;
     return true;
 }
 
-static bool step_begin(struct world *world, uint32_t id, struct cure_turn *turn)
+static bool step_begin(struct world *world, uint32_t id, struct mitigation_action *turn)
 {
     struct call *c = call_at(world, id, turn->call);
     struct gate *g = gate_at(world, id, c->gate);
@@ -243,26 +250,26 @@ static bool step_begin(struct world *world, uint32_t id, struct cure_turn *turn)
                            &mitigations_of(world, id)->not_permitted);
     c->is_trial = g->breaker.state == BREAKER_HALF_OPEN;
     bool passes = c->breaker_only || limiter_reserve(world, id, g, &wait_ns);
-    call_go(world, id, turn->call, passes ? PHASE_PASSED : PHASE_LIMITED, wait_ns);
+    call_schedule_phase(world, id, turn->call, passes ? PHASE_PASSED : PHASE_LIMITED, wait_ns);
     return false;
 }
 
-static void step_enter(struct world *world, uint32_t id, uint32_t call)
+static void step_enter_bulkhead(struct world *world, uint32_t id, uint32_t call)
 {
     struct gate *g = gate_at(world, id, call_at(world, id, call)->gate);
-    uint64_t wait_ns = cure_get(world, id, MITIGATION_BULKHEAD_WAIT) * MS_NS;
+    uint64_t wait_ns = mitigation_setting(world, id, MITIGATION_BULKHEAD_WAIT) * MS_NS;
     if (g->inside < mitigations_of(world, id)->rules.concurrent ||
         call_at(world, id, call)->breaker_only) {
         g->inside++;
-        call_go(world, id, call, PHASE_INSIDE, 0);
+        call_schedule_phase(world, id, call, PHASE_INSIDE, 0);
         return;
     }
-    call_go(world, id, call, wait_ns != 0 ? PHASE_QUEUED : PHASE_FULL, wait_ns);
+    call_schedule_phase(world, id, call, wait_ns != 0 ? PHASE_QUEUED : PHASE_FULL, wait_ns);
     if (wait_ns != 0)
-        row_list_put_last(links(world, id), &g->queue, call);
+        row_list_put_last(mitigation_call_links(world, id), &g->queue, call);
 }
 
-static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
+static bool step(struct world *world, uint32_t id, struct mitigation_action *turn)
 {
     struct mitigations *all = mitigations_of(world, id);
     const struct call *c = call_at(world, id, turn->call);
@@ -273,11 +280,11 @@ static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
         return step_refuse(world, id, turn, REFUSED_RATE_LIMITER, &all->rate_limited);
     case PHASE_PASSED:
         gate_at(world, id, c->gate)->timed++;
-        call_go(world, id, turn->call, PHASE_TIMED, 0);
+        call_schedule_phase(world, id, turn->call, PHASE_TIMED, 0);
         turn->step = MITIGATION_TIMED;
         return true;
     case PHASE_TIMED:
-        step_enter(world, id, turn->call);
+        step_enter_bulkhead(world, id, turn->call);
         return false;
     case PHASE_QUEUED:
     case PHASE_FULL:
@@ -290,13 +297,13 @@ static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
     return true;
 }
 
-bool mitigation_next(struct world *world, uint32_t id, struct cure_turn *turn)
+bool mitigation_next(struct world *world, uint32_t id, struct mitigation_action *turn)
 {
     while (mitigation_has_next(world, id)) {
         uint32_t call = mitigations_of(world, id)->ready.first;
         const struct call *c = call_at(world, id, call);
         call_stop_waiting(world, id, call);
-        *turn = (struct cure_turn){.caller = c->caller, .call = call, .tries = c->tries};
+        *turn = (struct mitigation_action){.caller = c->caller, .call = call, .tries = c->tries};
         if (step(world, id, turn))
             return true;
     }

@@ -4,19 +4,20 @@
 #include "sim/kafka/producing.h"
 #include "sim/resilience/gate.h"
 
-#define NO_MORE "does not permit further calls"
+#define NOT_PERMITTED_SUFFIX "does not permit further calls"
 
-static const char *error_words(unsigned error)
+static const char *exception_template(unsigned error)
 {
     switch (error) {
     case REFUSED_BREAKER:
-        return "CallNotPermittedException: CircuitBreaker '{0}' is OPEN and " NO_MORE;
+        return "CallNotPermittedException: CircuitBreaker '{0}' is OPEN and " NOT_PERMITTED_SUFFIX;
     case GATE_HALF_OPEN_ERROR:
-        return "CallNotPermittedException: CircuitBreaker '{0}' is HALF_OPEN and " NO_MORE;
+        return "CallNotPermittedException: CircuitBreaker '{0}' is HALF_OPEN "
+               "and " NOT_PERMITTED_SUFFIX;
     case REFUSED_RATE_LIMITER:
-        return "RequestNotPermitted: RateLimiter '{0}' " NO_MORE;
+        return "RequestNotPermitted: RateLimiter '{0}' " NOT_PERMITTED_SUFFIX;
     case REFUSED_BULKHEAD:
-        return "BulkheadFullException: Bulkhead '{0}' is full and " NO_MORE;
+        return "BulkheadFullException: Bulkhead '{0}' is full and " NOT_PERMITTED_SUFFIX;
     case REFUSED_TIMED_OUT:
         return "TimeoutException: TimeLimiter '{0}' recorded a timeout exception.";
     case REFUSED_CONNECT:
@@ -40,15 +41,15 @@ static const char *error_words(unsigned error)
     }
 }
 
-static void error_words_add(struct text *text, const struct gate *gate, unsigned error)
+static void append_exception_message(struct text *text, const struct gate *gate, unsigned error)
 {
-    TEXT_TEMPLATE(text, error_words(error), gate->name);
+    TEXT_TEMPLATE(text, exception_template(error), gate->name);
 }
 
 void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error)
 {
     struct text line = TEXT((char[192]){0});
-    error_words_add(&line, gate_at(world, id, gate), error);
+    append_exception_message(&line, gate_at(world, id, gate), error);
     component_log_often(world, id, line.at);
 }
 
@@ -81,7 +82,7 @@ void mitigations_count_failure(struct world *world, uint32_t id, const char *tar
         *row = key;
 }
 
-static void failure_add(struct text *text, const struct failure *row)
+static void append_failure_count(struct text *text, const struct failure *row)
 {
     static const char *const reasons[REFUSED_BREAKER] = {[REFUSED_TIMED_OUT] = "timed out",
                                                          [REFUSED_CONNECT] = "no connection",
@@ -115,7 +116,7 @@ bool mitigations_add_errors(struct text *text, const struct world *world, uint32
         if (only != NULL && strcmp(only, row->target) != 0)
             continue;
         text_add(text, any ? "" : heading);
-        failure_add(text, row);
+        append_failure_count(text, row);
         any = true;
         by_status |= row->why == REFUSED_STATUS;
     }
@@ -126,7 +127,7 @@ bool mitigations_add_errors(struct text *text, const struct world *world, uint32
                 (only != NULL && strcmp(only, gate->name) != 0))
                 continue;
             struct text line = TEXT((char[192]){0});
-            error_words_add(&line, gate, error);
+            append_exception_message(&line, gate, error);
             text_add(text, any ? "" : heading);
             text_add_count(text, gate->errors[error], line.at);
             any = true;

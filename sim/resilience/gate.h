@@ -55,8 +55,8 @@ static inline struct gate *gate_at(const struct world *world, uint32_t id, uint3
     return vector_at_sized(&world->region, &mitigations_of(world, id)->gates, gate - 1,
                            sizeof(struct gate));
 }
-static inline uint64_t cure_get(const struct world *world, uint32_t id,
-                                enum mitigation_parameter which)
+static inline uint64_t mitigation_setting(const struct world *world, uint32_t id,
+                                          enum mitigation_parameter which)
 {
     return parameter_get(world, id, mitigations_of(world, id)->first + (unsigned)which);
 }

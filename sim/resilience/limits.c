@@ -5,12 +5,12 @@
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
-#define FINAGLE_FREE  10 /* Retries per second that are always allowed. */
-#define ENVOY_PERCENT 20
-#define ENVOY_LEAST   3
-#define GRPC_TOKEN    1000u
-#define GRPC_TOKENS   (10 * GRPC_TOKEN)
-#define GRPC_RATIO    100u
+#define FINAGLE_MIN_RETRIES_PER_SECOND 10 /* Retries per second that are always allowed. */
+#define ENVOY_PERCENT                  20
+#define ENVOY_MIN_RETRIES              3
+#define GRPC_TOKEN                     1000u
+#define GRPC_TOKENS                    (10 * GRPC_TOKEN)
+#define GRPC_RATIO                     100u
 
 bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, uint64_t *wait_ns)
 {
@@ -46,7 +46,7 @@ static int64_t *balance_now(const struct world *world, struct gate *gate)
 
 void budget_deposit(const struct world *world, uint32_t id, struct gate *gate)
 {
-    uint64_t budget = cure_get(world, id, MITIGATION_BUDGET);
+    uint64_t budget = mitigation_setting(world, id, MITIGATION_BUDGET);
     if (budget < BUDGET_ENVOY)
         *balance_now(world, gate) += (int64_t)budget;
 }
@@ -64,15 +64,16 @@ void budget_record(struct gate *gate, bool failed)
 bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate)
 {
     const int64_t retry = (int64_t)MITIGATION_ALL;
-    uint64_t budget = cure_get(world, id, MITIGATION_BUDGET);
+    uint64_t budget = mitigation_setting(world, id, MITIGATION_BUDGET);
     if (budget == BUDGET_NONE)
         return true;
     if (budget == BUDGET_GRPC)
         return gate->tokens_gone < GRPC_TOKENS / 2;
     if (budget == BUDGET_ENVOY)
-        return gate->retrying < ENVOY_LEAST ||
+        return gate->retrying < ENVOY_MIN_RETRIES ||
                gate->retrying < (uint64_t)gate->timed * ENVOY_PERCENT / 100;
-    int64_t *now = balance_now(world, gate), sum = retry * FINAGLE_FREE * BUDGET_SECONDS;
+    int64_t *now = balance_now(world, gate),
+            sum = retry * FINAGLE_MIN_RETRIES_PER_SECOND * BUDGET_SECONDS;
     for (unsigned i = 0; i < BUDGET_SECONDS; i++)
         sum += gate->balance[i];
     if (sum < retry)

@@ -140,14 +140,14 @@ enum mitigation_step {
     MITIGATION_AGAIN,  /* Rejected locally. Cancel the timeout; another attempt follows. */
     MITIGATION_FAILED, /* Rejected locally with no retry. The call has been freed. */
 };
-struct cure_turn {
+struct mitigation_action {
     uint64_t caller;
     uint32_t call;
     uint32_t tries; /* Including this attempt. */
     enum mitigation_step step;
     enum refusal why; /* Set for MITIGATION_AGAIN and MITIGATION_FAILED. */
 };
-bool mitigation_next(struct world *world, uint32_t id, struct cure_turn *turn);
+bool mitigation_next(struct world *world, uint32_t id, struct mitigation_action *turn);
 static inline bool mitigation_has_next(const struct world *world, uint32_t id)
 {
     return mitigations_of(world, id)->ready.first != 0;
@@ -160,8 +160,8 @@ enum mitigation_end {
 };
 /* Reports the end of an attempt, at any time after MITIGATION_TIMED. `why` is 0 for success, or
  * an enum refusal. */
-enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32_t call,
-                                        unsigned why);
+enum mitigation_end mitigation_attempt_ended(struct world *world, uint32_t id, uint32_t call,
+                                             unsigned why);
 /* Cancels a call in any phase, without recording a result. */
 void mitigation_drop(struct world *world, uint32_t id, uint32_t call);
 

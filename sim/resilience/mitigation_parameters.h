@@ -6,10 +6,10 @@
 
 #include "sim/resilience/mitigation.h"
 
-#define MITIGATION_YEAR_MS    (365 * 86400 * 1000ull)
-#define MITIGATION_YEAR_NS    (MITIGATION_YEAR_MS * MS_NS)
-#define MITIGATION_CALLS_MOST 100000
-#define MITIGATION_ALL        (100 * PERCENT_ONE)
+#define MITIGATION_YEAR_MS   (365 * 86400 * 1000ull)
+#define MITIGATION_YEAR_NS   (MITIGATION_YEAR_MS * MS_NS)
+#define MITIGATION_CALLS_MAX 100000
+#define MITIGATION_ALL       (100 * PERCENT_ONE)
 
 /* clang-format off */
 /* Defines MITIGATION_PARAMETERS rows, starting at index `first`. */
@@ -21,7 +21,7 @@
     {"slidingWindowType", UNIT_CHOICE, 0, 0, "COUNT_BASED", "COUNT_BASED|TIME_BASED", true,        \
         "Whether the circuit breaker's window counts calls or seconds",                            \
         "서킷 브레이커의 슬라이딩 윈도 단위: 호출 수 또는 시간"},                                  \
-    {"slidingWindowSize", UNIT_COUNT, 1, MITIGATION_CALLS_MOST, "100", NULL, true,                       \
+    {"slidingWindowSize", UNIT_COUNT, 1, MITIGATION_CALLS_MAX, "100", NULL, true,                       \
         "Size of the circuit breaker's window, in calls or seconds",                               \
         "서킷 브레이커의 윈도 크기(호출 수 또는 초)"},                                             \
     {"minimumNumberOfCalls", UNIT_COUNT, 1, 1000000000, "100", NULL, true,                         \
@@ -41,7 +41,7 @@
     {"waitDurationInOpenState", UNIT_MS, 1, MITIGATION_YEAR_MS, "60s", NULL, true,                       \
         "How long the circuit breaker stays open before the next call makes it half-open",         \
         "서킷 브레이커가 열려 있는 시간. 이후 첫 호출에서 half-open으로 바뀝니다"},                \
-    {"permittedNumberOfCallsInHalfOpenState", UNIT_COUNT, 1, MITIGATION_CALLS_MOST, "10", NULL, true,    \
+    {"permittedNumberOfCallsInHalfOpenState", UNIT_COUNT, 1, MITIGATION_CALLS_MAX, "10", NULL, true,    \
         "Trial calls allowed while the circuit breaker is half-open",                              \
         "half-open 상태에서 허용하는 시험 호출 수"},                                               \
     {"automaticTransitionFromOpenToHalfOpenEnabled", UNIT_BOOLEAN, 0, 1, "no", NULL, true,         \

@@ -34,7 +34,7 @@ static struct place *place_at(const struct world *world, uint32_t place)
     return rows_at(&world->region, &run_registry(world)->places, sizeof(struct place), place);
 }
 
-static struct run *run_in(const struct world *world, uint32_t place)
+static struct run *run_of_queue_entry(const struct world *world, uint32_t place)
 {
     return place != 0 ? run_at(world, place_at(world, place)->process, place_at(world, place)->run)
                       : NULL;
@@ -114,12 +114,12 @@ void run_queue_leave(struct world *world, uint32_t id, uint32_t place)
 struct run *run_queue_first(const struct world *world, uint32_t id, struct run_item item)
 {
     uint32_t queue = run_registry(world)->buckets != 0 ? *queue_link(world, id, item) : 0;
-    return queue != 0 ? run_in(world, queue_at(world, queue)->places.first) : NULL;
+    return queue != 0 ? run_of_queue_entry(world, queue_at(world, queue)->places.first) : NULL;
 }
 
-struct run *run_queue_behind(const struct world *world, uint32_t place)
+struct run *run_queue_next(const struct world *world, uint32_t place)
 {
-    return place != 0 ? run_in(world, place_at(world, place)->after) : NULL;
+    return place != 0 ? run_of_queue_entry(world, place_at(world, place)->after) : NULL;
 }
 
 void run_queues_forget(struct world *world, uint32_t id)
@@ -216,7 +216,7 @@ static void local_lock(struct world *world, struct run *run, const struct route_
 static void local_unlock(struct world *world, struct run *run, const struct route_step *step)
 {
     const struct run_lock lock = run_lock_released(world, run, step);
-    struct run *next = run_queue_behind(world, lock.place);
+    struct run *next = run_queue_next(world, lock.place);
     local_trace(world, run, lock.item);
     run_queue_leave(world, run->process, lock.place);
     run_done(world, run, (struct sql_value){0});

@@ -386,8 +386,9 @@ static bool target_fits(const struct world *world, uint32_t id, enum kind_id wan
     unsigned kind = component_at(world, id)->kind;
     if (kind == KIND_BALANCER && !in_list && (wanted == KIND_STORE || wanted == KIND_SERVER)) {
         uint32_t backend = component_kind(world, id)->leads_to(world, id, 0);
-        unsigned behind = backend ? component_at(world, backend)->kind : KIND_NONE;
-        return (behind == wanted || behind == KIND_BALANCER || behind == KIND_NONE) &&
+        unsigned backend_kind = backend ? component_at(world, backend)->kind : KIND_NONE;
+        return (backend_kind == wanted || backend_kind == KIND_BALANCER ||
+                backend_kind == KIND_NONE) &&
                (wanted == KIND_SERVER || parameter_is_set_to(world, id, "mode", "tcp"));
     }
     if (wanted == KIND_STORE && kind == KIND_STORE)

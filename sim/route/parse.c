@@ -272,7 +272,7 @@ static bool check_options(const struct parser *p, const char *word, const char *
     if (step->key.type != TERM_ABSENT && table != 0 &&
         component_at(p->world, table)->kind == KIND_TABLE)
         return parser_fail(p, word, PIPELINE_CACHED_ROW, item);
-    return !slots_are_asked(p->world, draft_name(p->draft, step->targets)) ||
+    return !slots_via_is_cluster(p->world, draft_name(p->draft, step->targets)) ||
            parser_fail(p, word, PIPELINE_UNSUPPORTED, "Redis Cluster");
 }
 

@@ -21,11 +21,11 @@ void runs_init(struct world *world, uint32_t id, uint8_t event)
                       .random = stream_of(world->seed, component_at(world, id)->name, "route")};
 }
 
-static event_id post(struct world *world, uint32_t id, uint64_t delay_ns, enum run_event kind,
-                     uint32_t who, uint64_t data)
+static event_id post_run_event(struct world *world, uint32_t id, uint64_t delay_ns,
+                               enum run_event kind, uint32_t run_or_caller, uint64_t data)
 {
     const struct runs *all = runs_of(world, id);
-    struct payload payload = {.u32 = {kind, all->epoch, who}};
+    struct payload payload = {.u32 = {kind, all->epoch, run_or_caller}};
     payload.u64[2] = data;
     return world_after(world, delay_ns, id, (uint8_t)all->event, &payload);
 }
@@ -43,12 +43,12 @@ void run_timer_stop(struct world *world, struct run *run)
 void run_timer_set(struct world *world, struct run *run, uint64_t delay_ns)
 {
     run_timer_stop(world, run);
-    run->timer = post(world, run->process, delay_ns, RUN_EVENT_TIMER, run->index, 0);
+    run->timer = post_run_event(world, run->process, delay_ns, RUN_EVENT_TIMER, run->index, 0);
 }
 
 void runs_after(struct world *world, uint32_t id, uint64_t delay_ns, uint32_t caller, uint64_t data)
 {
-    post(world, id, delay_ns, RUN_EVENT_EXECUTOR, caller, data);
+    post_run_event(world, id, delay_ns, RUN_EVENT_EXECUTOR, caller, data);
 }
 
 void runs_event(struct world *world, uint32_t id, const struct event *event)
@@ -120,7 +120,7 @@ static void schedule_arm(struct world *world, uint32_t id)
     uint64_t delay_ns = all->fixed_delay_ns != 0 ? all->fixed_delay_ns : RUN_REPEAT_MIN_NS;
     world_cancel_timer(world, &all->schedule_timer);
     if (all->scheduled != 0 && all->scheduled_run == 0)
-        all->schedule_timer = post(world, id, delay_ns, RUN_EVENT_SCHEDULE, 0, 0);
+        all->schedule_timer = post_run_event(world, id, delay_ns, RUN_EVENT_SCHEDULE, 0, 0);
 }
 
 COLD static void schedule_continue(struct world *world, uint32_t id)
@@ -202,13 +202,13 @@ void runs_world_changed(struct world *world)
         return;
     queue_find_events(world);
     for (uint32_t i = 0; world->runs != 0 && i < run_registry(world)->processes.count; i++)
-        post(world, *process_at(world, i), 0, RUN_EVENT_POOLS, 0, 0);
+        post_run_event(world, *process_at(world, i), 0, RUN_EVENT_POOLS, 0, 0);
 }
 
 /* --- Processing pending work ------------------------------------------------------------------ */
 
-COLD static void written_result(struct world *world, struct run *run,
-                                const struct call_result *result)
+COLD static void route_step_result(struct world *world, struct run *run,
+                                   const struct call_result *result)
 {
     const struct route_step *step = run_step(world, run);
     if (result->news == CALL_ENDED && result->tries > 1)
@@ -224,12 +224,12 @@ void run_call_result(struct world *world, uint32_t id, const struct call_result 
     }
     struct run *run = run_at(world, id, result->caller);
     if (run->origin.route != 0)
-        written_result(world, run, result);
+        route_step_result(world, run, result);
     else
         shorthand_executor.result(world, run, &run_line(world, run)->step, result);
 }
 
-COLD static void due_work(struct world *world, uint32_t id)
+COLD static void process_due_events(struct world *world, uint32_t id)
 {
     struct runs *all = runs_of(world, id);
     for (uint32_t i = 0; i < all->due.count; i++) {
@@ -266,7 +266,7 @@ static uint32_t take_first_ready(struct runs *all)
 }
 
 /* Responses come before timers, because a process that resumes first reads what has arrived. */
-COLD static uint32_t next_of_any(struct world *world, uint32_t id)
+COLD static uint32_t runs_next_slow(struct world *world, uint32_t id)
 {
     const struct runs *all = runs_of(world, id);
     while (all->first_ready == 0 && runs_have_work(world, id)) {
@@ -277,7 +277,7 @@ COLD static uint32_t next_of_any(struct world *world, uint32_t id)
             continue;
         }
         if (all->due.count != 0) {
-            due_work(world, id);
+            process_due_events(world, id);
             continue;
         }
         struct run *run = run_at(world, id, all->ready.first);
@@ -294,7 +294,7 @@ COLD static uint32_t next_of_any(struct world *world, uint32_t id)
 uint32_t runs_next(struct world *world, uint32_t id)
 {
     uint32_t tag = take_first_ready(runs_of(world, id));
-    return tag != 0 ? tag : next_of_any(world, id);
+    return tag != 0 ? tag : runs_next_slow(world, id);
 }
 
 void runs_gone(struct world *world, uint32_t id)

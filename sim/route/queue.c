@@ -64,7 +64,7 @@ static void step_end(struct world *world, struct run *run, unsigned why)
 }
 
 /* Passes finished publications to their runs, and sets the timer. */
-static void publishing_settle(struct world *world, uint32_t id)
+static void publishing_drain(struct world *world, uint32_t id)
 {
     struct publishing *state = publishing_of(world, id);
     struct call_result result;
@@ -169,7 +169,7 @@ static void publish_result(struct world *world, struct run *run, const struct ro
         attempt_send(world, run, step);
     else
         step_end(world, run, result->why);
-    publishing_settle(world, id);
+    publishing_drain(world, id);
 }
 
 /* The acknowledgment is late.  The producer keeps the record, so it may still arrive. */
@@ -189,7 +189,7 @@ static void publish_socket(struct world *world, uint32_t id, const struct call_r
     publishers_socket(world, id, &publishing_of(world, id)->publishers,
                       result->caller & ~RUN_CALLER_QUEUE, result->to,
                       (enum socket_event)result->why);
-    publishing_settle(world, id);
+    publishing_drain(world, id);
 }
 
 static void publish_timer(struct world *world, uint32_t id, uint32_t caller, uint64_t due_ns)
@@ -200,7 +200,7 @@ static void publish_timer(struct world *world, uint32_t id, uint32_t caller, uin
         return;
     state->timer_ns = 0;
     publishers_poll(world, id, &state->publishers);
-    publishing_settle(world, id);
+    publishing_drain(world, id);
 }
 
 static void publish_gone(struct world *world, uint32_t id)

@@ -77,7 +77,7 @@ static void wake_first(struct world *world, uint32_t id, uint32_t target, struct
 {
     struct run *run = run_queue_first(world, id, item);
     while (run != NULL && acquisition_of(run).target != target)
-        run = run_queue_behind(world, acquisition_of(run).place);
+        run = run_queue_next(world, acquisition_of(run).place);
     if (run != NULL)
         wake(world, run);
 }
@@ -295,8 +295,8 @@ void redis_lock_acquired(struct world *world, struct run *run, const struct rout
     run_done(world, run, sql_number(1));
 }
 
-static void lock_is_taken(struct world *world, struct run *run, const struct route_step *step,
-                          const struct message *reply)
+static void handle_lock_contention(struct world *world, struct run *run,
+                                   const struct route_step *step, const struct message *reply)
 {
     struct acquisition acquisition = acquisition_of(run);
     acquisition.retries = 0;
@@ -368,7 +368,7 @@ static void lock_result(struct world *world, struct run *run, const struct route
     } else if (result->why != 0) {
         give_up(world, run, step, result->why);
     } else if (reply->type == RESP_NIL) {
-        lock_is_taken(world, run, step, reply);
+        handle_lock_contention(world, run, step, reply);
     } else {
         stop_waiting(world, run, result->to);
         redis_lock_confirm(world, run, step);

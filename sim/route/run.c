@@ -125,7 +125,7 @@ void run_trace(const struct world *world, const struct run *run, struct request_
 
 /* --- The end of a step ------------------------------------------------------------------------ */
 
-COLD static void step_stop_any(struct world *world, struct run *run)
+COLD static void step_stop_slow(struct world *world, struct run *run)
 {
     if (run->timer != 0)
         run_timer_stop(world, run);
@@ -138,7 +138,7 @@ HOT void step_stop(struct world *world, struct run *run)
 {
     struct runs *all = runs_of(world, run->process);
     if ((run->timer | all->first_ready | all->ready.first) != 0 || run->tag == 0) {
-        step_stop_any(world, run);
+        step_stop_slow(world, run);
         return;
     }
     if (run->state != RUN_IS_STARTING)
@@ -254,8 +254,8 @@ COLD static bool step_failed(struct world *world, struct run *run, const struct 
     /* A caught failure of `begin` or `commit` leaves no transaction to retry. */
     struct run_session *session = &run->sessions[run->depth != 0 ? run->depth - 1 : 0];
     if (run->depth != 0 && session->state == SESSION_ENDED) {
-        if (session->cure != 0 &&
-            mitigation_answered(world, run->process, session->cure, run->why) == MITIGATION_RETRIED)
+        if (session->cure != 0 && mitigation_attempt_ended(world, run->process, session->cure,
+                                                           run->why) == MITIGATION_RETRIED)
             mitigation_drop(world, run->process, session->cure);
         session->cure = 0;
         run_session_close(world, run);
@@ -348,8 +348,8 @@ static bool transaction_retry(struct world *world, struct run *run, const struct
 {
     struct run_session *session = &run->sessions[run->depth - 1];
     const struct route_step *begin = &lines[session->line].step;
-    if (session->cure != 0 &&
-        mitigation_answered(world, run->process, session->cure, run->why) != MITIGATION_RETRIED)
+    if (session->cure != 0 && mitigation_attempt_ended(world, run->process, session->cure,
+                                                       run->why) != MITIGATION_RETRIED)
         session->cure = 0;
     if (session->cure == 0 && session->retries >= step_option(begin, OPTION_RETRY, 0))
         return false;

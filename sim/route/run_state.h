@@ -193,6 +193,6 @@ uint32_t run_queue_join(struct world *world, const struct run *run, struct run_i
 void run_queue_leave(struct world *world, uint32_t id, uint32_t place);
 /* Both return NULL if there is no such run. */
 struct run *run_queue_first(const struct world *world, uint32_t id, struct run_item item);
-struct run *run_queue_behind(const struct world *world, uint32_t place);
+struct run *run_queue_next(const struct world *world, uint32_t place);
 
 #endif

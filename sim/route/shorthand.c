@@ -30,8 +30,8 @@ static struct route_line *line_append(struct compiler *c, enum step_type type, u
     return line;
 }
 
-static void step_aim(struct compiler *c, struct route_step *step, const char *names,
-                     const char *item)
+static void step_set_target(struct compiler *c, struct route_step *step, const char *names,
+                            const char *item)
 {
     step->targets = name_intern(c->world, names);
     step->target = step_is_sql(step) ? 0 : component_named(c->world, names, 0);
@@ -70,7 +70,8 @@ static struct route_line *request_append(struct compiler *c, uint32_t slot, bool
     struct route_line *line = line_append(c, type_of(c, target), slot);
     struct route_step *step = &line->step;
     const char *item = call->sql ? string_at(c->world, (ref)pool_value(c, POOL_TABLE)) : "k";
-    step_aim(c, step, call_target_names(c->world, target), step->type == STEP_CALL ? NULL : item);
+    step_set_target(c, step, call_target_names(c->world, target),
+                    step->type == STEP_CALL ? NULL : item);
     if (step->type != STEP_CALL && step->type != STEP_INSERT)
         step->key = keyed ? term(TERM_VARIABLE, VARIABLE_KEY) : key_of(call);
     if (keyed)
@@ -114,7 +115,7 @@ static struct route_line *cache_append(struct compiler *c, enum step_type type)
     uint32_t slot = c->options->cache_target;
     const struct call_target *cache = call_target_at(c->world, c->id, slot);
     struct route_line *line = line_append(c, type, slot);
-    step_aim(c, &line->step, call_target_names(c->world, cache), "k");
+    step_set_target(c, &line->step, call_target_names(c->world, cache), "k");
     line->step.key = term(TERM_VARIABLE, VARIABLE_KEY);
     line->step.flags |= STEP_COLD | STEP_SKIP_AFTER_FAILURE;
     line->catches = NAME_ERROR;
@@ -253,7 +254,7 @@ void shorthand_compile(struct world *world, uint32_t id, const struct shorthand_
         shorthand->stages[stage_count++] =
             (struct shorthand_stage){.first_line = (uint16_t)c.definition.line_count};
         struct route_step *step = &line_append(&c, STEP_PUBLISH, 0)->step;
-        step_aim(&c, step, publish, "event");
+        step_set_target(&c, step, publish, "event");
         step->key = term(TERM_ID, 0);
     }
     while (part < SHORTHAND_PARTS)

@@ -228,7 +228,7 @@ static bool keyed_start(struct world *world, struct run *run, const struct route
          * fill. */
         for (struct run *other;
              run->scratch[SCRATCH_FLIGHT] != 0 &&
-             (other = run_queue_behind(world, (uint32_t)run->scratch[SCRATCH_FLIGHT])) != NULL;) {
+             (other = run_queue_next(world, (uint32_t)run->scratch[SCRATCH_FLIGHT])) != NULL;) {
             flight_leave(world, other);
             run_done(world, other, sql_number(1));
         }

@@ -100,7 +100,7 @@ static void session_release(struct world *world, struct run *run, struct run_ses
 static void session_reset(struct world *world, const struct run *run, struct run_session *session)
 {
     if (session->cure != 0)
-        mitigation_answered(world, run->process, session->cure, 0);
+        mitigation_attempt_ended(world, run->process, session->cure, 0);
     *session =
         (struct run_session){.writes = session->writes}; /* Keeps the vector's memory for reuse. */
 }
@@ -157,7 +157,8 @@ COLD static void session_fail(struct world *world, struct run *run, unsigned why
     if (is_inside)
         session->state = SESSION_BROKEN;
     if (run->phase == AUTOCOMMIT && session->cure != 0) {
-        if (mitigation_answered(world, run->process, session->cure, why) == MITIGATION_RETRIED) {
+        if (mitigation_attempt_ended(world, run->process, session->cure, why) ==
+            MITIGATION_RETRIED) {
             run_count_retries(world, run, 1);
             run_timer_stop(world, run);
             session->state = SESSION_GATED;
@@ -356,8 +357,8 @@ const struct step_executor sql_executor = {
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-static void statement_answered(struct world *world, struct run *run, const struct route_step *step,
-                               const struct lease_news *news)
+static void handle_statement_response(struct world *world, struct run *run,
+                                      const struct route_step *step, const struct lease_news *news)
 {
     struct run_session *session = &run->sessions[run->phase];
     if (step->type != STEP_SELECT && (news->why != 0 || news->answer.rows == 0))
@@ -395,7 +396,7 @@ void run_lease_news(struct world *world, uint32_t id, const struct lease_news *n
         else
             statement_send(world, run, step);
     } else if (step->type != STEP_COMMIT) {
-        statement_answered(world, run, step, news);
+        handle_statement_response(world, run, step, news);
     } else {
         bool is_undone = (news->answer.flags & SQL_UNDONE) != 0;
         writes_end(world, run, session, 0, REFUSED_ERROR, is_undone ? NULL : news);

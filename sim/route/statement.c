@@ -77,8 +77,9 @@ static enum sql_locking locking_of(const struct route_step *step)
     return (step->flags & STEP_FOR_SHARE) != 0 ? SQL_FOR_SHARE : SQL_PLAIN;
 }
 
-static bool number_write(struct world *world, struct run *run, const struct route_step *step,
-                         struct run_session *session, struct message *message)
+static bool register_statement_write(struct world *world, struct run *run,
+                                     const struct route_step *step, struct run_session *session,
+                                     struct message *message)
 {
     uint64_t *write = vector_push(&world->region, &session->writes, sizeof *write);
     if (write == NULL)
@@ -143,7 +144,8 @@ bool run_statement_build(struct world *world, struct run *run, const struct rout
                keys * sizeof(int64_t));
     if (session->state == SESSION_EMPTY && session != &run->sessions[RUN_TRANSACTIONS_MAX])
         run_statement_add_begin(world, run, session, message, query);
-    return step->type == STEP_SELECT || number_write(world, run, step, session, message);
+    return step->type == STEP_SELECT ||
+           register_statement_write(world, run, step, session, message);
 }
 
 /* A value that was committed after the step began differs too, but it is newer rather than stale.

@@ -194,7 +194,7 @@ static const struct {
                 {"FLUSHCONFIG", 2, 0, run_flushconfig},
                 {"HELP", 2, 0, run_help}};
 
-bool sentinel_has_part(const char *name)
+bool sentinel_is_unsimulated_subcommand(const char *name)
 {
     static const char *const names[] = {"CONFIG",          "DEBUG",
                                         "INFO-CACHE",      "IS-MASTER-DOWN-BY-ADDR",
@@ -213,11 +213,11 @@ bool sentinel_takes_master_name(const char *subcommand)
     return false;
 }
 
-void sentinel_asked(struct sentinel_query *query)
+void sentinel_run_subcommand(struct sentinel_query *query)
 {
     int count = (int)query->count;
     if (count < 2) {
-        sentinel_refuse_count(query, NULL);
+        sentinel_reject_arity(query, NULL);
         return;
     }
     for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++) {
@@ -227,7 +227,7 @@ void sentinel_asked(struct sentinel_query *query)
         const char *name = parameter_text(query->world, query->id, SENTINEL_WATCH);
         bool watches = sentinel_at(query->world, query->id)->master.component != 0;
         if (arity < 0 ? count < -arity : count != arity)
-            sentinel_refuse_count(query, commands[i].name);
+            sentinel_reject_arity(query, commands[i].name);
         else if ((commands[i].flags & NAMED) == 0 ||
                  (watches && strcmp(sentinel_word(query, 2), name) == 0))
             commands[i].run(query);

@@ -29,14 +29,14 @@ uint32_t sentinel_port(const struct world *world, uint32_t component, bool app)
 struct fields {
     struct sentinel_query *query;
     uint32_t count;
-    bool counts;
+    bool is_counting;
 };
 
 static void field(struct fields *fields, const char *name, const char *words)
 {
     struct text *told = fields->query->told;
     fields->count++;
-    if (fields->counts)
+    if (fields->is_counting)
         return;
     if (told == NULL) {
         reply_words(fields->query->reply, name);
@@ -54,13 +54,13 @@ static void field_number(struct fields *fields, const char *name, int64_t number
 }
 
 /* Adds a field that applications get but `tell` omits. */
-static void more(struct fields *fields, const char *name, const char *words)
+static void app_field(struct fields *fields, const char *name, const char *words)
 {
     if (fields->query->told == NULL)
         field(fields, name, words);
 }
 
-static void more_number(struct fields *fields, const char *name, int64_t number)
+static void app_field_number(struct fields *fields, const char *name, int64_t number)
 {
     if (fields->query->told == NULL)
         field_number(fields, name, number);
@@ -68,7 +68,7 @@ static void more_number(struct fields *fields, const char *name, int64_t number)
 
 /* --- Instances -------------------------------------------------------------------------------- */
 
-static void flags_words(struct text *text, const struct instance *instance)
+static void format_instance_flags(struct text *text, const struct instance *instance)
 {
     static const struct {
         uint32_t flag;
@@ -98,8 +98,8 @@ static void flags_words(struct text *text, const struct instance *instance)
 
 /* A master keeps the name under which it is monitored, even after a failover. For applications,
  * a replica is named by its address and a Sentinel by its run ID. */
-static void name_words(const struct sentinel_query *query, const struct instance *instance,
-                       struct text *text)
+static void format_instance_name(const struct sentinel_query *query,
+                                 const struct instance *instance, struct text *text)
 {
     bool app = query->told == NULL;
     text_clear(text);
@@ -115,37 +115,37 @@ static void name_words(const struct sentinel_query *query, const struct instance
     }
 }
 
-static void head_add(struct fields *fields, const struct instance *instance)
+static void add_identity_fields(struct fields *fields, const struct instance *instance)
 {
     const struct sentinel_query *query = fields->query;
     bool app = query->told == NULL;
     char words[200];
     struct text value = TEXT(words);
-    name_words(query, instance, &value);
+    format_instance_name(query, instance, &value);
     field(fields, "name", words);
     text_clear(&value);
     sentinel_ip_add(&value, query->world, instance->component, app);
     field(fields, "ip", words);
     field_number(fields, "port", sentinel_port(query->world, instance->component, app));
-    more(fields, "runid", instance->runid == 0 ? "" : REPL_ID(instance->runid));
-    flags_words(&value, instance);
+    app_field(fields, "runid", instance->runid == 0 ? "" : REPL_ID(instance->runid));
+    format_instance_flags(&value, instance);
     field(fields, "flags", words);
 }
 
-static void slave_add(struct fields *fields, const struct instance *instance)
+static void add_replica_fields(struct fields *fields, const struct instance *instance)
 {
     const struct world *world = fields->query->world;
     char words[40] = "?";
     if (instance->of != 0)
         sentinel_ip_add(&TEXT(words), world, instance->of, true);
-    more_number(fields, "master-link-down-time", instance->link_down_time);
+    app_field_number(fields, "master-link-down-time", instance->link_down_time);
     field(fields, "master-link-status", instance->of_up != 0 ? "ok" : "err");
-    more(fields, "master-host", words);
-    more_number(fields, "master-port",
-                instance->of == 0 ? 0 : sentinel_port(world, instance->of, true));
+    app_field(fields, "master-host", words);
+    app_field_number(fields, "master-port",
+                     instance->of == 0 ? 0 : sentinel_port(world, instance->of, true));
     field_number(fields, "slave-priority", (int64_t)instance->priority);
     field_number(fields, "slave-repl-offset", (int64_t)instance->offset);
-    more(fields, "replica-announced", "1");
+    app_field(fields, "replica-announced", "1");
 }
 
 static int64_t parameter_of(const struct sentinel_query *query, unsigned parameter)
@@ -153,41 +153,41 @@ static int64_t parameter_of(const struct sentinel_query *query, unsigned paramet
     return (int64_t)parameter_get(query->world, query->id, parameter);
 }
 
-static void instance_add(struct fields *fields, const struct instance *instance)
+static void add_instance_fields(struct fields *fields, const struct instance *instance)
 {
     int64_t now = (int64_t)mstime(fields->query->world);
     uint32_t flags = instance->flags;
-    head_add(fields, instance);
-    more_number(fields, "link-pending-commands", instance->pending);
-    more(fields, "link-refcount", "1");
-    more_number(fields, "last-ping-sent",
-                instance->act_ping == 0 ? 0 : now - (int64_t)instance->act_ping);
+    add_identity_fields(fields, instance);
+    app_field_number(fields, "link-pending-commands", instance->pending);
+    app_field(fields, "link-refcount", "1");
+    app_field_number(fields, "last-ping-sent",
+                     instance->act_ping == 0 ? 0 : now - (int64_t)instance->act_ping);
     field_number(fields, "last-ok-ping-reply", now - (int64_t)instance->last_avail);
     field_number(fields, "last-ping-reply", now - (int64_t)instance->last_pong);
     if ((flags & SRI_S_DOWN) != 0)
         field_number(fields, "s-down-time", now - (int64_t)instance->s_down_since);
     if ((flags & SRI_O_DOWN) != 0)
         field_number(fields, "o-down-time", now - (int64_t)instance->o_down_since);
-    more_number(fields, "down-after-milliseconds",
-                parameter_of(fields->query, SENTINEL_DOWN_AFTER));
+    app_field_number(fields, "down-after-milliseconds",
+                     parameter_of(fields->query, SENTINEL_DOWN_AFTER));
     if ((flags & SRI_SENTINEL) == 0) {
-        more_number(fields, "info-refresh", now - (int64_t)instance->info_refresh);
-        more(fields, "role-reported", instance->role == SRI_MASTER ? "master" : "slave");
-        more_number(fields, "role-reported-time", now - (int64_t)instance->role_time);
+        app_field_number(fields, "info-refresh", now - (int64_t)instance->info_refresh);
+        app_field(fields, "role-reported", instance->role == SRI_MASTER ? "master" : "slave");
+        app_field_number(fields, "role-reported-time", now - (int64_t)instance->role_time);
     } else {
-        more_number(fields, "last-hello-message", now - (int64_t)instance->last_hello);
-        more(fields, "voted-leader", "?");
-        more_number(fields, "voted-leader-epoch", (int64_t)instance->leader_epoch);
+        app_field_number(fields, "last-hello-message", now - (int64_t)instance->last_hello);
+        app_field(fields, "voted-leader", "?");
+        app_field_number(fields, "voted-leader-epoch", (int64_t)instance->leader_epoch);
     }
     if ((flags & SRI_SLAVE) != 0)
-        slave_add(fields, instance);
+        add_replica_fields(fields, instance);
 }
 
-static void master_add(struct fields *fields)
+static void add_master_fields(struct fields *fields)
 {
     const struct sentinel_query *query = fields->query;
     const struct sentinel *sentinel = sentinel_at(query->world, query->id);
-    instance_add(fields, &sentinel->master);
+    add_instance_fields(fields, &sentinel->master);
     field_number(fields, "config-epoch", (int64_t)sentinel->config_epoch);
     field_number(fields, "num-slaves", sentinel->slaves.count);
     field_number(fields, "num-other-sentinels", sentinel->sentinels.count);
@@ -201,17 +201,17 @@ static void master_add(struct fields *fields)
 /* --- Commands --------------------------------------------------------------------------------- */
 
 /* Adds the fields of one instance, or of the master if `instance` is NULL. */
-static void one_add(struct sentinel_query *query, const struct instance *instance)
+static void add_instance_reply(struct sentinel_query *query, const struct instance *instance)
 {
     struct fields fields = {query, 0, true};
     for (int pass = 0; pass < 2; pass++) {
         if (instance != NULL)
-            instance_add(&fields, instance);
+            add_instance_fields(&fields, instance);
         else
-            master_add(&fields);
+            add_master_fields(&fields);
         if (pass == 0 && query->told == NULL)
             reply_map(query->reply, fields.count);
-        fields.counts = false;
+        fields.is_counting = false;
     }
 }
 
@@ -223,19 +223,19 @@ static void list_begin(struct sentinel_query *query, uint32_t count)
         text_add(query->told, "(empty array)");
 }
 
-static void place_add(struct sentinel_query *query, uint32_t place)
+static void add_list_index(struct sentinel_query *query, uint32_t position)
 {
     if (query->told == NULL)
         return;
-    text_printf(query->told, "%u)\n", place);
+    text_printf(query->told, "%u)\n", position);
 }
 
-static void rows_add(struct sentinel_query *query, const struct vector *rows)
+static void add_instance_list(struct sentinel_query *query, const struct vector *rows)
 {
     list_begin(query, rows->count);
     for (uint32_t i = 0; i < rows->count; i++) {
-        place_add(query, i + 1);
-        one_add(query, instance_at(query->world, rows, i));
+        add_list_index(query, i + 1);
+        add_instance_reply(query, instance_at(query->world, rows, i));
     }
 }
 
@@ -245,21 +245,21 @@ void fields_masters(struct sentinel_query *query)
     list_begin(query, watches);
     if (!watches)
         return;
-    place_add(query, 1);
-    one_add(query, NULL);
+    add_list_index(query, 1);
+    add_instance_reply(query, NULL);
 }
 
 void fields_master(struct sentinel_query *query)
 {
-    one_add(query, NULL);
+    add_instance_reply(query, NULL);
 }
 
 void fields_replicas(struct sentinel_query *query)
 {
-    rows_add(query, &sentinel_at(query->world, query->id)->slaves);
+    add_instance_list(query, &sentinel_at(query->world, query->id)->slaves);
 }
 
 void fields_sentinels(struct sentinel_query *query)
 {
-    rows_add(query, &sentinel_at(query->world, query->id)->sentinels);
+    add_instance_list(query, &sentinel_at(query->world, query->id)->sentinels);
 }

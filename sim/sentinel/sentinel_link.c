@@ -252,7 +252,7 @@ static void caller_heard(struct world *world, uint32_t id, uint32_t connection,
     case RESP_QUERY:
         caller = caller_find(world, id, connection);
         if (caller != NULL)
-            sentinel_heard(world, id, caller, request);
+            sentinel_handle_request(world, id, caller, request);
         return;
     case RESP_PING:
         break;

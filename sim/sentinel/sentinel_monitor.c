@@ -13,14 +13,14 @@
 #define FAILOVER_TIMEOUT_MS 180000
 
 /* Sets the name of the monitored master, both in memory and in the file. "" means none. */
-static void name_put(struct world *world, uint32_t id, const char *name)
+static void set_monitored_name(struct world *world, uint32_t id, const char *name)
 {
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    ref running = string_take(world, name), kept = string_take(world, name);
-    if (running == 0 || kept == 0)
+    ref running = string_take(world, name), in_file = string_take(world, name);
+    if (running == 0 || in_file == 0)
         return;
     string_give(world, (ref)file[SENTINEL_WATCH]);
-    file[SENTINEL_WATCH] = kept;
+    file[SENTINEL_WATCH] = in_file;
     parameter_put(world, id, SENTINEL_WATCH, running);
 }
 
@@ -32,25 +32,26 @@ void monitor_remove(struct sentinel_query *query)
     failover_forget(world, query->id);
     sentinel->master = (struct instance){0};
     sentinel->config_epoch = 0;
-    name_put(world, query->id, "");
+    set_monitored_name(world, query->id, "");
     view_end(world, query->id);
     reply_status(query->reply, "OK");
 }
 
 /* Returns the Redis server at an address. A real application uses 127.0.0.1 and the external
  * port that is open for the server. */
-static uint32_t store_named(const struct sentinel_query *query, int64_t port)
+static uint32_t find_redis_by_address(const struct sentinel_query *query, int64_t port)
 {
     const char *host = sentinel_word(query, 3);
     uint32_t served = external_ports_component(query->world, (uint16_t)port);
     bool local = strcmp(host, "127.0.0.1") == 0 || strcmp(host, "localhost") == 0;
-    bool its = query->told == NULL && local && served != 0 &&
-               component_at(query->world, served)->kind == KIND_STORE;
-    return its ? served : repl_named(query->world, host, port);
+    bool is_external_port = query->told == NULL && local && served != 0 &&
+                            component_at(query->world, served)->kind == KIND_STORE;
+    return is_external_port ? served : repl_named(query->world, host, port);
 }
 
 /* Parses the arguments of SENTINEL MONITOR. Returns the error reply, or NULL if they are valid. */
-static const char *refused(const struct sentinel_query *query, uint32_t *master, int64_t *quorum)
+static const char *check_monitor_arguments(const struct sentinel_query *query, uint32_t *master,
+                                           int64_t *quorum)
 {
     int64_t port;
     bool watches = sentinel_at(query->world, query->id)->master.component != 0;
@@ -61,7 +62,7 @@ static const char *refused(const struct sentinel_query *query, uint32_t *master,
         return "ERR Invalid port";
     if (*quorum <= 0)
         return "ERR Quorum must be 1 or greater.";
-    *master = store_named(query, port);
+    *master = find_redis_by_address(query, port);
     if (*master == 0)
         return "ERR Invalid IP address or hostname specified";
     if (watches && strcmp(sentinel_word(query, 2), name) == 0)
@@ -69,7 +70,7 @@ static const char *refused(const struct sentinel_query *query, uint32_t *master,
     return NULL;
 }
 
-static void refuse_second(struct sentinel_query *query)
+static void reject_second_master(struct sentinel_query *query)
 {
     if (query->told != NULL)
         answer_not_simulated(query->told, "SENTINEL MONITOR of a second master", "SENTINEL REMOVE");
@@ -83,25 +84,25 @@ void monitor_begin(struct sentinel_query *query)
     struct world *world = query->world;
     uint32_t id = query->id, master = 0;
     struct sentinel *sentinel = sentinel_at(world, id);
-    char more[40];
+    char detail[40];
     int64_t quorum;
-    const char *why = refused(query, &master, &quorum);
+    const char *why = check_monitor_arguments(query, &master, &quorum);
     if (why != NULL) {
         reply_error(query->reply, why);
         return;
     }
     if (sentinel->master.component != 0) {
-        refuse_second(query);
+        reject_second_master(query);
         return;
     }
-    name_put(world, id, sentinel_word(query, 2));
+    set_monitored_name(world, id, sentinel_word(query, 2));
     setting_put(world, id, SENTINEL_QUORUM, quorum);
     setting_put(world, id, SENTINEL_DOWN_AFTER, DOWN_AFTER_MS);
     setting_put(world, id, SENTINEL_FAILOVER_TIMEOUT, FAILOVER_TIMEOUT_MS);
     setting_put(world, id, SENTINEL_PARALLEL_SYNCS, 1);
     sentinel->master = instance_of(world, master, SRI_MASTER);
-    text_printf(&TEXT(more), " quorum %" PRId64, quorum);
-    sentinel_say(world, id, "+monitor", &sentinel->master, more);
+    text_printf(&TEXT(detail), " quorum %" PRId64, quorum);
+    sentinel_say(world, id, "+monitor", &sentinel->master, detail);
     view_note(world, id);
     reply_status(query->reply, "OK");
 }

@@ -9,15 +9,15 @@
 #include "sim/net/payload.h"
 #include "sim/redis/real_names.h"
 
-void sentinel_refuse_count(struct sentinel_query *query, const char *part)
+void sentinel_reject_arity(struct sentinel_query *query, const char *subcommand)
 {
     char words[100];
     struct text text = TEXT(words);
     text_add(&text, "ERR wrong number of arguments for '");
     text_add_lower(&text, sentinel_word(query, 0));
-    if (part != NULL) {
+    if (subcommand != NULL) {
         text_add_char(&text, '|');
-        text_add_lower(&text, part);
+        text_add_lower(&text, subcommand);
     }
     text_add(&text, "' command");
     reply_error(query->reply, words);
@@ -35,8 +35,8 @@ void caller_forget(struct world *world, struct caller *caller)
 
 /* Sends a reply and releases it. The reply is dropped if the client does not read and the send
  * buffer is full. */
-static void caller_say(struct world *world, uint32_t id, uint32_t connection, struct reply *reply,
-                       uint16_t flags)
+static void caller_send_reply(struct world *world, uint32_t id, uint32_t connection,
+                              struct reply *reply, uint16_t flags)
 {
     struct message answer = {.bytes = reply->used, .type = RESP_ANSWER, .flags = flags};
     void *to = reply->used == 0 ? NULL : payload_write(world, &answer, reply->used);
@@ -47,8 +47,8 @@ static void caller_say(struct world *world, uint32_t id, uint32_t connection, st
     reply_release(reply);
 }
 
-void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words,
-                  uint16_t flags)
+void callers_publish(struct world *world, uint32_t id, const char *channel,
+                     const struct text *words, uint16_t flags)
 {
     const struct vector *callers = &sentinel_at(world, id)->callers;
     for (uint32_t i = 0; i < callers->count; i++) {
@@ -57,9 +57,9 @@ void callers_hear(struct world *world, uint32_t id, const char *channel, const s
              listening_count(&caller->listening) != 0 && by <= caller->listening.patterns.count;
              by++) {
             struct reply reply = {.world = world, .protocol = caller->protocol};
-            if (listening_hears(&reply, &caller->listening, by, string_of(channel),
-                                (struct string){words->at, (uint32_t)words->used}))
-                caller_say(world, id, caller->connection, &reply, RESP_EVENT_PUSHED | flags);
+            if (listening_build_message(&reply, &caller->listening, by, string_of(channel),
+                                        (struct string){words->at, (uint32_t)words->used}))
+                caller_send_reply(world, id, caller->connection, &reply, RESP_EVENT_PUSHED | flags);
         }
     }
 }
@@ -93,7 +93,7 @@ static void run_auth(struct sentinel_query *query)
         reply_error(query->reply, "WRONGPASS invalid username-password pair or user is disabled.");
 }
 
-static void name_put(struct sentinel_query *query, struct string name)
+static void set_caller_name(struct sentinel_query *query, struct string name)
 {
     struct region *region = &query->world->region;
     struct caller *caller = query->caller;
@@ -110,7 +110,7 @@ static void run_client(struct sentinel_query *query)
 {
     const struct caller *caller = query->caller;
     if (string_is(query->words[1], "SETNAME") && query->count == 3) {
-        name_put(query, query->words[2]);
+        set_caller_name(query, query->words[2]);
         reply_status(query->reply, "OK");
     } else if (string_is(query->words[1], "SETINFO") && query->count == 4) {
         reply_status(query->reply, "OK");
@@ -132,11 +132,11 @@ static void run_client(struct sentinel_query *query)
 static bool hello_options(struct sentinel_query *query)
 {
     for (uint32_t i = 2; i < query->count; i++) {
-        uint32_t more = query->count - 1 - i;
-        if (more >= 2 && string_is(query->words[i], "AUTH")) {
+        uint32_t remaining = query->count - 1 - i;
+        if (remaining >= 2 && string_is(query->words[i], "AUTH")) {
             i += 2;
-        } else if (more >= 1 && string_is(query->words[i], "SETNAME")) {
-            name_put(query, query->words[++i]);
+        } else if (remaining >= 1 && string_is(query->words[i], "SETNAME")) {
+            set_caller_name(query, query->words[++i]);
         } else {
             reply_error_of(query->reply, "ERR Syntax error in HELLO option '{0}'", query->words[i],
                            query->words[i]);
@@ -186,11 +186,11 @@ static void run_publish(struct sentinel_query *query)
 
 static void run_role(struct sentinel_query *query)
 {
-    bool watches = sentinel_at(query->world, query->id)->master.component != 0;
+    bool is_monitoring = sentinel_at(query->world, query->id)->master.component != 0;
     reply_array(query->reply, 2);
     reply_words(query->reply, "sentinel");
-    reply_array(query->reply, watches);
-    if (watches)
+    reply_array(query->reply, is_monitoring);
+    if (is_monitoring)
         reply_words(query->reply, parameter_text(query->world, query->id, SENTINEL_WATCH));
 }
 
@@ -200,12 +200,12 @@ static void run_info(struct sentinel_query *query)
     const struct world *world = query->world;
     const struct sentinel *sentinel = sentinel_at(world, query->id);
     uint32_t flags = sentinel->master.flags;
-    bool watches = sentinel->master.component != 0, app = query->told == NULL;
+    bool is_monitoring = sentinel->master.component != 0, app = query->told == NULL;
     char words[500];
     struct text text = TEXT(words);
-    text_printf(&text, "# Sentinel\r\nsentinel_masters:%d\r\nsentinel_tilt:%d", watches,
+    text_printf(&text, "# Sentinel\r\nsentinel_masters:%d\r\nsentinel_tilt:%d", is_monitoring,
                 sentinel_tilted(world, query->id));
-    if (watches) {
+    if (is_monitoring) {
         text_printf(&text, "\r\nmaster0:name=%s", parameter_text(world, query->id, SENTINEL_WATCH));
         text_add(&text, (flags & SRI_O_DOWN) != 0   ? ",status=odown,address="
                         : (flags & SRI_S_DOWN) != 0 ? ",status=sdown,address="
@@ -226,12 +226,13 @@ static const struct command_row {
     int arity;
     bool listener; /* Allowed on a subscribed RESP2 connection. */
     void (*run)(struct sentinel_query *query);
-} rows[] = {{"AUTH", -2, false, run_auth},          {"CLIENT", -2, false, run_client},
-            {"HELLO", -1, false, run_hello},        {"INFO", -1, false, run_info},
-            {"PING", -1, true, run_ping},           {"PSUBSCRIBE", -2, true, run_subscribe},
-            {"PUBLISH", 3, false, run_publish},     {"PUNSUBSCRIBE", -1, true, run_subscribe},
-            {"ROLE", 1, false, run_role},           {"SENTINEL", -2, false, sentinel_asked},
-            {"SUBSCRIBE", -2, true, run_subscribe}, {"UNSUBSCRIBE", -1, true, run_subscribe}};
+} rows[] = {
+    {"AUTH", -2, false, run_auth},          {"CLIENT", -2, false, run_client},
+    {"HELLO", -1, false, run_hello},        {"INFO", -1, false, run_info},
+    {"PING", -1, true, run_ping},           {"PSUBSCRIBE", -2, true, run_subscribe},
+    {"PUBLISH", 3, false, run_publish},     {"PUNSUBSCRIBE", -1, true, run_subscribe},
+    {"ROLE", 1, false, run_role},           {"SENTINEL", -2, false, sentinel_run_subcommand},
+    {"SUBSCRIBE", -2, true, run_subscribe}, {"UNSUBSCRIBE", -1, true, run_subscribe}};
 
 static const struct command_row *row_find(struct string name)
 {
@@ -241,7 +242,7 @@ static const struct command_row *row_find(struct string name)
     return NULL;
 }
 
-static void refuse_listener(struct sentinel_query *query)
+static void reject_in_subscribed_mode(struct sentinel_query *query)
 {
     char words[200];
     struct text text = TEXT(words);
@@ -264,16 +265,16 @@ static void run(struct sentinel_query *query)
     if (row == NULL)
         reply_unknown(query->reply, query->words, query->count);
     else if (row->arity < 0 ? count < -row->arity : count != row->arity)
-        sentinel_refuse_count(query, NULL);
+        sentinel_reject_arity(query, NULL);
     else if (!row->listener && query->caller->protocol == 2 &&
              listening_count(&query->caller->listening) != 0)
-        refuse_listener(query);
+        reject_in_subscribed_mode(query);
     else
         row->run(query);
 }
 
-void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
-                    const struct message *request)
+void sentinel_handle_request(struct world *world, uint32_t id, struct caller *caller,
+                             const struct message *request)
 {
     struct message scratch = {0};
     const char *packed = payload_of(world, request);
@@ -292,7 +293,7 @@ void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
                                    .reply = &reply};
     uint32_t connection = caller->connection;
     run(&query);
-    caller_say(world, id, connection, &reply, 0);
+    caller_send_reply(world, id, connection, &reply, 0);
 }
 
 /* --- `tell` -------------------------------------------------------------------------------------
@@ -308,7 +309,8 @@ static bool not_simulated(const struct string *words, uint32_t count, struct tex
             answer_not_simulated(answer, words[0].at, "PING SENTINEL INFO ROLE");
             return true;
         }
-    if (!string_is(words[0], "SENTINEL") || count < 2 || !sentinel_has_part(words[1].at))
+    if (!string_is(words[0], "SENTINEL") || count < 2 ||
+        !sentinel_is_unsimulated_subcommand(words[1].at))
         return false;
     answer_not_simulated(answer, words[1].at, "SENTINEL HELP");
     return true;

@@ -40,19 +40,19 @@ static inline const char *sentinel_word(const struct sentinel_query *query, uint
 /* --- sentinel_query.c --------------------------------------------------------------------------
  */
 /* Executes an application's request and sends the reply at once. */
-void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
-                    const struct message *request);
+void sentinel_handle_request(struct world *world, uint32_t id, struct caller *caller,
+                             const struct message *request);
 void caller_forget(struct world *world, struct caller *caller);
 /* Publishes an event to the subscribers of `channel`. */
-void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words,
-                  uint16_t flags);
+void callers_publish(struct world *world, uint32_t id, const char *channel,
+                     const struct text *words, uint16_t flags);
 /* Replies with an error such as "ERR wrong number of arguments for 'sentinel|master' command". */
-void sentinel_refuse_count(struct sentinel_query *query, const char *part);
+void sentinel_reject_arity(struct sentinel_query *query, const char *subcommand);
 
 /* --- sentinel_admin.c: the SENTINEL command --------------------------------------------------- */
-void sentinel_asked(struct sentinel_query *query);
+void sentinel_run_subcommand(struct sentinel_query *query);
 /* Returns whether this is a subcommand that Redis has but the simulator does not implement. */
-bool sentinel_has_part(const char *name);
+bool sentinel_is_unsimulated_subcommand(const char *name);
 
 /* --- sentinel_monitor.c ------------------------------------------------------------------------
  */

@@ -54,8 +54,9 @@ static void tell_apps(struct world *world, uint32_t id, const char *event,
     }
     text_add(&line, more);
     bool is_status = list_has("+sdown -sdown +role-change", event);
-    callers_hear(world, id, event, &line,
-                 is_status && (instance->flags & SRI_MASTER) != 0 ? RESP_EVENT_MASTER_STATUS : 0);
+    callers_publish(world, id, event, &line,
+                    is_status && (instance->flags & SRI_MASTER) != 0 ? RESP_EVENT_MASTER_STATUS
+                                                                     : 0);
 }
 
 /* "+switch-master": the master's name, where it was, and where it is. */
@@ -67,7 +68,7 @@ void sentinel_say_switch(struct world *world, uint32_t id, uint32_t from, uint32
     text_add_char(&line, ' ');
     sentinel_ip_add(&line, world, to, true);
     text_printf(&line, " %u", sentinel_port(world, to, true));
-    callers_hear(world, id, "+switch-master", &line, 0);
+    callers_publish(world, id, "+switch-master", &line, 0);
 }
 
 void sentinel_say(struct world *world, uint32_t id, const char *event,
@@ -96,7 +97,7 @@ void sentinel_say_words(struct world *world, uint32_t id, const char *event, con
     component_log(world, id, words);
     text_clear(&line);
     text_add(&line, told);
-    callers_hear(world, id, event, &line, 0);
+    callers_publish(world, id, event, &line, 0);
 }
 
 static bool same_view(const struct sentinel_view *a, const struct sentinel_view *b)

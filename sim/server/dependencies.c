@@ -6,7 +6,7 @@
 
 #include "sim/server/server_state.h"
 
-#define HOPS_MOST 3u
+#define PUBLISHER_HOPS_MAX 3u
 
 static uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t *i)
 {
@@ -20,7 +20,7 @@ static uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t *
     return 0;
 }
 
-static uint32_t next_on_way(const struct world *world, uint32_t from, uint32_t i)
+static uint32_t next_downstream(const struct world *world, uint32_t from, uint32_t i)
 {
     const struct kind *kind = component_kind(world, from);
     if (component_at(world, from)->kind == KIND_SERVER)
@@ -30,25 +30,25 @@ static uint32_t next_on_way(const struct world *world, uint32_t from, uint32_t i
 
 /* Returns whether `from`, or a component within `hops` of it, is a server that publishes to
  * `names`. */
-static bool publishes_there(const struct world *world, uint32_t from, const char *names,
-                            uint32_t hops)
+static bool reaches_publisher(const struct world *world, uint32_t from, const char *names,
+                              uint32_t hops)
 {
     if (component_at(world, from)->kind == KIND_SERVER &&
         strcmp(bus_names(world, from), names) == 0)
         return true;
-    for (uint32_t i = 0, to; hops != 0 && (to = next_on_way(world, from, i)) != 0; i++)
-        if (publishes_there(world, to, names, hops - 1))
+    for (uint32_t i = 0, to; hops != 0 && (to = next_downstream(world, from, i)) != 0; i++)
+        if (reaches_publisher(world, to, names, hops - 1))
             return true;
     return false;
 }
 
 /* Returns the server's subscribe= names, or "" if a downstream message server publishes to that
  * bus, because the server then already depends on the bus through it. */
-static const char *heard_alone(const struct world *world, uint32_t id)
+static const char *direct_subscription_names(const struct world *world, uint32_t id)
 {
     const char *names = parameter_text(world, id, SERVER_SUBSCRIBE);
-    for (uint32_t i = 0, to; names[0] != 0 && (to = next_on_way(world, id, i)) != 0; i++)
-        if (publishes_there(world, to, names, HOPS_MOST))
+    for (uint32_t i = 0, to; names[0] != 0 && (to = next_downstream(world, id, i)) != 0; i++)
+        if (reaches_publisher(world, to, names, PUBLISHER_HOPS_MAX))
             return "";
     return names;
 }
@@ -56,14 +56,14 @@ static const char *heard_alone(const struct world *world, uint32_t id)
 /* The bus, the subscription, the session store and the cache, in this order. */
 enum { NEED_SUBSCRIPTION = 1, NEED_CACHE = 3, NEEDS };
 
-static const char *need_of(const struct world *world, uint32_t id, uint32_t need,
-                           struct call_target *target)
+static const char *auxiliary_dependency(const struct world *world, uint32_t id, uint32_t need,
+                                        struct call_target *target)
 {
     if (need != NEED_SUBSCRIPTION) {
         *target = *server_target(world, id, need == 0 ? POOL_BUS : need - 1);
         return call_target_names(world, target);
     }
-    const char *names = heard_alone(world, id);
+    const char *names = direct_subscription_names(world, id);
     *target = (struct call_target){.discovery = server_of(world, id)->subscription.route};
     target->settings.lookup = bus_via(world, names)[0] != 0 ? LOOKUP_SENTINELS : LOOKUP_DIRECT;
     return names;
@@ -76,7 +76,7 @@ uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
     if (to != 0 || (to = routes_lead_to(world, id, &i)) != 0)
         return to;
     for (uint32_t need = 0; need < NEEDS; need++) {
-        const char *names = need_of(world, id, need, &target);
+        const char *names = auxiliary_dependency(world, id, need, &target);
         for (uint32_t k = 0; (to = call_names_lead_to(world, names, &target, k)) != 0; k++)
             if (i-- == 0)
                 return to;
@@ -96,8 +96,8 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
     }
     routes_depend(world, id, on);
     for (uint32_t need = 0; need < NEEDS; need++)
-        call_names_depend(world, need_of(world, id, need, &target), &target, need == NEED_CACHE,
-                          on);
+        call_names_depend(world, auxiliary_dependency(world, id, need, &target), &target,
+                          need == NEED_CACHE, on);
     /* Selects go to the standbys in round robin, even to one that is unavailable. */
     for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
         dependency_add(world, on,

@@ -72,7 +72,7 @@ bool lifetime_keeps(const struct world *world, uint32_t id)
     return server_of(world, id)->draining == 0 || is_stack(world, id, STACK_NODE);
 }
 
-static void say_goodbye(struct world *world, uint32_t id, uint32_t channel)
+static void close_for_shutdown(struct world *world, uint32_t id, uint32_t channel)
 {
     static const struct message going_away = {.bytes = WS_CLOSE_BYTES, .type = WS_CLOSE};
     const struct channel *s = channel_at(world, server_of(world, id), channel);
@@ -87,7 +87,7 @@ static void close_idle(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *s = channel_at(world, server_of(world, id), channel);
     if (s->socket != 0 && s->jobs == 0 && s->requests != 0 && !is_tomcat(world, id))
-        say_goodbye(world, id, channel);
+        close_for_shutdown(world, id, channel);
 }
 
 void lifetime_leave(struct world *world, uint32_t id, uint32_t channel)
@@ -101,7 +101,7 @@ bool lifetime_refuses(const struct world *world, uint32_t id, const struct chann
     return server_of(world, id)->draining != 0 && s->jobs == 0 && is_tomcat(world, id);
 }
 
-static bool lifetime_drains(struct world *world, uint32_t id)
+static bool start_draining(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct server *v = server_of(world, id);
@@ -123,7 +123,7 @@ static bool lifetime_drains(struct world *world, uint32_t id)
     return true;
 }
 
-static void server_exits(struct world *world, uint32_t id, uint64_t status)
+static void exit_server_process(struct world *world, uint32_t id, uint64_t status)
 {
     component_exit(world, id, status);
     tcp_process_ended(world, id);
@@ -132,8 +132,8 @@ static void server_exits(struct world *world, uint32_t id, uint64_t status)
 
 void lifetime_end(struct world *world, uint32_t id)
 {
-    if (!lifetime_drains(world, id) && component_at(world, id)->up)
-        server_exits(world, id, 0);
+    if (!start_draining(world, id) && component_at(world, id)->up)
+        exit_server_process(world, id, 0);
 }
 
 void lifetime_settle(struct world *world, uint32_t id)
@@ -143,13 +143,13 @@ void lifetime_settle(struct world *world, uint32_t id)
         return;
     for (uint32_t i = 1; is_tomcat(world, id) && i <= v->channels.used; i++)
         if (channel_at(world, v, i)->state != CHANNEL_FREE && channel_at(world, v, i)->socket != 0)
-            say_goodbye(world, id, i);
+            close_for_shutdown(world, id, i);
     if (v->connections == 0)
-        server_exits(world, id, 0);
+        exit_server_process(world, id, 0);
 }
 
 /* Exits the process after the current event. */
-static void exits_soon(struct world *world, uint32_t id, uint64_t status)
+static void schedule_server_exit(struct world *world, uint32_t id, uint64_t status)
 {
     static const struct payload nothing;
     struct server *v = server_of(world, id);
@@ -163,14 +163,14 @@ static void exits_soon(struct world *world, uint32_t id, uint64_t status)
 
 void lifetime_aborts(struct world *world, uint32_t id)
 {
-    exits_soon(world, id, SIGABRT_STATUS);
+    schedule_server_exit(world, id, SIGABRT_STATUS);
 }
 
-void lifetime_asked(struct world *world, uint32_t id, bool well)
+void lifetime_asked(struct world *world, uint32_t id, bool succeeded)
 {
-    if (!well) {
+    if (!succeeded) {
         component_log(world, id, "Application run failed");
-        exits_soon(world, id, 1);
+        schedule_server_exit(world, id, 1);
     } else if (component_at(world, id)->life > 1) {
         lifetime_listens_anew(world, id);
     }
@@ -183,11 +183,11 @@ void lifetime_due(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     v->life_event = 0;
     if (v->aborts != 0) {
-        server_exits(world, id, v->aborts);
+        exit_server_process(world, id, v->aborts);
     } else if (component_at(world, id)->paused) {
         v->starts_late = 1;
     } else if (v->draining != 0) {
-        server_exits(world, id, 0);
+        exit_server_process(world, id, 0);
     } else {
         v->starts_late = 0;
         lifetime_started(world, id);

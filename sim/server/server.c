@@ -55,7 +55,7 @@ static inline bool settle_step(struct world *world, uint32_t id, struct server *
          (v->publishing.count | v->starter) != 0) &&
         calls_settle(world, id))
         return true;
-    if (v->subscription.state == SUBSCRIPTION_STANDS && subscription_settle(world, id))
+    if (v->subscription.state == SUBSCRIPTION_ACTIVE && subscription_settle(world, id))
         return true;
     return v->may_accept && accept_settle(world, id);
 }
@@ -125,7 +125,7 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
     const struct server *v = server_of(world, id);
     if (!calls_check(world, id, values, error) || !bus_check(world, id, values, error) ||
         !sessions_check(world, id, values, error) || !catch_up_check(world, id, values, error) ||
-        !mitigations_check(world, values, SERVER_CURES, error))
+        !mitigations_check(world, values, SERVER_MITIGATIONS, error))
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
         return true;
@@ -146,7 +146,7 @@ static void server_init(struct world *world, uint32_t id)
     server_of(world, id)->spoiled.draws = stream_of(world->seed, name, "spoiled");
     admit_begin(world, id);
     pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
-    mitigations_init(world, id, SERVER_CURES, SERVER_RETRY, SERVER_EVENT_CURE);
+    mitigations_init(world, id, SERVER_MITIGATIONS, SERVER_RETRY, SERVER_EVENT_CURE);
     calls_init(world, id, SERVER_EVENT_CALL);
     call_targets_reserve(world, id, POOLS);
     runs_init(world, id, SERVER_EVENT_RUN);
@@ -419,7 +419,7 @@ static bool pool_is_full(const struct world *world, uint32_t id)
 /* Without its bus it waits for that, as behind a wall. */
 static bool server_is_full(const struct world *world, uint32_t id)
 {
-    return walls_full(world, id) || subscription_is_away(world, id) || pool_is_full(world, id);
+    return walls_full(world, id) || subscription_is_down(world, id) || pool_is_full(world, id);
 }
 
 static const struct over_time server_over_time[] = {

@@ -5,7 +5,7 @@
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/server/server_state.h"
 
-static bool read_answers(struct world *world, uint32_t id, struct value *value)
+static bool read_latency_count(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, server_of(world, id)->latency.count);
 }
@@ -241,8 +241,8 @@ const struct metric server_metrics[] = {
      .flags = METRIC_LATENCY | METRIC_PERCENTILE | METRIC_GOAL_P99},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, metric_read_up, "1 while the process is running",
      "프로세스가 실행 중이면 1", .sense = SENSE_BENEFIT},
-    {"latency_bucket", UNIT_COUNT, METRIC_COUNTER, offsetof(struct server, latency), read_answers,
-     "Latency histogram, for histogram_quantile in alerts",
+    {"latency_bucket", UNIT_COUNT, METRIC_COUNTER, offsetof(struct server, latency),
+     read_latency_count, "Latency histogram, for histogram_quantile in alerts",
      "응답 시간 히스토그램. 알림 규칙의 histogram_quantile에 사용합니다", .sense = SENSE_NEUTRAL},
     {"cache_hits", UNIT_COUNT, METRIC_COUNTER, 0, read_hits, "Cache hits", "캐시 적중 수",
      .sense = SENSE_BENEFIT},

@@ -97,7 +97,7 @@ const struct parameter server_parameters[] = {
                     "연결할 때마다 마스터 주소를 조회할 Sentinel 목록, 또는 슬롯 정보를 조회할 "
                     "Redis Cluster 노드 목록. `calls`보다 우선합니다"},
     [SERVER_CALLS_OP] =
-        {"calls_op", UNIT_CHOICE, 0, 0, "get", "get|set|incr|" POOL_OP_WORDS "|http", true,
+        {"calls_op", UNIT_CHOICE, 0, 0, "get", "get|set|incr|" POOL_OP_NAMES "|http", true,
          "Operation sent to a store or database. The values get and select are interchangeable, as "
          "are set and update. Servers always receive an HTTP GET",
          "스토어나 DB에 보내는 명령. get과 select, set과 update는 서로 바꿔 쓸 수 있습니다. "
@@ -295,7 +295,7 @@ const struct parameter server_parameters[] = {
          "호출이 거절되거나 실패해도 정상 응답합니다. calls_optional=yes와 같습니다"},
     [SERVER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(SERVER_POOL),
-    MITIGATION_PARAMETER_ROWS(SERVER_CURES),
+    MITIGATION_PARAMETER_ROWS(SERVER_MITIGATIONS),
     MITIGATION_RETRY_ROWS(SERVER_RETRY),
     [SERVER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     [SERVER_CACHE_TIMEOUT] =

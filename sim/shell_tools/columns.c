@@ -9,7 +9,7 @@ static void padded(struct text *text, const char *words, size_t width, char pad)
     text_add(text, pad == '-' ? "" : words);
 }
 
-void shell_say(struct text *text, const char *format, const struct shell_cell *cells)
+void shell_format(struct text *text, const char *format, const struct shell_cell *cells)
 {
     for (; *format != 0; format++) {
         if (*format != '{') {

@@ -3,14 +3,14 @@
 
 #include "sim/shell_tools/tools.h"
 
-#define PINGS      4u /* The default count. The real ping runs until Ctrl-C. */
-#define PINGS_MOST 1000u
+#define PING_COUNT_DEFAULT 4u /* The default count. The real ping runs until Ctrl-C. */
+#define PING_COUNT_MAX     1000u
 
 struct pings {
-    uint64_t sent, received, errors, least_us, most_us, sum_us, squares;
+    uint64_t sent, received, errors, min_us, max_us, sum_us, squares;
 };
 
-static uint64_t root_of(uint64_t square)
+static uint64_t integer_square_root(uint64_t square)
 {
     uint64_t root = 0;
     for (uint64_t bit = 1ull << 31; bit != 0; bit >>= 1)
@@ -18,8 +18,8 @@ static uint64_t root_of(uint64_t square)
     return root;
 }
 
-static void pings_sum_add(struct text *text, const char *name, const struct pings *p,
-                          uint64_t every_ns)
+static void append_ping_statistics(struct text *text, const char *name, const struct pings *p,
+                                   uint64_t interval_ns)
 {
     uint64_t lost = (p->sent - p->received) * 1000000 / p->sent;
     lost += (p->sent - p->received) * 1000000 % p->sent * 2 >= p->sent;
@@ -28,21 +28,21 @@ static void pings_sum_add(struct text *text, const char *name, const struct ping
     if (p->errors != 0)
         SAY(text, "+{} errors, ", N(p->errors));
     text_add_decimal(text, (int64_t)lost, 4);
-    SAY(text, "% packet loss, time {}ms\n", N((p->sent - 1) * every_ns / MS_NS));
+    SAY(text, "% packet loss, time {}ms\n", N((p->sent - 1) * interval_ns / MS_NS));
     if (p->received != 0) {
         uint64_t mean_us = p->sum_us / p->received;
-        SAY(text, "rtt min/avg/max/mdev = {.3}/{.3}/{.3}/{.3} ms\n", N(p->least_us), N(mean_us),
-            N(p->most_us), N(root_of(p->squares / p->received - mean_us * mean_us)));
+        SAY(text, "rtt min/avg/max/mdev = {.3}/{.3}/{.3}/{.3} ms\n", N(p->min_us), N(mean_us),
+            N(p->max_us), N(integer_square_root(p->squares / p->received - mean_us * mean_us)));
     } else if (p->errors > 1) {
         SAY(text, "pipe {}\n", N(p->errors < 3 ? p->errors : 3));
     }
 }
 
 /* Records a reply and prints its time with three significant digits, as ping does. */
-static void pong_add(struct text *text, struct pings *p, const char *from, uint64_t us)
+static void append_ping_reply(struct text *text, struct pings *p, const char *from, uint64_t us)
 {
-    p->least_us = p->received++ == 0 || us < p->least_us ? us : p->least_us;
-    p->most_us = us > p->most_us ? us : p->most_us;
+    p->min_us = p->received++ == 0 || us < p->min_us ? us : p->min_us;
+    p->max_us = us > p->max_us ? us : p->max_us;
     p->sum_us += us;
     p->squares += us * us;
     SAY(text, "64 bytes from {}: icmp_seq={} ttl=64 time=", W(from), N(p->sent));
@@ -60,11 +60,11 @@ bool shell_ping(const struct shell_run *run)
     struct shell_host host;
     struct probe probe = probe_begin(run);
     struct pings p = {0};
-    uint64_t count = PINGS, every_ns = SECOND_NS, round_ns;
+    uint64_t count = PING_COUNT_DEFAULT, interval_ns = SECOND_NS, round_ns;
     char from[2 * NAME_BYTES], nothing[1];
     if (!shell_options_read(run->words, "c:i:W:w:nq4", "", &options) || options.count != 1 ||
-        !shell_number(options.of['c'], PINGS_MOST, &count) || count == 0 ||
-        !shell_seconds(options.of['i'], &every_ns))
+        !shell_number(options.of['c'], PING_COUNT_MAX, &count) || count == 0 ||
+        !shell_seconds(options.of['i'], &interval_ns))
         return false;
     const char *name = options.rest[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
@@ -82,14 +82,14 @@ bool shell_ping(const struct shell_run *run)
         p.sent++;
         p.errors += end == PROBE_NO_ROUTE;
         if (end == PROBE_OPEN)
-            pong_add(lines, &p, from, round_ns / US_NS);
+            append_ping_reply(lines, &p, from, round_ns / US_NS);
         if (end != PROBE_NO_ROUTE)
             continue;
         SAY(lines, numeric ? "From {a}" : "From {a} ({a})", N(own), N(own));
         SAY(lines, " icmp_seq={} Destination Host Unreachable\n", N(p.sent));
     }
     text_add(run->text, options.of['c'] ? "" : "^C");
-    pings_sum_add(run->text, name, &p, every_ns);
+    append_ping_statistics(run->text, name, &p, interval_ns);
     return true;
 }
 
@@ -113,12 +113,12 @@ bool shell_nc(const struct shell_run *run)
     struct shell_options options;
     struct shell_host host;
     struct probe probe = probe_begin(run);
-    uint64_t port = 0, patience_ns = TIME_NEVER;
+    uint64_t port = 0, max_wait_ns = TIME_NEVER;
     uint32_t id;
-    char who[2 * NAME_BYTES];
+    char host_label[2 * NAME_BYTES];
     if (!shell_options_read(run->words, "zvn4w:", "", &options) || options.count != 2 ||
         !shell_number(options.rest[1], 65535, &port) ||
-        !shell_seconds(options.of['w'], &patience_ns))
+        !shell_seconds(options.of['w'], &max_wait_ns))
         return false;
     const char *name = options.rest[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
@@ -126,17 +126,17 @@ bool shell_nc(const struct shell_run *run)
             W(name), N(port));
         return true;
     }
-    enum probe_end end = probe_connect(&probe, run->machine, &host, port, patience_ns, &id);
-    SAY(&TEXT(who), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
+    enum probe_end end = probe_connect(&probe, run->machine, &host, port, max_wait_ns, &id);
+    SAY(&TEXT(host_label), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
         N(host.address));
     if (end == PROBE_OPEN)
-        SAY(run->text, "Connection to {} {} port [tcp/{}] succeeded!\n", W(who), N(port),
+        SAY(run->text, "Connection to {} {} port [tcp/{}] succeeded!\n", W(host_label), N(port),
             W(service_of(port)));
-    else if (probe.took_ns >= patience_ns)
+    else if (probe.took_ns >= max_wait_ns)
         SAY(run->text, "nc: connect to {} port {} (tcp) timed out: Operation now in progress\n",
-            W(who), N(port));
+            W(host_label), N(port));
     else
-        SAY(run->text, "nc: connect to {} port {} (tcp) failed: {}\n", W(who), N(port),
+        SAY(run->text, "nc: connect to {} port {} (tcp) failed: {}\n", W(host_label), N(port),
             W(probe_reason(end)));
     return true;
 }

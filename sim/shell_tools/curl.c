@@ -10,7 +10,7 @@ struct transfer {
     struct shell_options options;
     char name[NAME_BYTES], authority[NAME_BYTES + 8];
     const char *path;
-    uint64_t port, most_ns, connect_ns, connected_ns;
+    uint64_t port, max_time_ns, connect_ns, connected_ns;
     bool secure;
     struct probe probe;
     uint32_t status;
@@ -31,23 +31,23 @@ static bool url_read(const char *url, struct transfer *t)
             shell_number(t->authority + name.used + 1, 65535, &t->port));
 }
 
-static bool has(const struct transfer *t, unsigned char letter)
+static bool curl_has_option(const struct transfer *t, unsigned char letter)
 {
     return t->options.of[letter] != NULL;
 }
 
-static void fails(const struct shell_run *run, const struct transfer *t, unsigned code,
-                  const char *words)
+static void curl_print_error(const struct shell_run *run, const struct transfer *t, unsigned code,
+                             const char *words)
 {
-    if (has(t, 'v'))
+    if (curl_has_option(t, 'v'))
         SAY(run->text, "* {}\n* Closing connection 0\n", W(words));
-    if (!has(t, 's') || has(t, 'S'))
+    if (!curl_has_option(t, 's') || curl_has_option(t, 'S'))
         SAY(run->text, "curl: ({}) {}\n", N(code), W(words));
 }
 
 /* Connects and returns the listening component, or 0. A connection failure is printed.
  * *simulated is false if the listener is not a component, such as sshd. */
-static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *simulated)
+static uint32_t curl_connect(const struct shell_run *run, struct transfer *t, bool *simulated)
 {
     char words[200];
     struct text why = TEXT(words);
@@ -55,7 +55,7 @@ static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *
     uint32_t id;
     if (!probe_resolve(run->world, run->machine, t->name, &host)) {
         SAY(&why, "Could not resolve host: {}", W(t->name));
-        fails(run, t, 6, words);
+        curl_print_error(run, t, 6, words);
         return 0;
     }
     /* In the simulator, TLS and plain HTTP share one port. */
@@ -66,7 +66,7 @@ static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *
         parameter_get(run->world, id, SERVER_TLS) == 0)
         end = PROBE_REFUSED;
     *simulated = end != PROBE_OPEN || id != 0;
-    if (has(t, 'v') && *simulated)
+    if (curl_has_option(t, 'v') && *simulated)
         SAY(run->text,
             end == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#0)\n"
                               : "*   Trying {a}:{}...\n",
@@ -76,19 +76,20 @@ static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *
     if (t->probe.took_ns >= t->connect_ns) {
         SAY(&why, "Connection timed out after {} milliseconds", N(t->probe.took_ns / MS_NS));
     } else {
-        if (has(t, 'v'))
+        if (curl_has_option(t, 'v'))
             SAY(run->text, "* connect to {a} port {} failed: {}\n", N(host.address), N(t->port),
                 W(probe_reason(end)));
         SAY(&why, "Failed to connect to {} port {} after {} ms: Couldn't connect to server",
             W(t->name), N(t->port), N(t->probe.took_ns / MS_NS));
     }
-    fails(run, t, end == PROBE_TIMED_OUT ? 28 : 7, words);
+    curl_print_error(run, t, end == PROBE_TIMED_OUT ? 28 : 7, words);
     return 0;
 }
 
 /* Prints the response. Simulated responses have no content, so the body shows the status.
  * `from_balancer` selects HAProxy's error page. */
-static void page_add(const struct shell_run *run, const struct transfer *t, bool own)
+static void curl_print_response(const struct shell_run *run, const struct transfer *t,
+                                bool from_balancer)
 {
     static const struct page {
         uint32_t status;
@@ -107,37 +108,38 @@ static void page_add(const struct shell_run *run, const struct transfer *t, bool
     struct text body = TEXT(words);
     while (page->status != 0 && page->status != t->status)
         page++;
-    bool json = !own && strstr(t->path, "/actuator/health") != NULL &&
+    bool json = !from_balancer && strstr(t->path, "/actuator/health") != NULL &&
                 (t->status == 200 || t->status == 503);
     if (json)
         text_add(&body, t->status == 200 ? "{\"status\":\"UP\"}\n" : "{\"status\":\"DOWN\"}\n");
     else
-        SAY(&body, own ? "<html><body><h1>{} {}</h1>\n{}\n</body></html>\n" : "{3} {}\n",
+        SAY(&body, from_balancer ? "<html><body><h1>{} {}</h1>\n{}\n</body></html>\n" : "{3} {}\n",
             N(t->status), W(page->reason), W(page->sentence));
     if (t->outcome > NAME_OK)
         text_printf(&body, "%s\n", name_text(run->world, t->outcome));
-    for (unsigned i = !has(t, 'v'); i < 2; i++) {
+    for (unsigned i = !curl_has_option(t, 'v'); i < 2; i++) {
         const char *mark = i == 0 ? "< " : "";
-        if (i == 1 && ((!has(t, 'i') && !has(t, 'I')) || has(t, 'o')))
+        if (i == 1 &&
+            ((!curl_has_option(t, 'i') && !curl_has_option(t, 'I')) || curl_has_option(t, 'o')))
             break;
         SAY(run->text, "{}HTTP/1.1 {} {}\n{}content-length: {}\n", W(mark), N(t->status),
             W(page->reason), W(mark), N(body.used));
-        if (own)
+        if (from_balancer)
             SAY(run->text, "{}cache-control: no-cache\n", W(mark));
         SAY(run->text, "{}content-type: {}\n{}\n", W(mark),
-            W(own    ? "text/html"
-              : json ? "application/vnd.spring-boot.actuator.v3+json"
-                     : "text/plain"),
+            W(from_balancer ? "text/html"
+              : json        ? "application/vnd.spring-boot.actuator.v3+json"
+                            : "text/plain"),
             W(mark));
     }
-    if (has(t, 'f') && t->status >= 400) {
+    if (curl_has_option(t, 'f') && t->status >= 400) {
         text_clear(&body);
         SAY(&body, "The requested URL returned error: {}", N(t->status));
-        fails(run, t, 22, words);
+        curl_print_error(run, t, 22, words);
         return;
     }
-    text_add(run->text, has(t, 'I') || has(t, 'o') ? "" : words);
-    if (has(t, 'v'))
+    text_add(run->text, curl_has_option(t, 'I') || curl_has_option(t, 'o') ? "" : words);
+    if (curl_has_option(t, 'v'))
         SAY(run->text, "* Connection #0 to host {} left intact\n", W(t->name));
 }
 
@@ -150,42 +152,42 @@ static uint32_t route_of_path(const struct world *world, const char *path)
     return id != 0 && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
 }
 
-static void asks(const struct shell_run *run, struct transfer *t, uint32_t id)
+static void curl_send_request(const struct shell_run *run, struct transfer *t, uint32_t id)
 {
     char words[200];
     struct text why = TEXT(words);
     t->connected_ns = t->probe.took_ns;
-    if (has(t, 'v'))
+    if (curl_has_option(t, 'v'))
         SAY(run->text,
             "> {} {} HTTP/1.1\n> Host: {}\n> User-Agent: curl/7.88.1\n> Accept: */*\n> \n",
-            W(has(t, 'I') ? "HEAD" : "GET"), W(t->path), W(t->authority));
+            W(curl_has_option(t, 'I') ? "HEAD" : "GET"), W(t->path), W(t->authority));
     struct probe_request request = {.probe = &t->probe,
                                     .route = route_of_path(run->world, t->path)};
     if (request.route == 0 && strstr(t->path, "health") != NULL)
         request.flags = http_path_flags(t->path);
     else
         request.is_unknown_path = request.route == 0 && strcspn(t->path + 1, "?") != 0;
-    struct shell_answer answer = probe_ask(&request, run->machine, id);
-    if (answer.status == STATUS_SILENT && t->most_ns == TIME_NEVER) {
+    struct shell_answer answer = probe_http_request(&request, run->machine, id);
+    if (answer.status == STATUS_SILENT && t->max_time_ns == TIME_NEVER) {
         text_add(run->text, "^C\n"); /* The real curl would wait forever. */
         t->options.of['w'] = NULL;
-    } else if (answer.status == STATUS_SILENT || t->probe.took_ns >= t->most_ns) {
-        t->probe.took_ns = t->most_ns;
+    } else if (answer.status == STATUS_SILENT || t->probe.took_ns >= t->max_time_ns) {
+        t->probe.took_ns = t->max_time_ns;
         SAY(&why, "Operation timed out after {} milliseconds with 0 bytes received",
-            N(t->most_ns / MS_NS));
-        fails(run, t, 28, words);
+            N(t->max_time_ns / MS_NS));
+        curl_print_error(run, t, 28, words);
     } else if (answer.status == STATUS_CLOSED) {
-        fails(run, t, 52, "Empty reply from server");
+        curl_print_error(run, t, 52, "Empty reply from server");
     } else {
         t->status = answer.status;
         t->outcome = answer.outcome;
-        page_add(run, t, component_at(run->world, answer.by)->kind == KIND_BALANCER);
+        curl_print_response(run, t, component_at(run->world, answer.by)->kind == KIND_BALANCER);
     }
 }
 
 /* Serves the Prometheus pages that contain no metrics. Metrics are read with `print`. Returns
  * false for any other path. */
-static bool monitor_asks(const struct shell_run *run, struct transfer *t, uint32_t id)
+static bool curl_request_prometheus(const struct shell_run *run, struct transfer *t, uint32_t id)
 {
     bool home = is_word(t->path, "/"), healthy = is_word(t->path, "/-/healthy");
     const char *body = home      ? "<a href=\"/graph\">Found</a>.\n\n"
@@ -199,10 +201,10 @@ static bool monitor_asks(const struct shell_run *run, struct transfer *t, uint32
         return true;
     }
     t->status = home ? 302 : 200;
-    if (has(t, 'i') || has(t, 'I'))
+    if (curl_has_option(t, 'i') || curl_has_option(t, 'I'))
         SAY(run->text, "HTTP/1.1 {}\nContent-Length: {}\n\n",
             W(home ? "302 Found\nLocation: /graph" : "200 OK"), N(strlen(body)));
-    text_add(run->text, has(t, 'I') || has(t, 'o') ? "" : body);
+    text_add(run->text, curl_has_option(t, 'I') || curl_has_option(t, 'o') ? "" : body);
     return true;
 }
 
@@ -229,23 +231,23 @@ static void write_out(struct text *text, const struct transfer *t, const char *f
 bool shell_curl(const struct shell_run *run)
 {
     struct transfer t = {
-        .most_ns = TIME_NEVER, .connect_ns = CONNECT_NS, .probe = probe_begin(run)};
+        .max_time_ns = TIME_NEVER, .connect_ns = CONNECT_NS, .probe = probe_begin(run)};
     bool simulated = true;
     if (!shell_options_read(run->words, "viIsSfkL4m:w:o:H:T:",
                             "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
                             "location=L max-time=m write-out=w output=o header=H connect-timeout=T",
                             &t.options) ||
         t.options.count != 1 || !url_read(t.options.rest[0], &t) ||
-        !shell_seconds(t.options.of['m'], &t.most_ns) ||
+        !shell_seconds(t.options.of['m'], &t.max_time_ns) ||
         !shell_seconds(t.options.of['T'], &t.connect_ns))
         return false;
-    t.connect_ns = t.most_ns < t.connect_ns ? t.most_ns : t.connect_ns;
-    uint32_t id = connects(run, &t, &simulated);
+    t.connect_ns = t.max_time_ns < t.connect_ns ? t.max_time_ns : t.connect_ns;
+    uint32_t id = curl_connect(run, &t, &simulated);
     if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
-        simulated = monitor_asks(run, &t, id);
+        simulated = curl_request_prometheus(run, &t, id);
     else if (id != 0)
-        asks(run, &t, id);
-    if (has(&t, 'w') && simulated)
+        curl_send_request(run, &t, id);
+    if (curl_has_option(&t, 'w') && simulated)
         write_out(run->text, &t, t.options.of['w']);
     return simulated;
 }

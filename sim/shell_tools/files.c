@@ -27,8 +27,8 @@ struct directory {
 
 /* A directory entry. */
 struct listed {
-    uint32_t place;  /* Position from 1, or 0 for no entry. */
-    uint32_t source; /* The component or file, or 0 for a name from `folders`. */
+    uint32_t position; /* Position from 1, or 0 for no entry. */
+    uint32_t source;   /* The component or file, or 0 for a name from `folders`. */
     char name[NAME_BYTES + 48];
     uint64_t bytes, modified_ns;
     const char *mode; /* Mode, links and owners, or NULL for the defaults. */
@@ -60,7 +60,7 @@ static bool folder_next(const struct shell_run *run, const struct directory *dir
     char all[160];
     const char *list = all;
     SAY(&TEXT(all), "{}{}", W(directory->dots ? ". .. " : ""), W(directory->folders));
-    for (uint32_t i = 0; i < file->place; i++)
+    for (uint32_t i = 0; i < file->position; i++)
         if (!text_list_next(&list, file->name, sizeof file->name))
             return false;
     const struct debian_log *log = debian_log_find(file->name);
@@ -93,11 +93,11 @@ static bool redis_file_next(const struct shell_run *run, enum content content, s
     return true;
 }
 
-static bool listed_next(const struct shell_run *run, const struct directory *directory,
-                        struct listed *file)
+static bool directory_next_entry(const struct shell_run *run, const struct directory *directory,
+                                 struct listed *file)
 {
     const struct world *world = run->world;
-    file->place++;
+    file->position++;
     file->mode = NULL;
     if (file->source == 0 && folder_next(run, directory, file))
         return true;
@@ -114,7 +114,7 @@ static bool listed_next(const struct shell_run *run, const struct directory *dir
     while (directory->content == LOGS &&
            (file->source = component_next(world, file->source, KIND_NONE)) != 0)
         /* The log of this Redis is in redis/. */
-        if (lives_on(world, file->source, run->machine) &&
+        if (is_process_on_machine(world, file->source, run->machine) &&
             file->source != shell_service(world, run->machine, "redis")) {
             SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
             file->bytes = shell_log_add(world, file->source, NULL, &file->modified_ns);
@@ -123,25 +123,25 @@ static bool listed_next(const struct shell_run *run, const struct directory *dir
     return false;
 }
 
-static bool listed_before(const struct listed *a, const struct listed *b,
-                          const struct shell_options *options)
+static bool directory_entry_precedes(const struct listed *a, const struct listed *b,
+                                     const struct shell_options *options)
 {
     int names = strcmp(a->name, b->name);
     bool before = options->of['S'] && a->bytes != b->bytes ? a->bytes > b->bytes
                   : options->of['t'] && a->modified_ns != b->modified_ns
                       ? a->modified_ns > b->modified_ns
                   : names != 0 ? names < 0
-                               : a->place < b->place;
-    return a->place != b->place && before != (options->of['r'] != NULL);
+                               : a->position < b->position;
+    return a->position != b->position && before != (options->of['r'] != NULL);
 }
 
 /* Returns the directory's size in bytes, with each file rounded up to 4 KiB blocks. *width grows
  * to the width of the longest size. */
-static uint64_t room_of(const struct shell_run *run, const struct directory *directory, bool human,
-                        unsigned *width)
+static uint64_t directory_disk_usage(const struct shell_run *run, const struct directory *directory,
+                                     bool human, unsigned *width)
 {
     uint64_t total = 0;
-    for (struct listed file = {0}; listed_next(run, directory, &file);) {
+    for (struct listed file = {0}; directory_next_entry(run, directory, &file);) {
         char nothing[1];
         unsigned columns = size_add(&TEXT(nothing), 0, file.bytes, human);
         *width = columns > *width ? columns : *width;
@@ -155,7 +155,7 @@ static void directory_add(const struct shell_run *run, const struct directory *d
 {
     bool human = options->of['h'] != NULL;
     unsigned width = 1;
-    uint64_t total = room_of(run, directory, human, &width);
+    uint64_t total = directory_disk_usage(run, directory, human, &width);
     if (options->of['l']) {
         text_add(run->text, "total ");
         size_add(run->text, 0, human ? total : total / 1024, human);
@@ -163,11 +163,11 @@ static void directory_add(const struct shell_run *run, const struct directory *d
     }
     for (struct listed last = {0}; !run->text->cut;) {
         struct listed best = {0};
-        for (struct listed file = {0}; listed_next(run, directory, &file);)
-            if ((last.place == 0 || listed_before(&last, &file, options)) &&
-                (best.place == 0 || listed_before(&file, &best, options)))
+        for (struct listed file = {0}; directory_next_entry(run, directory, &file);)
+            if ((last.position == 0 || directory_entry_precedes(&last, &file, options)) &&
+                (best.position == 0 || directory_entry_precedes(&file, &best, options)))
                 best = file;
-        if (best.place == 0)
+        if (best.position == 0)
             return;
         if (options->of['l']) {
             text_add(run->text, best.mode != NULL  ? best.mode
@@ -192,9 +192,11 @@ bool shell_du(const struct shell_run *run)
         return false;
     unsigned width = 0;
     uint64_t bytes =
-        4096 + (logs ? room_of(run, &(struct directory){LOGS, "", false}, human, &width) +
-                           room_of(run, &(struct directory){REDIS_LOG, "", false}, human, &width)
-                     : state_of(run->world, run->machine)->disk_used);
+        4096 +
+        (logs ? directory_disk_usage(run, &(struct directory){LOGS, "", false}, human, &width) +
+                    directory_disk_usage(run, &(struct directory){REDIS_LOG, "", false}, human,
+                                         &width)
+              : state_of(run->world, run->machine)->disk_used);
     size_add(run->text, 0, human ? bytes : bytes / 1024, human);
     SAY(run->text, "\t{}\n", W(options.rest[0]));
     return true;
@@ -206,12 +208,12 @@ bool shell_ls(const struct shell_run *run)
     if (!shell_options_read(run->words, "lhaAtrS1", "reverse=r human-readable=h all=a", &options) ||
         options.count > 1)
         return false;
-    const char *asked = options.count == 1 ? options.rest[0] : "/var/lib";
-    size_t bytes = strlen(asked);
+    const char *requested = options.count == 1 ? options.rest[0] : "/var/lib";
+    size_t bytes = strlen(requested);
     bool redis = shell_service(run->world, run->machine, "redis") != 0;
     struct directory directory = {NO_FILES, "", options.of['a'] != NULL};
     char path[COMMAND_BYTES];
-    text_add_bytes(&TEXT(path), asked, bytes - (bytes > 1 && asked[bytes - 1] == '/'));
+    text_add_bytes(&TEXT(path), requested, bytes - (bytes > 1 && requested[bytes - 1] == '/'));
     if (is_word(path, "/")) {
         directory.folders =
             "bin boot dev etc home lib media mnt opt proc root run sbin srv sys tmp usr var";
@@ -245,10 +247,10 @@ uint32_t shell_service(const struct world *world, uint32_t machine, const char *
     text_add_bytes(&TEXT(bare), name, strcspn(name, "."));
     uint32_t id = component_find(world, bare);
     if (id != 0)
-        return lives_on(world, id, machine) ? id : 0;
+        return is_process_on_machine(world, id, machine) ? id : 0;
     while ((id = component_next(world, id, KIND_NONE)) != 0) {
         unsigned kind = component_at(world, id)->kind;
-        if (lives_on(world, id, machine) && packages[kind] &&
+        if (is_process_on_machine(world, id, machine) && packages[kind] &&
             strncmp(bare, packages[kind], strlen(packages[kind])) == 0 &&
             (kind == KIND_SENTINEL) == (strstr(bare, "sentinel") != NULL))
             return id;
@@ -295,7 +297,7 @@ bool shell_cat(const struct shell_run *run)
 bool shell_grep(const struct shell_run *run)
 {
     struct text *text = run->text;
-    const char *part = command_word(run->words, 1), *path = command_word(run->words, 2);
+    const char *pattern = command_word(run->words, 1), *path = command_word(run->words, 2);
     size_t kept = text->used;
     if (run->words->count != 3)
         return false;
@@ -306,7 +308,7 @@ bool shell_grep(const struct shell_run *run)
         return found == FILE_MISSING;
     for (char *line = text->at + kept, *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
         *end = 0;
-        if (strstr(line, part) == NULL)
+        if (strstr(line, pattern) == NULL)
             continue;
         *end = '\n';
         memmove(text->at + kept, line, (size_t)(end + 1 - line));

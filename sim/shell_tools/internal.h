@@ -43,7 +43,7 @@ static inline uint64_t booted_ns(const struct world *world, uint32_t machine)
 }
 
 /* Returns whether the component is a process on this machine, running or not. */
-static inline bool lives_on(const struct world *world, uint32_t id, uint32_t machine)
+static inline bool is_process_on_machine(const struct world *world, uint32_t id, uint32_t machine)
 {
     return component_at(world, id)->machine == machine && id != machine &&
            component_kind(world, id)->process;
@@ -63,7 +63,7 @@ bool shell_options_read(const struct command *words, const char *letters, const 
                         struct shell_options *options);
 /* Parses a decimal number of at most `max_value`. A NULL word succeeds and leaves *number
  * unchanged. */
-bool shell_number(const char *word, uint64_t most, uint64_t *number);
+bool shell_number(const char *word, uint64_t max_value, uint64_t *number);
 /* Parses seconds such as 2 or 0.5. NULL and 0, which means no limit, leave *time_ns unchanged. */
 bool shell_seconds(const char *word, uint64_t *time_ns);
 /* Returns whether the word is in a space-separated list, ignoring case. */
@@ -82,8 +82,8 @@ struct shell_cell {
 
 /* Appends formatted text. Each {} consumes the next cell: {8} aligns right in 8 columns, {-8}
  * aligns left, {02} pads with zeros, {8.2} prints a number of hundredths, and {a} an IP address. */
-void shell_say(struct text *text, const char *format, const struct shell_cell *cells);
-#define SAY(text, format, ...) shell_say(text, format, (const struct shell_cell[]){__VA_ARGS__})
+void shell_format(struct text *text, const char *format, const struct shell_cell *cells);
+#define SAY(text, format, ...) shell_format(text, format, (const struct shell_cell[]){__VA_ARGS__})
 
 /* Appends a size in the largest fitting power of 1024, with one decimal if the number is below
  * 10. df rounds up, and free rounds down. */
@@ -127,11 +127,11 @@ struct process_order {
 };
 
 /* Iterates over the machine's processes in no particular order. *cursor starts at 0. */
-bool shell_process_next(const struct shell_run *run, uint32_t *place, struct process *process);
+bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct process *process);
 /* Replaces `last` with the next process in this order. Start with pid 0. */
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
-void shell_part_process(const struct world *world, uint32_t id, struct process *process);
+void shell_component_process(const struct world *world, uint32_t id, struct process *process);
 /* Returns the pid of the user's sshd. */
 uint32_t shell_login_pid(const struct world *world, uint32_t machine);
 uint64_t shell_resident(const struct world *world, uint32_t id);
@@ -200,7 +200,7 @@ enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint6
 /* Simulates connect(2) with a timeout of `max_wait_ns`. *listener is 0 for sshd and the
  * exporter. */
 enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
-                             uint64_t port, uint64_t patience_ns, uint32_t *listener);
+                             uint64_t port, uint64_t max_wait_ns, uint32_t *listener);
 const char *probe_reason(enum probe_end end); /* Returns the text that strerror(3) would. */
 
 /* --- request.c -------------------------------------------------------------------------------- */
@@ -220,12 +220,13 @@ struct probe_request {
     bool is_unknown_path;
 };
 /* Returns what the request gets on a connection from a machine to a component. */
-struct shell_answer probe_ask(struct probe_request *request, uint32_t from, uint32_t id);
+struct shell_answer probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
 /* Connects to a component by its name, and replaces *to with the component that listens there. */
-enum probe_end probe_reach(struct probe *probe, uint32_t from, uint32_t *to, uint64_t patience_ns);
+enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
+                                          uint64_t max_wait_ns);
 /* Returns true if a wait that started at `began_ns` times out, and then sets the probe's time to
  * the deadline. */
-bool probe_is_late(struct probe *probe, bool silent, uint64_t began_ns, uint64_t patience_ns);
+bool probe_times_out(struct probe *probe, bool silent, uint64_t began_ns, uint64_t max_wait_ns);
 uint64_t probe_limit_ns(uint64_t setting_ns); /* A timeout of 0 never expires. */
 /* Returns what the request gets from a route on this server (route.c). */
 struct shell_answer probe_route(struct probe_request *request, uint32_t server, uint32_t route);

@@ -48,7 +48,7 @@ static bool boot_line(const struct shell_run *run, unsigned i, uint64_t *after_u
         return false;
     *after_us = lines[i].after_us;
     *level = lines[i].level;
-    shell_say(words, lines[i].format, lines[i].cells);
+    shell_format(words, lines[i].format, lines[i].cells);
     return true;
 }
 

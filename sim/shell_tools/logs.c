@@ -20,9 +20,9 @@ struct redis_writer {
 bool shell_has_any(const char *words, const char *list)
 {
     while (*list != 0) {
-        char part[48];
-        text_add_bytes(&TEXT(part), list, strcspn(list, "|"));
-        if (strstr(words, part) != NULL)
+        char alternative[48];
+        text_add_bytes(&TEXT(alternative), list, strcspn(list, "|"));
+        if (strstr(words, alternative) != NULL)
             return true;
         list += strcspn(list, "|");
         list += *list == '|';
@@ -49,11 +49,12 @@ uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns)
     return pid;
 }
 
-static const char as_replica[] = "Connecting to MASTER|MASTER <-> REPLICA|with master lost|"
-                                 "Before turning into a replica|Reconnecting to MASTER";
+static const char replica_log_patterns[] =
+    "Connecting to MASTER|MASTER <-> REPLICA|with master lost|"
+    "Before turning into a replica|Reconnecting to MASTER";
 
-static void redis_head(struct text *text, struct redis_writer *writer, uint32_t pid,
-                       struct written line)
+static void append_redis_log_prefix(struct text *text, struct redis_writer *writer, uint32_t pid,
+                                    struct written line)
 {
     const char *forked = strstr(line.words, " by pid ");
     bool child = writer->child != 0 && shell_has_any(line.words, "DB saved on disk|Fork CoW");
@@ -64,7 +65,7 @@ static void redis_head(struct text *text, struct redis_writer *writer, uint32_t 
             : shell_has_any(line.words, "rror|Can't|WARNING|ailed|lost|imeout|hutdown|bye|"
                                         "scheduled to be closed|closed for|Killing|oO0Oo|"
                                         "Server initialized|Unable|===|by signal");
-    if (writer->role != 'X' && shell_has_any(line.words, as_replica))
+    if (writer->role != 'X' && shell_has_any(line.words, replica_log_patterns))
         writer->role = 'S';
     if (strstr(line.words, "MASTER MODE enabled"))
         writer->role = 'M';
@@ -80,7 +81,8 @@ static void redis_head(struct text *text, struct redis_writer *writer, uint32_t 
 
 /* The prefix for a server, a worker or a client: Spring Boot 3's on a JVM, and otherwise a time
  * and a level. */
-static void app_head(const struct world *world, uint32_t id, struct text *text, struct written line)
+static void append_app_log_prefix(const struct world *world, uint32_t id, struct text *text,
+                                  struct written line)
 {
     uint64_t stack = component_at(world, id)->kind == KIND_SERVER
                          ? parameter_get(world, id, SERVER_STACK)
@@ -94,8 +96,8 @@ static void app_head(const struct world *world, uint32_t id, struct text *text, 
 }
 
 /* A balancer writes some lines as nginx does, and the others as HAProxy does through rsyslog. */
-static void balancer_head(const struct world *world, uint32_t id, struct text *text,
-                          struct written line)
+static void append_balancer_log_prefix(const struct world *world, uint32_t id, struct text *text,
+                                       struct written line)
 {
     uint32_t pid = shell_pid_at(world, id, line.time_ns);
     if (shell_has_any(line.words, "upstream|limiting |delaying |worker_connections")) {
@@ -112,8 +114,8 @@ static void balancer_head(const struct world *world, uint32_t id, struct text *t
         W(component_at(world, component_at(world, id)->machine)->name), N(pid));
 }
 
-static void head_add(const struct world *world, uint32_t id, struct text *text,
-                     struct redis_writer *writer, struct written line)
+static void append_log_prefix(const struct world *world, uint32_t id, struct text *text,
+                              struct redis_writer *writer, struct written line)
 {
     static const struct {
         const char *date, *rest; /* `rest` formats the fraction of a second and the pid. */
@@ -128,20 +130,20 @@ static void head_add(const struct world *world, uint32_t id, struct text *text,
     unsigned kind = component_at(world, id)->kind;
     uint32_t pid = shell_pid_at(world, id, line.time_ns);
     if (kind == KIND_STORE || kind == KIND_SENTINEL) {
-        redis_head(text, writer, pid, line);
+        append_redis_log_prefix(text, writer, pid, line);
     } else if (kind == KIND_BALANCER) {
-        balancer_head(world, id, text, line);
+        append_balancer_log_prefix(world, id, text, line);
     } else if (heads[kind].date != NULL) {
         shell_date(text, heads[kind].date, line.time_ns);
         SAY(text, heads[kind].rest, N(line.time_ns % SECOND_NS / heads[kind].unit_ns), N(pid));
     } else {
-        app_head(world, id, text, line);
+        append_app_log_prefix(world, id, text, line);
     }
 }
 
 /* Collects the lines in time order. Messages from systemd are left out, because they appear only
  * in the journal. */
-static size_t lines_of(const struct world *world, uint32_t id, struct written *lines)
+static size_t collect_log_lines(const struct world *world, uint32_t id, struct written *lines)
 {
     struct log_line line;
     size_t count = 0;
@@ -169,7 +171,8 @@ static char first_role(const struct world *world, uint32_t id, const struct writ
     for (size_t i = 0; i < count; i++) {
         if (shell_has_any(lines[i].words, "Before turning into a replica|asks for synchronization"))
             return 'M';
-        if (shell_has_any(lines[i].words, as_replica) || strstr(lines[i].words, "MASTER MODE"))
+        if (shell_has_any(lines[i].words, replica_log_patterns) ||
+            strstr(lines[i].words, "MASTER MODE"))
             return 'S';
     }
     return store_at(world, id)->repl.master != 0 ? 'S' : 'M';
@@ -198,11 +201,11 @@ static void closed_client_add(const struct world *world, uint32_t id, struct tex
     SAY(&TEXT(peer), "eplica {}:", W(address));
     for (size_t i = 0; i < at; i++) {
         bool named = replica && strstr(lines[i].words, peer) != NULL;
-        bool asks =
+        bool requests_sync =
             named && shell_has_any(lines[i].words, "asks for synchronization|resync requested");
-        if (asks || strstr(lines[i].words, "just started") != NULL)
+        if (requests_sync || strstr(lines[i].words, "just started") != NULL)
             since_ns = lines[i].time_ns;
-        syncs = asks || (syncs && !(named && strstr(lines[i].words, "succeeded") != NULL));
+        syncs = requests_sync || (syncs && !(named && strstr(lines[i].words, "succeeded") != NULL));
     }
     uint64_t age_s = (lines[at].time_ns - since_ns) / SECOND_NS;
     text_add_bytes(text, words, (size_t)(flags - words));
@@ -233,13 +236,13 @@ uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text
                        uint64_t *modified_ns)
 {
     struct written lines[2 * COMPONENT_LOG_LINES];
-    size_t count = lines_of(world, id, lines);
+    size_t count = collect_log_lines(world, id, lines);
     struct redis_writer writer = {.role = first_role(world, id, lines, count)};
     uint64_t bytes = 0;
     for (size_t i = 0; i < count; i++) {
         char words[800];
         struct text line = TEXT(words);
-        head_add(world, id, &line, &writer, lines[i]);
+        append_log_prefix(world, id, &line, &writer, lines[i]);
         if (lines[i].again != 0) /* Repeats are folded as rsyslog does. */
             SAY(&line, "message repeated {} times: [ {}]", N(lines[i].again), W(lines[i].words));
         else if (closes_client(lines[i].words))

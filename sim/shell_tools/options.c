@@ -38,7 +38,7 @@ bool shell_options_read(const struct command *words, const char *letters, const 
     return true;
 }
 
-bool shell_number(const char *word, uint64_t most, uint64_t *number)
+bool shell_number(const char *word, uint64_t max_value, uint64_t *number)
 {
     if (word == NULL)
         return true;
@@ -47,7 +47,7 @@ bool shell_number(const char *word, uint64_t most, uint64_t *number)
         return false;
     for (*number = 0; *word != 0; word++)
         *number = *number * 10 + (uint64_t)(*word - '0');
-    return *number <= most;
+    return *number <= max_value;
 }
 
 bool shell_seconds(const char *word, uint64_t *time_ns)
@@ -73,9 +73,9 @@ bool shell_seconds(const char *word, uint64_t *time_ns)
 
 bool shell_among(const char *word, const char *list)
 {
-    char one[40];
-    while (text_list_next(&list, one, sizeof one))
-        if (text_same_key(word, one))
+    char item[40];
+    while (text_list_next(&list, item, sizeof item))
+        if (text_same_key(word, item))
             return true;
     return false;
 }

@@ -32,13 +32,13 @@ static bool address_read(const char *name, uint32_t *address)
 
 static bool is_cut(const struct world *world, uint32_t a, uint32_t b)
 {
-    uint32_t there = way_find(world, a, b), back = way_find(world, b, a);
-    return (there && way_at(world, there)->cut) || (back && way_at(world, back)->cut);
+    uint32_t forward = way_find(world, a, b), back = way_find(world, b, a);
+    return (forward && way_at(world, forward)->cut) || (back && way_at(world, back)->cut);
 }
 
 /* Returns the component that responds at an address. A standby responds for a virtual address
  * that it has taken over. */
-static uint32_t answers_for(const struct world *world, uint32_t from, uint32_t id)
+static uint32_t address_responder(const struct world *world, uint32_t from, uint32_t id)
 {
     const struct component *part = component_at(world, id);
     uint32_t holder = tcp_address_holder(world, id);
@@ -54,7 +54,7 @@ bool probe_resolve(const struct world *world, uint32_t from, const char *name,
         id = dns_target(world, id);
     *host = (struct shell_host){from, 0, LOOPBACK};
     if (id != 0 && component_at(world, id)->machine != 0) {
-        host->part = answers_for(world, from, id);
+        host->part = address_responder(world, from, id);
         host->machine = component_at(world, host->part)->machine;
         host->address = tcp_address(world, component_at(world, id)->machine);
         return true;
@@ -81,7 +81,7 @@ struct probe probe_begin(const struct shell_run *run)
 
 /* Adds the one-way time of a packet, including the queues of the link and of both network cards.
  * Returns false if the packet is lost. */
-static bool travels(struct probe *probe, uint32_t from, uint32_t to, uint64_t *time_ns)
+static bool probe_send_one_way(struct probe *probe, uint32_t from, uint32_t to, uint64_t *time_ns)
 {
     const struct world *world = probe->world;
     uint32_t index = way_find(world, from, to);
@@ -114,7 +114,8 @@ enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint6
         return PROBE_NO_ROUTE;
     if (cut || !component_at(probe->world, to)->up)
         return PROBE_TIMED_OUT;
-    return travels(probe, from, to, round_ns) && travels(probe, to, from, round_ns)
+    return probe_send_one_way(probe, from, to, round_ns) &&
+                   probe_send_one_way(probe, to, from, round_ns)
                ? PROBE_OPEN
                : PROBE_TIMED_OUT;
 }
@@ -135,19 +136,20 @@ static uint32_t listener_at(const struct world *world, const struct shell_host *
     if (host->part != 0 && probe_listens(world, host->part, port))
         return host->part;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, host->machine) && probe_listens(world, id, port)) {
+        if (is_process_on_machine(world, id, host->machine) && probe_listens(world, id, port)) {
             /* Two components of one kind on a machine both have the port, and a name refers only
              * to its own component. */
-            bool twin = host->part != 0 &&
-                        component_at(world, id)->kind == component_at(world, host->part)->kind &&
-                        component_port(world, host->part) == port;
-            return twin ? 0 : id;
+            bool is_sibling =
+                host->part != 0 &&
+                component_at(world, id)->kind == component_at(world, host->part)->kind &&
+                component_port(world, host->part) == port;
+            return is_sibling ? 0 : id;
         }
     return 0;
 }
 
 enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
-                             uint64_t port, uint64_t patience_ns, uint32_t *listener)
+                             uint64_t port, uint64_t max_wait_ns, uint32_t *listener)
 {
     const struct world *world = probe->world;
     uint64_t retries = parameter_get(world, from, MACHINE_TCP_SYN_RETRIES), waited_ns = 0;
@@ -167,8 +169,8 @@ enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct sh
                      : doubled < 7            ? SECOND_NS << doubled
                                               : 120 * SECOND_NS;
     }
-    probe->took_ns += waited_ns < patience_ns ? waited_ns : patience_ns;
-    return waited_ns < patience_ns ? end : PROBE_TIMED_OUT;
+    probe->took_ns += waited_ns < max_wait_ns ? waited_ns : max_wait_ns;
+    return waited_ns < max_wait_ns ? end : PROBE_TIMED_OUT;
 }
 
 const char *probe_reason(enum probe_end end)

@@ -42,35 +42,35 @@ uint64_t shell_fixed_memory(const struct world *world, uint32_t machine)
     for (uint32_t i = 0; i < DAEMONS; i++)
         bytes += daemons[i].kib << 10;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, machine) && component_at(world, id)->up)
+        if (is_process_on_machine(world, id, machine) && component_at(world, id)->up)
             bytes += shell_resident(world, id) - memory_of(world, id);
     return bytes;
 }
 
-void shell_part_process(const struct world *world, uint32_t id, struct process *process)
+void shell_component_process(const struct world *world, uint32_t id, struct process *process)
 {
-    const struct component *part = component_at(world, id);
-    uint64_t ran_ms = (world->now_ns - part->began_ns - part->out_ns) / MS_NS;
+    const struct component *service = component_at(world, id);
+    uint64_t ran_ms = (world->now_ns - service->began_ns - service->out_ns) / MS_NS;
     uint64_t tenths = process_cpu(world, id) / (PERCENT_ONE / 10);
-    *process =
-        (struct process){.pid = component_pid(world, id),
-                         .parent = 1,
-                         .user = part->kind == KIND_STORE || part->kind == KIND_SENTINEL ? "redis"
-                                 : part->kind == KIND_POSTGRES ? "postgres"
-                                 : part->kind == KIND_BALANCER ? "haproxy"
-                                                               : "root",
-                         .state = part->paused    ? "Tl"
-                                  : tenths >= 500 ? "Rl"
-                                                  : "Sl",
-                         .name = component_program(world, id),
-                         .virtual_kib = shell_resident(world, id) >> 10,
-                         .kib = shell_resident(world, id) >> 10,
-                         .started_ns = part->restart.started_ns,
-                         .cpu_ns = part->cpu_ns,
-                         .tenths = tenths,
-                         .life_tenths = ran_ms == 0 ? 0 : part->cpu_ns / US_NS / ran_ms};
+    *process = (struct process){
+        .pid = component_pid(world, id),
+        .parent = 1,
+        .user = service->kind == KIND_STORE || service->kind == KIND_SENTINEL ? "redis"
+                : service->kind == KIND_POSTGRES                              ? "postgres"
+                : service->kind == KIND_BALANCER                              ? "haproxy"
+                                                                              : "root",
+        .state = service->paused ? "Tl"
+                 : tenths >= 500 ? "Rl"
+                                 : "Sl",
+        .name = component_program(world, id),
+        .virtual_kib = shell_resident(world, id) >> 10,
+        .kib = shell_resident(world, id) >> 10,
+        .started_ns = service->restart.started_ns,
+        .cpu_ns = service->cpu_ns,
+        .tenths = tenths,
+        .life_tenths = ran_ms == 0 ? 0 : service->cpu_ns / US_NS / ran_ms};
     SAY(&TEXT(process->line),
-        part->kind == KIND_STORE || part->kind == KIND_SENTINEL ? "{} *:{}" : "{}",
+        service->kind == KIND_STORE || service->kind == KIND_SENTINEL ? "{} *:{}" : "{}",
         W(process->name), N(component_port(world, id)));
 }
 
@@ -79,7 +79,7 @@ uint32_t shell_login_pid(const struct world *world, uint32_t machine)
 {
     uint32_t first = FIRST_PID;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, machine) && component_pid(world, id) > first)
+        if (is_process_on_machine(world, id, machine) && component_pid(world, id) > first)
             first = component_pid(world, id);
     return first + PIDS_OF_ONE / 2;
 }
@@ -102,22 +102,23 @@ static void login_process(const struct shell_run *run, uint32_t which, struct pr
         SAY(&line, i == 0 ? "{}" : " {}", W(command_word(run->words, i)));
 }
 
-bool shell_process_next(const struct shell_run *run, uint32_t *place, struct process *process)
+bool shell_process_next(const struct shell_run *run, uint32_t *cursor, struct process *process)
 {
-    if (*place < DAEMONS) {
-        *process = daemons[(*place)++];
+    if (*cursor < DAEMONS) {
+        *process = daemons[(*cursor)++];
         process->started_ns = booted_ns(run->world, run->machine);
         return true;
     }
-    if (*place < DAEMONS + LOGINS) {
-        login_process(run, (*place)++ - DAEMONS, process);
+    if (*cursor < DAEMONS + LOGINS) {
+        login_process(run, (*cursor)++ - DAEMONS, process);
         return true;
     }
-    uint32_t id = *place - DAEMONS - LOGINS;
+    uint32_t id = *cursor - DAEMONS - LOGINS;
     while ((id = component_next(run->world, id, KIND_NONE)) != 0)
-        if (lives_on(run->world, id, run->machine) && component_at(run->world, id)->up) {
-            shell_part_process(run->world, id, process);
-            *place = id + DAEMONS + LOGINS;
+        if (is_process_on_machine(run->world, id, run->machine) &&
+            component_at(run->world, id)->up) {
+            shell_component_process(run->world, id, process);
+            *cursor = id + DAEMONS + LOGINS;
             return true;
         }
     return false;
@@ -138,11 +139,11 @@ static bool is_before(const struct process *a, const struct process *b, struct p
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last)
 {
-    struct process best = {0}, one;
-    for (uint32_t place = 0; !run->text->cut && shell_process_next(run, &place, &one);)
-        if ((last->pid == 0 || is_before(last, &one, order)) &&
-            (best.pid == 0 || is_before(&one, &best, order)))
-            best = one;
+    struct process best = {0}, candidate;
+    for (uint32_t cursor = 0; !run->text->cut && shell_process_next(run, &cursor, &candidate);)
+        if ((last->pid == 0 || is_before(last, &candidate, order)) &&
+            (best.pid == 0 || is_before(&candidate, &best, order)))
+            best = candidate;
     *last = best;
     return best.pid != 0;
 }

@@ -44,7 +44,7 @@ static struct tasks tasks_of(const struct shell_run *run)
 {
     struct tasks tasks = {0};
     struct process process;
-    for (uint32_t place = 0; shell_process_next(run, &place, &process);) {
+    for (uint32_t cursor = 0; shell_process_next(run, &cursor, &process);) {
         tasks.all++;
         tasks.running += *process.state == 'R';
         tasks.stopped += *process.state == 'T';
@@ -93,7 +93,7 @@ static void top_size(struct text *text, bool wide, uint64_t bytes)
         SAY(text, wide ? "{6.1}g " : "{5.1}g ", N(bytes / 1024 * 10 / MIB));
 }
 
-static void top_row(const struct shell_run *run, const struct process *process, bool at_length)
+static void top_row(const struct shell_run *run, const struct process *process, bool full_command)
 {
     uint64_t hundredths = process->cpu_ns / (10 * MS_NS);
     const char state[] = {*process->state, 0};
@@ -102,7 +102,7 @@ static void top_row(const struct shell_run *run, const struct process *process, 
     top_size(run->text, false, process->kib << 10);
     SAY(run->text, "     0 {} {5.1} {5.1} {3}:{02}.{02} {}\n", W(state), N(process->tenths),
         N(shell_memory_tenths(run, process)), N(hundredths / 6000), N(hundredths / 100 % 60),
-        N(hundredths % 100), W(at_length ? process->line : process->name));
+        N(hundredths % 100), W(full_command ? process->line : process->name));
 }
 
 bool shell_top(const struct shell_run *run)

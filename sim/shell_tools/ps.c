@@ -92,7 +92,7 @@ static void cell_add(const struct shell_run *run, const struct process *p, enum 
                                               W(p->name),
                                               W(p->line),
                                               W(p->line)};
-    shell_say(run->text, columns[column].format, &cells[column]);
+    shell_format(run->text, columns[column].format, &cells[column]);
 }
 
 /* Appends the row of a process, or the header if `process` is NULL. */
@@ -179,8 +179,8 @@ static bool listing_read(const struct command *words, struct listing *listing)
 
 static bool is_listed(const char *list, const char *word)
 {
-    for (char one[NAME_BYTES]; list != NULL && item_next(&list, one, sizeof one);)
-        if (is_word(one, word))
+    for (char item[NAME_BYTES]; list != NULL && item_next(&list, item, sizeof item);)
+        if (is_word(item, word))
             return true;
     return false;
 }

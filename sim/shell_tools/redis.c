@@ -14,7 +14,7 @@ bool redis_refuses(const struct world *world, uint32_t id, bool writes)
            (writes && (store_denies(world, id) != RESP_OK || repl_refuses_write(world, id, &why)));
 }
 
-static bool only_looks(const struct command *words)
+static bool is_read_only_redis_command(const struct command *words)
 {
     const char *first = command_word(words, 0);
     if (shell_among(first, "config slowlog client cluster sentinel memory latency pubsub"))
@@ -26,7 +26,8 @@ static bool only_looks(const struct command *words)
                               "scan lastsave time echo llen");
 }
 
-static bool refuses_change(const struct shell_run *run, uint32_t id, const struct command *words)
+static bool reject_redis_write(const struct shell_run *run, uint32_t id,
+                               const struct command *words)
 {
     char line[sizeof run->error->arguments[0]];
     SAY(&TEXT(line), "tell {} {} ...", W(component_at(run->world, id)->name),
@@ -36,12 +37,12 @@ static bool refuses_change(const struct shell_run *run, uint32_t id, const struc
 
 static bool command_send(const struct shell_run *run, uint32_t id, unsigned at)
 {
-    const struct component *part = component_at(run->world, id);
+    const struct component *target = component_at(run->world, id);
     struct command words;
     command_tail(&words, run->words, at);
-    if (!only_looks(&words))
-        return refuses_change(run, id, &words);
-    if (part->paused) { /* The real redis-cli would wait forever. */
+    if (!is_read_only_redis_command(&words))
+        return reject_redis_write(run, id, &words);
+    if (target->paused) { /* The real redis-cli would wait forever. */
         text_add(run->text, "^C\n");
         return true;
     }
@@ -84,9 +85,9 @@ bool shell_redis_cli(const struct shell_run *run)
             W(known ? probe_reason(end) : "Name or service not known"));
         return true;
     }
-    const struct component *part = component_at(run->world, id);
+    const struct component *target = component_at(run->world, id);
     if ((!mode && at >= run->words->count) ||
-        (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
+        (target->kind != KIND_STORE && target->kind != KIND_SENTINEL))
         return false;
     if (!mode) /* A command in another database needs `tell NAME -n`. */
         return !raw && is_word(database, "0") && command_send(run, id, at);

@@ -15,27 +15,28 @@
 
 #define RECENT_NS (2 * SECOND_NS)
 /* Components that one request may visit. They may call each other in a cycle. */
-#define HOPS_MOST 64u
+#define PROBE_HOPS_MAX 64u
 
 uint64_t probe_limit_ns(uint64_t setting_ns)
 {
     return setting_ns != 0 ? setting_ns : TIME_NEVER;
 }
 
-enum probe_end probe_reach(struct probe *probe, uint32_t from, uint32_t *to, uint64_t patience_ns)
+enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
+                                          uint64_t max_wait_ns)
 {
     struct shell_host host;
     if (*to == 0 ||
         !probe_resolve(probe->world, from, component_at(probe->world, *to)->name, &host))
         return PROBE_REFUSED;
-    return probe_connect(probe, from, &host, component_port(probe->world, *to), patience_ns, to);
+    return probe_connect(probe, from, &host, component_port(probe->world, *to), max_wait_ns, to);
 }
 
-bool probe_is_late(struct probe *probe, bool silent, uint64_t began_ns, uint64_t patience_ns)
+bool probe_times_out(struct probe *probe, bool silent, uint64_t began_ns, uint64_t max_wait_ns)
 {
-    if (patience_ns == TIME_NEVER || (!silent && probe->took_ns - began_ns < patience_ns))
+    if (max_wait_ns == TIME_NEVER || (!silent && probe->took_ns - began_ns < max_wait_ns))
         return false;
-    probe->took_ns = began_ns + patience_ns;
+    probe->took_ns = began_ns + max_wait_ns;
     return true;
 }
 
@@ -45,17 +46,17 @@ static uint32_t call_status(struct probe_request *request, uint32_t id,
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
     uint32_t machine = component_at(world, id)->machine, to = call_target_leads_to(world, call, 0);
-    uint64_t began_ns = probe->took_ns, patience_ns = probe_limit_ns(call->settings.timeout_ns);
-    enum probe_end end = probe_reach(probe, machine, &to, patience_ns);
+    uint64_t began_ns = probe->took_ns, max_wait_ns = probe_limit_ns(call->settings.timeout_ns);
+    enum probe_end end = probe_connect_to_component(probe, machine, &to, max_wait_ns);
     uint32_t status = end == PROBE_TIMED_OUT ? 504 : 502;
     request->route = 0;
     if (end == PROBE_OPEN && to != 0 && call->settings.op == CALL_OP_HTTP)
-        status = probe_ask(request, machine, to).status;
+        status = probe_http_request(request, machine, to).status;
     else if (end == PROBE_OPEN && to != 0)
         status = component_at(world, to)->paused                          ? STATUS_SILENT
                  : redis_refuses(world, to, call_writes(&call->settings)) ? 502
                                                                           : 200;
-    if (probe_is_late(probe, status == STATUS_SILENT, began_ns, patience_ns))
+    if (probe_times_out(probe, status == STATUS_SILENT, began_ns, max_wait_ns))
         return 504;
     return status == 200 || status == STATUS_SILENT || end != PROBE_OPEN ? status : 502;
 }
@@ -69,17 +70,17 @@ static uint32_t indicator_status(struct probe *probe, uint32_t id, uint32_t pool
     uint64_t began_ns = probe->took_ns, timeout_ns = call->settings.timeout_ns, wait_ns = 0;
     if (call->settings.sql)
         wait_ns = pool_expected_wait(world, id, call->settings.name, &timeout_ns);
-    enum probe_end end =
-        probe_reach(probe, component_at(world, id)->machine, &to, probe_limit_ns(timeout_ns));
+    enum probe_end end = probe_connect_to_component(probe, component_at(world, id)->machine, &to,
+                                                    probe_limit_ns(timeout_ns));
     bool open = end == PROBE_OPEN && to != 0;
     /* HikariCP keeps reconnecting until connectionTimeout, even if the database refuses. */
     bool retries =
         call->settings.sql && parameter_get(world, id, SERVER_POOL + POOL_RULES) == POOL_HIKARI;
-    if (open ? cluster_has(world, to) && !cluster_says_ok(world, to) : !retries)
+    if (open ? cluster_has(world, to) && !cluster_state_is_ok(world, to) : !retries)
         return 503;
     bool silent = !open || component_at(world, to)->paused || wait_ns == TIME_NEVER;
     probe->took_ns += silent ? 0 : wait_ns;
-    if (probe_is_late(probe, silent, began_ns, probe_limit_ns(timeout_ns)))
+    if (probe_times_out(probe, silent, began_ns, probe_limit_ns(timeout_ns)))
         return 503;
     return silent ? STATUS_SILENT : 200;
 }
@@ -167,27 +168,28 @@ static struct shell_answer balancer_answer(struct probe_request *request, uint32
 {
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
-    uint32_t machine = component_at(world, id)->machine, place = 0, to = 0;
+    uint32_t machine = component_at(world, id)->machine, backend_number = 0, to = 0;
     struct front front = {.address = tcp_address(world, from)};
     bool tcp = balancer_is_tcp(world, id), open = false;
     for (uint64_t i = 0; !open && i <= parameter_get(world, id, BALANCER_RETRIES); i++) {
         if (i == 0 || parameter_get(world, id, BALANCER_REDISPATCH))
-            place = backend_pick(world, id, &front, place);
-        if (place == 0)
+            backend_number = backend_pick(world, id, &front, backend_number);
+        if (backend_number == 0)
             break;
-        to = balancer_of(world, id)->backends[place - 1].component;
-        open = probe_reach(probe, machine, &to,
-                           probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) ==
-               PROBE_OPEN;
+        to = balancer_of(world, id)->backends[backend_number - 1].component;
+        open =
+            probe_connect_to_component(
+                probe, machine, &to,
+                probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) == PROBE_OPEN;
     }
     if (!open || to == 0) {
         bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
         return (struct shell_answer){tcp ? STATUS_CLOSED : nginx ? 502 : 503, id, NAME_NONE};
     }
     uint64_t began_ns = probe->took_ns;
-    struct shell_answer answer = probe_ask(request, machine, to);
-    if (probe_is_late(probe, answer.status == STATUS_SILENT, began_ns,
-                      probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_SERVER))))
+    struct shell_answer answer = probe_http_request(request, machine, to);
+    if (probe_times_out(probe, answer.status == STATUS_SILENT, began_ns,
+                        probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_SERVER))))
         return (struct shell_answer){tcp ? STATUS_CLOSED : 504, id, NAME_NONE};
     return answer.status == STATUS_CLOSED && !tcp ? (struct shell_answer){502, id, NAME_NONE}
                                                   : answer;
@@ -201,19 +203,19 @@ static bool has_only_routes(const struct world *world, uint32_t id)
     return routes_served(world, id, routes) != 0 && parameter_text(world, id, calls)[0] == 0;
 }
 
-struct shell_answer probe_ask(struct probe_request *request, uint32_t from, uint32_t id)
+struct shell_answer probe_http_request(struct probe_request *request, uint32_t from, uint32_t id)
 {
-    const struct component *part = component_at(request->probe->world, id);
+    const struct component *target = component_at(request->probe->world, id);
     uint64_t round_ns;
-    while (probe_echo(request->probe, from, part->machine, &round_ns) != PROBE_OPEN &&
-           request->hops++ < HOPS_MOST)
+    while (probe_echo(request->probe, from, target->machine, &round_ns) != PROBE_OPEN &&
+           request->hops++ < PROBE_HOPS_MAX)
         request->probe->took_ns += 200 * MS_NS; /* TCP_RTO_MIN */
     request->probe->took_ns += round_ns;
-    if (part->paused || request->hops++ >= HOPS_MOST)
+    if (target->paused || request->hops++ >= PROBE_HOPS_MAX)
         return (struct shell_answer){STATUS_SILENT, id, NAME_NONE};
-    if (part->kind == KIND_BALANCER)
+    if (target->kind == KIND_BALANCER)
         return balancer_answer(request, from, id);
-    if (part->kind == KIND_SERVER && request->flags == 0 &&
+    if (target->kind == KIND_SERVER && request->flags == 0 &&
         server_refusal(request->probe->world, id) == 200) {
         if (request->is_unknown_path && has_only_routes(request->probe->world, id))
             return (struct shell_answer){404, id, NAME_NONE};
@@ -224,5 +226,5 @@ struct shell_answer probe_ask(struct probe_request *request, uint32_t from, uint
             return route_answer(request, id, route);
     }
     return (struct shell_answer){
-        part->kind == KIND_SERVER ? server_status(request, id) : STATUS_CLOSED, id, NAME_NONE};
+        target->kind == KIND_SERVER ? server_status(request, id) : STATUS_CLOSED, id, NAME_NONE};
 }

@@ -31,7 +31,7 @@ struct cpu_shares shell_cpu(const struct world *world, uint32_t machine)
     uint64_t cores = parameter_get(world, machine, MACHINE_CORES);
     uint64_t all = machine_cpu(world, machine) * 10 / PERCENT_ONE, user = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, machine) && component_at(world, id)->up)
+        if (is_process_on_machine(world, id, machine) && component_at(world, id)->up)
             user += process_cpu(world, id) / (PERCENT_ONE / 10);
     user = state_of(world, machine)->cpu.burnt != 0 && user / cores < all ? user / cores : all;
     return (struct cpu_shares){user, all - user, 1000 - all};
@@ -118,7 +118,7 @@ bool shell_vmstat(const struct shell_run *run)
     return true;
 }
 
-static void moves_add(struct text *text, const struct disk_moves *moves)
+static void append_iostat_columns(struct text *text, const struct disk_moves *moves)
 {
     uint64_t each = moves->operations != 0 ? moves->operations : 1;
     SAY(text, " {7.2} {9.2}     0.00   0.00 {7.2} {8.2}", N(moves->operations * 100),
@@ -126,7 +126,7 @@ static void moves_add(struct text *text, const struct disk_moves *moves)
         N(moves->bytes * 100 / 1024 / each));
 }
 
-static void extended_add(const struct world *world, uint32_t machine, struct text *text)
+static void append_extended_iostat(const struct world *world, uint32_t machine, struct text *text)
 {
     const struct disk_tally last = disk_last_second(world, machine);
     uint64_t busy = meter_last_second(&state_of(world, machine)->disk.meter, world->now_ns);
@@ -136,9 +136,9 @@ static void extended_add(const struct world *world, uint32_t machine, struct tex
     text_add(text, "Device            r/s     rkB/s   rrqm/s  %rrqm r_await rareq-sz     w/s     "
                    "wkB/s   wrqm/s  %wrqm w_await wareq-sz     d/s     dkB/s   drqm/s  %drqm "
                    "d_await dareq-sz     f/s f_await  aqu-sz  %util\nvda          ");
-    moves_add(text, &last.read);
-    moves_add(text, &last.written);
-    moves_add(text, &(struct disk_moves){0});
+    append_iostat_columns(text, &last.read);
+    append_iostat_columns(text, &last.written);
+    append_iostat_columns(text, &(struct disk_moves){0});
     SAY(text, " {7.2} {7.2} {7.2} {6.2}\n", N(last.flushes * 100),
         N(last.flushes != 0 ? flush_ns / (10 * US_NS) : 0),
         N((last.read.time_ns + last.written.time_ns) / (10 * MS_NS)), N(busy * 100 / PERCENT_ONE));
@@ -161,7 +161,7 @@ bool shell_iostat(const struct shell_run *run)
             "       {8.2}    0.00    0.00    0.00{8.2}{8.2}\n\n",
             N(cpu.user * 10), N(cpu.stolen * 10), N(cpu.idle * 10));
     if (options.of['x'])
-        extended_add(world, run->machine, run->text);
+        append_extended_iostat(world, run->machine, run->text);
     else
         SAY(run->text,
             "Device             tps    kB_read/s    kB_wrtn/s    kB_dscd/s    kB_read    kB_wrtn "

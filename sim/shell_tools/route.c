@@ -143,17 +143,17 @@ static name_id remote_step(struct dry_run *run, const struct route_step *step)
     if (component_at(world, target)->kind == KIND_KAFKA && !step_option(step, OPTION_CONFIRMS, 0))
         return NAME_NONE; /* The producer only buffers the record. */
     uint32_t to = call_names_lead_to(world, is_sql ? table_target(world, target) : names, NULL, 0);
-    const enum probe_end end = probe_reach(probe, machine, &to, timeout_ns);
+    const enum probe_end end = probe_connect_to_component(probe, machine, &to, timeout_ns);
     if (end != PROBE_OPEN || to == 0)
         return end == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;
     struct shell_answer answer = {component_at(world, to)->paused ? STATUS_SILENT : 200, to, 0};
     if (step->type == STEP_CALL) {
         run->request->route = step->route;
-        answer = probe_ask(run->request, machine, to);
+        answer = probe_http_request(run->request, machine, to);
         run->result = sql_number(1);
     }
     probe->took_ns += step_option(step, OPTION_TIME, 0) + step_option(step, OPTION_CPU, 0);
-    if (probe_is_late(probe, answer.status == STATUS_SILENT, began_ns, timeout_ns))
+    if (probe_times_out(probe, answer.status == STATUS_SILENT, began_ns, timeout_ns))
         return NAME_TIMEOUT;
     if (answer.status != 200)
         return answer.status == STATUS_SILENT ? NO_RESPONSE

@@ -9,10 +9,11 @@
  * own name. */
 static const char *unit_of(const struct world *world, uint32_t id)
 {
-    const struct component *part = component_at(world, id);
-    return part->kind == KIND_STORE && shell_service(world, part->machine, "redis-server") == id
+    const struct component *service = component_at(world, id);
+    return service->kind == KIND_STORE &&
+                   shell_service(world, service->machine, "redis-server") == id
                ? "redis-server"
-               : part->name;
+               : service->name;
 }
 
 static bool is_packaged(const struct world *world, uint32_t id)
@@ -58,19 +59,20 @@ static bool is_before(struct entry a, struct entry b)
                                   : b.repeats;
 }
 
-static bool has_failed(const struct component *part)
+static bool has_failed(const struct component *service)
 {
-    return !part->restart.by_hand && part->restart.exited != 1;
+    return !service->restart.by_hand && service->restart.exited != 1;
 }
 
-static void manager_add(struct text *text, const struct world *world, uint32_t id, uint32_t line)
+static void append_systemd_message(struct text *text, const struct world *world, uint32_t id,
+                                   uint32_t line)
 {
-    const struct component *part = component_at(world, id);
-    unsigned exited = part->restart.exited;
+    const struct component *service = component_at(world, id);
+    unsigned exited = service->restart.exited;
     if (line == LINE_STARTED)
         SAY(text, "systemd[1]: Started {}.service{}.\n", W(unit_of(world, id)),
             W(title_of(world, id)));
-    else if (!has_failed(part))
+    else if (!has_failed(service))
         SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(unit_of(world, id)));
     else if (line == LINE_RESULT)
         SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n", W(unit_of(world, id)),
@@ -91,7 +93,7 @@ static void entry_add(const struct shell_run *run, struct entry entry)
     shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
     SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
     if (!component_log_line(world, entry.id, entry.line, &line)) {
-        manager_add(run->text, world, entry.id, entry.line);
+        append_systemd_message(run->text, world, entry.id, entry.line);
         return;
     }
     const char *suffix = strstr(line.words, ".service: ");
@@ -110,50 +112,51 @@ static void entry_add(const struct shell_run *run, struct entry entry)
         SAY(run->text, "{}\n", W(line.words));
 }
 
-struct wanted {
+struct journal_filter {
     uint64_t since_ns;
     bool urgent; /* -p warning or higher. Everything that a service prints has priority info. */
 };
 
 /* Inserts an entry into `last`, which is sorted newest first and has room for max_lines + 1
  * entries. Returns the new count. */
-static size_t entry_keep(struct entry *last, size_t count, uint64_t most, struct entry entry)
+static size_t entry_keep(struct entry *last, size_t count, uint64_t max_lines, struct entry entry)
 {
     size_t at = count;
     for (; at > 0 && is_before(last[at - 1], entry); at--)
         last[at] = last[at - 1];
     last[at] = entry;
-    return count + (count < most);
+    return count + (count < max_lines);
 }
 
 /* Appends the last lines of one component, or of all components on the machine if `only` is 0.
  * Returns their number. */
-static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most,
-                          struct wanted wanted)
+static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t max_lines,
+                          struct journal_filter journal_filter)
 {
     struct entry last[JOURNAL_LINES + 1]; /* Newest first. */
     struct log_line line;
     size_t count = 0;
-    most = most < JOURNAL_LINES ? most : JOURNAL_LINES;
+    max_lines = max_lines < JOURNAL_LINES ? max_lines : JOURNAL_LINES;
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
         if (only != 0 ? id != only : component_at(run->world, id)->machine != run->machine)
             continue;
         for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
             const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
-            if ((entry.repeats && line.again == 0) || entry.time_ns < wanted.since_ns ||
-                (wanted.urgent && id != run->machine &&
+            if ((entry.repeats && line.again == 0) || entry.time_ns < journal_filter.since_ns ||
+                (journal_filter.urgent && id != run->machine &&
                  !strstr(line.words, ".service: Start request")))
                 continue;
-            count = entry_keep(last, count, most, entry);
+            count = entry_keep(last, count, max_lines, entry);
         }
-        const struct component *part = component_at(run->world, id);
-        if (wanted.urgent || part->life == 0 || !lives_on(run->world, id, run->machine))
+        const struct component *service = component_at(run->world, id);
+        if (journal_filter.urgent || service->life == 0 ||
+            !is_process_on_machine(run->world, id, run->machine))
             continue;
-        uint32_t end = part->up ? LINE_STARTED : has_failed(part) ? LINE_RESULT : LINE_EXITED;
+        uint32_t end = service->up ? LINE_STARTED : has_failed(service) ? LINE_RESULT : LINE_EXITED;
         for (uint32_t i = LINE_STARTED; i <= end; i++) {
-            uint64_t at_ns = i == LINE_STARTED ? part->restart.started_ns : part->stopped_ns;
-            if (at_ns >= wanted.since_ns)
-                count = entry_keep(last, count, most, (struct entry){at_ns, id, i, false});
+            uint64_t at_ns = i == LINE_STARTED ? service->restart.started_ns : service->stopped_ns;
+            if (at_ns >= journal_filter.since_ns)
+                count = entry_keep(last, count, max_lines, (struct entry){at_ns, id, i, false});
         }
     }
     for (size_t i = count; i > 0; i--)
@@ -212,14 +215,16 @@ bool shell_journalctl(const struct shell_run *run)
                                       : 0;
     if (!shell_number(options.of['n'], UINT32_MAX, &lines))
         return false;
-    struct wanted wanted = {0, options.of['p'] && !shell_among(options.of['p'], "info debug 6 7")};
-    if (options.of['S'] && !since_read(options.of['S'], run->world->now_ns, &wanted.since_ns))
+    struct journal_filter journal_filter = {0, options.of['p'] &&
+                                                   !shell_among(options.of['p'], "info debug 6 7")};
+    if (options.of['S'] &&
+        !since_read(options.of['S'], run->world->now_ns, &journal_filter.since_ns))
         SAY(run->text, "Failed to parse timestamp: {}\n", W(options.of['S']));
-    else if (only == run->machine && !wanted.urgent && !options.of['n'] &&
-             wanted.since_ns <= booted_ns(run->world, only)) {
-        shell_boot_journal(run, wanted.since_ns);
-        journal_add(run, only, lines, (struct wanted){booted_ns(run->world, only), false});
-    } else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, wanted) == 0)
+    else if (only == run->machine && !journal_filter.urgent && !options.of['n'] &&
+             journal_filter.since_ns <= booted_ns(run->world, only)) {
+        shell_boot_journal(run, journal_filter.since_ns);
+        journal_add(run, only, lines, (struct journal_filter){booted_ns(run->world, only), false});
+    } else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, journal_filter) == 0)
         text_add(run->text, "-- No entries --\n");
     return true;
 }
@@ -236,12 +241,12 @@ static const struct {
 
 static enum unit_state unit_state(const struct world *world, uint32_t id)
 {
-    const struct component *part = component_at(world, id);
-    return part->up                                             ? SERVICE_RUNS
-           : restart_is_waiting(world, id)                      ? SERVICE_WAITS
-           : part->restart.by_hand || part->restart.exited == 1 ? SERVICE_DEAD
-           : part->life == 0                                    ? SERVICE_DEAD
-                                                                : SERVICE_FAILED;
+    const struct component *service = component_at(world, id);
+    return service->up                                                ? SERVICE_RUNS
+           : restart_is_waiting(world, id)                            ? SERVICE_WAITS
+           : service->restart.by_hand || service->restart.exited == 1 ? SERVICE_DEAD
+           : service->life == 0                                       ? SERVICE_DEAD
+                                                                      : SERVICE_FAILED;
 }
 
 static void since_add(struct text *text, const char *label, uint64_t since_ns, uint64_t now_ns)
@@ -276,7 +281,7 @@ static void span_add(struct text *text, const char *label, uint64_t ns)
     text_add_char(text, '\n');
 }
 
-static void end_add(struct text *text, unsigned exited, enum unit_state state)
+static void append_exit_status(struct text *text, unsigned exited, enum unit_state state)
 {
     if (exited != 0)
         SAY(text, "(code=exited, status={}{})\n", N(exited - 1),
@@ -292,7 +297,7 @@ static void end_add(struct text *text, unsigned exited, enum unit_state state)
 static void running_add(const struct shell_run *run, uint32_t id)
 {
     struct process process;
-    shell_part_process(run->world, id, &process);
+    shell_component_process(run->world, id, &process);
     unsigned power = process.kib >= MIB ? 2 : process.kib >= 1024 ? 1 : 0;
     SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
     if (is_packaged(run->world, id))
@@ -316,9 +321,9 @@ static void running_add(const struct shell_run *run, uint32_t id)
 static void status_add(const struct shell_run *run, uint32_t id)
 {
     const struct world *world = run->world;
-    const struct component *part = component_at(world, id);
+    const struct component *service = component_at(world, id);
     enum unit_state state = unit_state(world, id);
-    unsigned exited = part->restart.exited;
+    unsigned exited = service->restart.exited;
     SAY(run->text,
         "{} {}.service{}\n"
         "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
@@ -326,32 +331,32 @@ static void status_add(const struct shell_run *run, uint32_t id)
         W(states[state].sign), W(unit_of(world, id)), W(title_of(world, id)),
         W(is_packaged(world, id) ? "lib" : "etc"), W(unit_of(world, id)), W(states[state].active),
         W(states[state].detail));
-    if (part->life == 0) { /* The service has never run. */
+    if (service->life == 0) { /* The service has never run. */
         text_add_char(run->text, '\n');
         return;
     }
     if ((state == SERVICE_WAITS || state == SERVICE_FAILED) && exited != 1)
         SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
-    since_add(run->text, " since", part->up ? part->restart.started_ns : part->stopped_ns,
+    since_add(run->text, " since", service->up ? service->restart.started_ns : service->stopped_ns,
               world->now_ns);
     if (is_packaged(world, id))
         text_add(run->text, "       Docs: http://redis.io/documentation,\n"
                             "             man:redis-server(1)\n");
-    if (part->up) {
+    if (service->up) {
         running_add(run, id);
     } else {
-        if (state != SERVICE_WAITS && part->stopped_ns >= part->restart.started_ns)
-            span_add(run->text, "   Duration:", part->stopped_ns - part->restart.started_ns);
+        if (state != SERVICE_WAITS && service->stopped_ns >= service->restart.started_ns)
+            span_add(run->text, "   Duration:", service->stopped_ns - service->restart.started_ns);
         SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
         start_line_add(run->text, world, id);
         text_add_char(run->text, ' ');
-        end_add(run->text, exited, state);
+        append_exit_status(run->text, exited, state);
         SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
-        end_add(run->text, exited, state);
-        span_add(run->text, "        CPU:", part->cpu_ns);
+        append_exit_status(run->text, exited, state);
+        span_add(run->text, "        CPU:", service->cpu_ns);
     }
     text_add_char(run->text, '\n');
-    journal_add(run, id, 10, (struct wanted){0});
+    journal_add(run, id, 10, (struct journal_filter){0});
 }
 
 /* Prints the unit file, with the current restart settings. */
@@ -391,7 +396,7 @@ static void machine_status_add(const struct shell_run *run)
     const struct world *world = run->world;
     uint64_t all = 0, failed = 0, running = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, run->machine)) {
+        if (is_process_on_machine(world, id, run->machine)) {
             all++;
             failed += unit_state(world, id) == SERVICE_FAILED;
             running += component_at(world, id)->up;
@@ -404,7 +409,7 @@ static void machine_status_add(const struct shell_run *run)
     since_add(run->text, "    Since:", booted_ns(world, run->machine), world->now_ns);
     text_add(run->text, "  systemd: 252\n   CGroup: /\n           └─system.slice\n");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lives_on(world, id, run->machine) && component_at(world, id)->up) {
+        if (is_process_on_machine(world, id, run->machine) && component_at(world, id)->up) {
             running--;
             SAY(run->text, "             {}─{}.service\n             {} └─{} {}\n",
                 W(running ? "├" : "└"), W(unit_of(world, id)), W(running ? "│" : " "),
@@ -420,7 +425,7 @@ static void units_add(const struct shell_run *run, const char *only, bool all)
     SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
         char unit[NAME_BYTES + 8];
-        if (!lives_on(run->world, id, run->machine))
+        if (!is_process_on_machine(run->world, id, run->machine))
             continue;
         enum unit_state state = unit_state(run->world, id);
         if (only ? !is_word(only, subs[state]) && !is_word(only, states[state].active)

@@ -9,7 +9,7 @@
 
 struct sockets {
     const struct world *world;
-    row_taker *take;
+    ss_row_callback *visit;
     void *user;
 };
 
@@ -27,36 +27,36 @@ static void socket_pass(void *user, const struct ss_row *row)
             return;
         shell_number(row->words[SS_PEER_PORT], 65535, &port);
         SAY(&TEXT(own.words[SS_PEER_PORT]), "{}", N(32769 + (port + 2ull * row->owner) % 28000));
-        sockets->take(sockets->user, &own);
+        sockets->visit(sockets->user, &own);
         return;
     }
     if (!is_word(row->words[SS_STATE], "LISTEN") || probe_listens(sockets->world, row->owner, port))
-        sockets->take(sockets->user, row);
+        sockets->visit(sockets->user, row);
 }
 
 /* Visits the machine's sockets, adding those that no component connects to: sshd, the user's
  * login and a monitor's web port. */
-static void sockets_each(const struct shell_run *run, const char *filter, row_taker *take,
+static void sockets_each(const struct shell_run *run, const char *filter, ss_row_callback *visit,
                          void *user)
 {
     struct ss_row row = {{"LISTEN", "0", "4096", "0.0.0.0:", "9090", "0.0.0.0:", "*"}, 0};
     while ((row.owner = component_next(run->world, row.owner, KIND_MONITOR)) != 0)
-        if (lives_on(run->world, row.owner, run->machine) &&
+        if (is_process_on_machine(run->world, row.owner, run->machine) &&
             component_at(run->world, row.owner)->up &&
             (!filter || shell_among(filter, "listening")))
-            take(user, &row);
+            visit(user, &row);
     tcp_each_socket(run->world, run->machine, filter, socket_pass,
-                    &(struct sockets){run->world, take, user});
+                    &(struct sockets){run->world, visit, user});
     row = (struct ss_row){{"LISTEN", "0", "128", "0.0.0.0:", "22", "0.0.0.0:", "*"}, run->machine};
     if (!filter || shell_among(filter, "listening"))
-        take(user, &row);
+        visit(user, &row);
     row = (struct ss_row){{"ESTAB", "0", "0", "", "22", "10.0.0.254:", "51234"}, run->machine};
     SAY(&TEXT(row.words[SS_LOCAL]), "{a}:", N(tcp_address(run->world, run->machine)));
     if (!filter || shell_among(filter, "established"))
-        take(user, &row);
+        visit(user, &row);
 }
 
-static bool is_sshds(const struct world *world, const struct ss_row *row)
+static bool is_sshd_socket(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE &&
            is_word(row->words[SS_LOCAL_PORT], "22");
@@ -64,11 +64,11 @@ static bool is_sshds(const struct world *world, const struct ss_row *row)
 
 static bool is_login(const struct world *world, const struct ss_row *row)
 {
-    return is_sshds(world, row) && is_word(row->words[SS_STATE], "ESTAB");
+    return is_sshd_socket(world, row) && is_word(row->words[SS_STATE], "ESTAB");
 }
 
 /* The exporter serves all scrapes, whichever component they are about. */
-static bool is_exporters(const struct world *world, const struct ss_row *row)
+static bool is_exporter_socket(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE ||
            (is_word(row->words[SS_LOCAL_PORT], "9100") &&
@@ -77,17 +77,17 @@ static bool is_exporters(const struct world *world, const struct ss_row *row)
 
 static const char *owner_name(const struct world *world, const struct ss_row *row)
 {
-    return is_sshds(world, row)       ? "sshd"
-           : is_exporters(world, row) ? "node_exporter"
-                                      : component_program(world, row->owner);
+    return is_sshd_socket(world, row)       ? "sshd"
+           : is_exporter_socket(world, row) ? "node_exporter"
+                                            : component_program(world, row->owner);
 }
 
 static uint32_t owner_pid(const struct world *world, const struct ss_row *row)
 {
-    return is_login(world, row)       ? shell_login_pid(world, row->owner)
-           : is_sshds(world, row)     ? SSHD_PID
-           : is_exporters(world, row) ? EXPORTER_PID
-                                      : component_pid(world, row->owner);
+    return is_login(world, row)             ? shell_login_pid(world, row->owner)
+           : is_sshd_socket(world, row)     ? SSHD_PID
+           : is_exporter_socket(world, row) ? EXPORTER_PID
+                                            : component_pid(world, row->owner);
 }
 
 struct netstat {
@@ -150,7 +150,7 @@ struct ss_table {
     unsigned first;     /* First column. A filter for one state omits the State column. */
 };
 
-static void widen(void *user, const struct ss_row *row)
+static void ss_measure_row(void *user, const struct ss_row *row)
 {
     struct ss_table *table = user;
     for (unsigned c = 0; c < SS_COLUMNS; c++)
@@ -158,7 +158,7 @@ static void widen(void *user, const struct ss_row *row)
             table->width[c] = strlen(row->words[c]);
 }
 
-static void print(void *user, const struct ss_row *row)
+static void ss_print_row(void *user, const struct ss_row *row)
 {
     struct ss_table *table = user;
     for (unsigned c = table->first; c < SS_COLUMNS; c++) {
@@ -177,14 +177,14 @@ static void print(void *user, const struct ss_row *row)
              !is_word(row->words[SS_STATE], "TIME-WAIT"))
         SAY(table->text, " users:((\"{}\",pid={},fd={}))", W(owner_name(table->world, row)),
             N(owner_pid(table->world, row)),
-            N(is_login(table->world, row)       ? 4
-              : is_sshds(table->world, row)     ? 3
-              : is_exporters(table->world, row) ? table->exporters++
-                                                : table->descriptor++));
+            N(is_login(table->world, row)             ? 4
+              : is_sshd_socket(table->world, row)     ? 3
+              : is_exporter_socket(table->world, row) ? table->exporters++
+                                                      : table->descriptor++));
     text_add_char(table->text, '\n');
 }
 
-static void tally(void *user, const struct ss_row *row)
+static void ss_count_row(void *user, const struct ss_row *row)
 {
     (void)row;
     ++*(uint64_t *)user;
@@ -195,16 +195,16 @@ bool shell_ss(const struct shell_run *run)
     struct shell_options options;
     if (!shell_options_read(run->words, "santulp4", "", &options))
         return false;
-    bool one = options.count == 2 && is_word(options.rest[0], "state");
-    if (!one && options.count != 0)
+    bool has_state_filter = options.count == 2 && is_word(options.rest[0], "state");
+    if (!has_state_filter && options.count != 0)
         return false;
-    if (!one && options.of['s']) {
+    if (!has_state_filter && options.of['s']) {
         uint64_t listeners = 0;
-        sockets_each(run, "listening", tally, &listeners);
+        sockets_each(run, "listening", ss_count_row, &listeners);
         tcp_ss_summary_add(run->world, run->machine, listeners, run->text);
         return true;
     }
-    const char *filter = one               ? options.rest[1]
+    const char *filter = has_state_filter  ? options.rest[1]
                          : options.of['a'] ? NULL
                          : options.of['l'] ? "listening"
                                            : "established";
@@ -213,11 +213,11 @@ bool shell_ss(const struct shell_run *run)
                              .processes = options.of['p'] != NULL,
                              .descriptor = options.of['l'] ? 6 : 8,
                              .exporters = 3,
-                             .first = one ? SS_RECV : SS_STATE};
-    widen(&table, &ss_head);
-    sockets_each(run, filter, widen, &table);
-    print(&table, &ss_head);
-    sockets_each(run, filter, print, &table);
+                             .first = has_state_filter ? SS_RECV : SS_STATE};
+    ss_measure_row(&table, &ss_head);
+    sockets_each(run, filter, ss_measure_row, &table);
+    ss_print_row(&table, &ss_head);
+    sockets_each(run, filter, ss_print_row, &table);
     return true;
 }
 

@@ -82,7 +82,7 @@ static enum found process_file_add(const struct shell_run *run, const char *path
     char word[24];
     text_add_bytes(&TEXT(word), path, digits);
     shell_number(word, UINT32_MAX, &pid);
-    for (uint32_t place = 0; shell_process_next(run, &place, &process);) {
+    for (uint32_t cursor = 0; shell_process_next(run, &cursor, &process);) {
         if (process.pid != pid)
             continue;
         if (!is_word(path + digits, "/status"))

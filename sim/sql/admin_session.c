@@ -24,7 +24,7 @@ static struct admin_session *admin_session_at(const struct world *world, uint32_
     return session < persons->count ? vector_at(&world->region, persons, session) : NULL;
 }
 
-static void leave_soon(struct world *world, uint32_t id, uint32_t session)
+static void schedule_admin_session_end(struct world *world, uint32_t id, uint32_t session)
 {
     struct payload payload = {.u32 = {session, admin_session_at(world, id, session)->pid}};
     world_after(world, 0, id, ADMIN_SESSION_EVENT, &payload);
@@ -42,8 +42,8 @@ void admin_session_error_add(struct text *text, const struct world *world, uint3
 }
 
 /* Appends the client's connection error. SQL_FINE means that the server is not listening. */
-static void refusal_add(struct text *text, const struct world *world, uint32_t id,
-                        enum sql_error why)
+static void append_login_error(struct text *text, const struct world *world, uint32_t id,
+                               enum sql_error why)
 {
     enum sql_dialect dialect = sql_dialect_of(world, id);
     if (dialect == SQL_POSTGRES)
@@ -68,7 +68,7 @@ uint32_t admin_session_log_in(struct world *world, uint32_t id, struct text *ans
     enum sql_error why = SQL_FINE;
     uint32_t session = component_at(world, id)->up ? sql_session_open(world, id, 0, &why) : 0;
     if (session == 0)
-        refusal_add(answer, world, id, why);
+        append_login_error(answer, world, id, why);
     return session;
 }
 
@@ -80,23 +80,23 @@ static enum trace_id trace_of(unsigned type)
                               : TRACE_SQL_STAYS;
 }
 
-static bool stays(unsigned type)
+static bool keeps_transaction_open(unsigned type)
 {
     return type != SQL_ALTER && type != SQL_DROP;
 }
 
 /* The default duration is that of a change to the catalog. A longer ALTER has to process the rows,
  * which MySQL does online unless it is told otherwise. */
-static uint64_t alter_lock_of(const struct sql *db, const struct admin_session_wish *wish)
+static uint64_t alter_lock_of(const struct sql *db, const struct admin_session_request *request)
 {
-    if (db->dialect == SQL_POSTGRES || wish->lock == LOCK_EXCLUSIVE)
+    if (db->dialect == SQL_POSTGRES || request->lock == LOCK_EXCLUSIVE)
         return 0;
-    return wish->lock != 0 || wish->takes_ns <= ADMIN_SESSION_ALTER_NS ? wish->lock
-                                                                       : LOCK_UPGRADABLE;
+    return request->lock != 0 || request->takes_ns <= ADMIN_SESSION_ALTER_NS ? request->lock
+                                                                             : LOCK_UPGRADABLE;
 }
 
 uint32_t admin_session_begin(struct world *world, uint32_t id,
-                             const struct admin_session_wish *wish, struct text *answer)
+                             const struct admin_session_request *request, struct text *answer)
 {
     struct sql *db = sql_of(world, id);
     uint32_t session = admin_session_log_in(world, id, answer);
@@ -109,44 +109,44 @@ uint32_t admin_session_begin(struct world *world, uint32_t id,
     uint32_t pid = sql_session(world, db, session)->pid;
     sql_session(world, db, session)->person = session;
     *admin_session_at(world, id, session) =
-        (struct admin_session){pid, wish->type, wish->table, SQL_FINE, 0, 0};
-    struct message question = sql_message(sql_dialect_of(world, id), (enum sql_type)wish->type);
-    question.flags |= stays(wish->type) ? SQL_BEGINS : 0;
-    question.sql.key = wish->type == SQL_ALTER ? alter_lock_of(db, wish) : wish->key;
-    question.sql.time_ns = wish->takes_ns;
-    question.sql.table = wish->table;
-    trace(world, id, trace_of(wish->type), pid, wish->table);
-    locks_set_timeout(world, id, session, wish->lock_timeout_ns);
-    sql_session_ask(world, id, session, &question);
+        (struct admin_session){pid, request->type, request->table, SQL_FINE, 0, 0};
+    struct message query = sql_message(sql_dialect_of(world, id), (enum sql_type)request->type);
+    query.flags |= keeps_transaction_open(request->type) ? SQL_BEGINS : 0;
+    query.sql.key = request->type == SQL_ALTER ? alter_lock_of(db, request) : request->key;
+    query.sql.time_ns = request->takes_ns;
+    query.sql.table = request->table;
+    trace(world, id, trace_of(request->type), pid, request->table);
+    locks_set_timeout(world, id, session, request->lock_timeout_ns);
+    sql_session_execute(world, id, session, &query);
     enum sql_error why = (enum sql_error)admin_session_at(world, id, session)->error;
-    const char *const statement[4] = {wish->type == SQL_ALTER  ? "ALTER TABLE"
-                                      : wish->type == SQL_DROP ? "DROP TABLE"
-                                                               : "LOCK TABLE"};
+    const char *const statement[4] = {request->type == SQL_ALTER  ? "ALTER TABLE"
+                                      : request->type == SQL_DROP ? "DROP TABLE"
+                                                                  : "LOCK TABLE"};
     if (why == SQL_READ_ONLY && sql_dialect_of(world, id) == SQL_POSTGRES)
         text_add_template(answer, "ERROR:  cannot execute {0} in a read-only transaction\n",
                           statement);
     else if (why != SQL_FINE)
-        admin_session_error_add(answer, world, id, why, wish->table);
+        admin_session_error_add(answer, world, id, why, request->table);
     sql_settle(world, id);
     return why == SQL_FINE ? pid : 0;
 }
 
-void admin_session_leave(struct world *world, uint32_t id, uint32_t pid)
+void admin_session_end(struct world *world, uint32_t id, uint32_t pid)
 {
     for (uint32_t session = 1; session < sql_of(world, id)->persons.count; session++)
         if (admin_session_at(world, id, session)->pid == pid)
-            leave_soon(world, id, session);
+            schedule_admin_session_end(world, id, session);
 }
 
-void admin_session_answered(struct world *world, uint32_t id, uint32_t session,
-                            const struct message *answer)
+void admin_session_handle_response(struct world *world, uint32_t id, uint32_t session,
+                                   const struct message *answer)
 {
     struct admin_session *person = admin_session_at(world, id, session);
     if (person == NULL || person->pid == 0)
         return;
     bool failed = answer->type == SQL_ERROR;
     person->error = failed ? answer->sql.error : SQL_FINE;
-    person->holds = !failed && !person->commits && stays(person->type);
+    person->holds = !failed && !person->commits && keeps_transaction_open(person->type);
     if (failed)
         trace(world, id,
               person->error == SQL_LOCK_TIMEOUT ? TRACE_SQL_GIVES_UP : TRACE_SQL_PERSON_FAILS,
@@ -160,7 +160,7 @@ void admin_session_answered(struct world *world, uint32_t id, uint32_t session,
     if (answer->flags & SQL_FATAL)
         person->pid = 0;
     else if (!person->holds)
-        leave_soon(world, id, session);
+        schedule_admin_session_end(world, id, session);
 }
 
 void admin_session_event(struct world *world, uint32_t id, const struct event *event)
@@ -175,14 +175,14 @@ void admin_session_event(struct world *world, uint32_t id, const struct event *e
         const struct message commit = sql_message(sql_dialect_of(world, id), SQL_COMMIT);
         person->holds = 0;
         person->commits = 1;
-        sql_session_ask(world, id, session, &commit);
+        sql_session_execute(world, id, session, &commit);
     } else {
         person->pid = 0;
         sql_session_end(world, id, session, SQL_FINE);
     }
 }
 
-void persons_gone(struct world *world, uint32_t id)
+void admin_sessions_clear(struct world *world, uint32_t id)
 {
     vector_clear(&world->region, &sql_of(world, id)->persons);
 }

@@ -10,7 +10,7 @@
 #define ADMIN_SESSION_EVENT    201
 #define ADMIN_SESSION_ALTER_NS (10 * MS_NS) /* Default duration of an ALTER. */
 
-struct admin_session_wish {
+struct admin_session_request {
     uint64_t key;             /* For SQL_SELECT and SQL_UPDATE. */
     uint64_t takes_ns;        /* For SQL_ALTER. */
     uint64_t lock_timeout_ns; /* 0 uses the database's setting. */
@@ -24,10 +24,10 @@ struct admin_session_wish {
 /* Logs in and sends the statement. Returns the session's pid, or 0 if the login or the statement
  * fails. `answer` receives what the client prints immediately. */
 uint32_t admin_session_begin(struct world *world, uint32_t id,
-                             const struct admin_session_wish *wish, struct text *answer);
+                             const struct admin_session_request *request, struct text *answer);
 /* Commits and ends the session, or cancels its statement if that is still waiting. Does nothing
  * if the session has already ended. */
-void admin_session_leave(struct world *world, uint32_t id, uint32_t pid);
+void admin_session_end(struct world *world, uint32_t id, uint32_t pid);
 
 /* Opens a session. On failure, returns 0 and appends the error of psql or mysql to `answer`. */
 uint32_t admin_session_log_in(struct world *world, uint32_t id, struct text *answer);
@@ -36,9 +36,9 @@ void admin_session_error_add(struct text *text, const struct world *world, uint3
                              enum sql_error error, uint32_t table);
 
 /* Callbacks from the database. An admin session has the same index as its SQL session. */
-void admin_session_answered(struct world *world, uint32_t id, uint32_t session,
-                            const struct message *answer);
+void admin_session_handle_response(struct world *world, uint32_t id, uint32_t session,
+                                   const struct message *answer);
 void admin_session_event(struct world *world, uint32_t id, const struct event *event);
-void persons_gone(struct world *world, uint32_t id);
+void admin_sessions_clear(struct world *world, uint32_t id);
 
 #endif

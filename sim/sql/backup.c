@@ -9,12 +9,12 @@
 #include "sim/machine/machine.h"
 #include "sim/net/way.h"
 
-#define DUMP_SPEED   100000000ull  /* Bytes of rows per second of CPU. */
-#define PLAIN_SPEED  1000000000ull /* The same for files that are only copied. */
-#define BEGIN_NS     (100 * MS_NS) /* Time for the tool to start and read the catalog. */
-#define LOOK_NS      (10 * MS_NS)
-#define PATIENCE_NS  (900 * SECOND_NS) /* How long TCP waits for an unresponsive peer. */
-#define BACKUPS_KEPT 30u               /* Per database, backup kind and machine. */
+#define DUMP_SPEED          100000000ull  /* Bytes of rows per second of CPU. */
+#define PLAIN_SPEED         1000000000ull /* The same for files that are only copied. */
+#define BACKUP_STARTUP_NS   (100 * MS_NS) /* Time for the tool to start and read the catalog. */
+#define BACKUP_POLL_NS      (10 * MS_NS)
+#define TRANSFER_TIMEOUT_NS (900 * SECOND_NS) /* How long TCP waits for an unresponsive peer. */
+#define BACKUPS_KEPT        30u               /* Per database, backup kind and machine. */
 
 _Static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
 
@@ -36,7 +36,7 @@ void backup_label_put(struct world *world, uint32_t file, const struct backup_la
     memcpy(file_at(world, file)->mark, label, sizeof *label);
 }
 
-static void rotate(struct world *world, uint32_t machine, const struct backup_label *like)
+static void rotate_backups(struct world *world, uint32_t machine, const struct backup_label *like)
 {
     struct backup_label label;
     uint32_t oldest = 0, count = 0;
@@ -61,20 +61,20 @@ uint32_t backup_file(struct world *world, uint32_t id, const struct job *job)
     uint32_t file = file_create(world, job->machine, job->name);
     if (file != 0) {
         backup_label_put(world, file, &label);
-        rotate(world, job->machine, &label);
+        rotate_backups(world, job->machine, &label);
     }
     return file;
 }
 
-uint32_t backup_shown(const struct world *world, uint32_t id)
+uint32_t backup_visible_position(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    uint32_t place = db->log.records.count;
+    uint32_t position = db->log.records.count;
     if (db->replication.standby && copies_of(world, id)->running)
         return db->log.replayed;
-    while (place != 0 && (sql_record(world, db, place)->flags & RECORD_SHOWN) == 0)
-        place--;
-    return place;
+    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_SHOWN) == 0)
+        position--;
+    return position;
 }
 
 /* --- Jobs ------------------------------------------------------------------------------------- */
@@ -89,7 +89,7 @@ static void job_begin(struct world *world, uint32_t id, uint32_t i)
     struct job *job = job_at(world, id, i);
     job->begun = 1;
     job->moved_ns = world->now_ns;
-    copy_after(world, id, job->kind == JOB_ARCHIVE ? 0 : BEGIN_NS, COPY_EVENT_JOB, i);
+    copy_after(world, id, job->kind == JOB_ARCHIVE ? 0 : BACKUP_STARTUP_NS, COPY_EVENT_JOB, i);
     if (job->kind == JOB_RESTORE)
         restore_begin(world, id, job);
 }
@@ -115,7 +115,7 @@ void jobs_start(struct world *world, uint32_t id)
             job_begin(world, id, i);
 }
 
-bool backup_restores(const struct world *world, uint32_t id)
+bool backup_is_restoring(const struct world *world, uint32_t id)
 {
     for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
         if (job_at(world, id, i)->kind == JOB_RESTORE)
@@ -156,7 +156,7 @@ void jobs_gone(struct world *world, uint32_t id)
 }
 
 /* Returns the job's file on the remote machine, or 0 if it is missing or the machine is off. */
-static uint32_t far_file(const struct world *world, const struct job *job)
+static uint32_t find_remote_backup_file(const struct world *world, const struct job *job)
 {
     const struct component *machine = component_at(world, job->machine);
     if (machine->kind != KIND_MACHINE || machine->order != job->order || !machine->up)
@@ -191,7 +191,7 @@ static uint64_t piece_cost_ns(const struct world *world, uint32_t id, struct job
 }
 
 /* Returns false if the dump has failed or has to wait for a table lock. */
-static bool has_tables(struct world *world, uint32_t id, uint32_t i)
+static bool dump_acquire_table_locks(struct world *world, uint32_t id, uint32_t i)
 {
     struct job *job = job_at(world, id, i);
     char line[200];
@@ -203,7 +203,7 @@ static bool has_tables(struct world *world, uint32_t id, uint32_t i)
         sql_error_add(&text, world, sql_dialect_of(world, id), error, 0);
         job_end(world, id, i, line);
     } else if (waits) {
-        copy_after(world, id, LOOK_NS, COPY_EVENT_JOB, i);
+        copy_after(world, id, BACKUP_POLL_NS, COPY_EVENT_JOB, i);
     }
     return error == SQL_FINE && !waits;
 }
@@ -211,9 +211,9 @@ static bool has_tables(struct world *world, uint32_t id, uint32_t i)
 void job_step(struct world *world, uint32_t id, uint32_t i)
 {
     struct job *job = job_at(world, id, i);
-    if (job->kind == JOB_DUMP && !has_tables(world, id, i))
+    if (job->kind == JOB_DUMP && !dump_acquire_table_locks(world, id, i))
         return;
-    uint32_t file = far_file(world, job);
+    uint32_t file = find_remote_backup_file(world, job);
     if (job->kind == JOB_RESTORE && (file != 0 || job->moved == job->bytes))
         file = file_find(world, id, COPY_INCOMING);
     const char *failure = piece_write(world, job, file);
@@ -221,21 +221,21 @@ void job_step(struct world *world, uint32_t id, uint32_t i)
         job->moved_ns = world->now_ns;
         copy_work(world, id, piece_cost_ns(world, id, job), COPY_EVENT_JOB_WORKED, i);
     } else if (failure == NULL && file_at(world, file)->durable < file_at(world, file)->length) {
-        copy_after(world, id, LOOK_NS, COPY_EVENT_JOB, i);
+        copy_after(world, id, BACKUP_POLL_NS, COPY_EVENT_JOB, i);
     } else {
         job_end(world, id, i, failure);
     }
 }
 
 /* Returns the time to transfer `bytes`, or TIME_NEVER if the link is cut. */
-static uint64_t line_ns(struct world *world, uint32_t from, uint32_t to, uint64_t bytes)
+static uint64_t link_transfer_ns(struct world *world, uint32_t from, uint32_t to, uint64_t bytes)
 {
     if (from == to)
         return 0;
-    uint32_t there = way_need(world, from, to), back = way_need(world, to, from);
-    if (there == 0 || back == 0 || way_at(world, there)->cut || way_at(world, back)->cut)
+    uint32_t forward = way_need(world, from, to), back = way_need(world, to, from);
+    if (forward == 0 || back == 0 || way_at(world, forward)->cut || way_at(world, back)->cut)
         return TIME_NEVER;
-    const uint64_t *values = way_at(world, there)->values;
+    const uint64_t *values = way_at(world, forward)->values;
     return values[LINK_LATENCY] + bytes * 8 * SECOND_NS / values[LINK_BANDWIDTH];
 }
 
@@ -251,16 +251,17 @@ static uint64_t read_ns(const struct world *world, const struct job *job, uint32
 void job_worked(struct world *world, uint32_t id, uint32_t i)
 {
     const struct job *job = job_at(world, id, i);
-    uint32_t own = component_at(world, id)->machine, file = far_file(world, job);
+    uint32_t own = component_at(world, id)->machine, file = find_remote_backup_file(world, job);
     if (file == 0) {
         job_end(world, id, i, "could not transfer the file: No route to host");
         return;
     }
-    uint64_t time_ns = job->kind == JOB_RESTORE ? line_ns(world, job->machine, own, job->piece)
-                                                : line_ns(world, own, job->machine, job->piece);
+    uint64_t time_ns = job->kind == JOB_RESTORE
+                           ? link_transfer_ns(world, job->machine, own, job->piece)
+                           : link_transfer_ns(world, own, job->machine, job->piece);
     if (time_ns != TIME_NEVER)
         copy_after(world, id, time_ns + read_ns(world, job, file), COPY_EVENT_JOB, i);
-    else if (world->now_ns - job->moved_ns < PATIENCE_NS)
+    else if (world->now_ns - job->moved_ns < TRANSFER_TIMEOUT_NS)
         copy_after(world, id, SECOND_NS, COPY_EVENT_JOB_WORKED, i);
     else
         job_end(world, id, i, "could not transfer the file: Connection timed out");
@@ -286,12 +287,12 @@ void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint3
     }
     if (file_find(world, machine, job.name) != 0)
         return; /* A backup with this timestamp is already in progress. */
-    bool serves = db->phase == SQL_UP;
+    bool is_up = db->phase == SQL_UP;
     job.plain_bytes = kind == BACKUP_BASE ? job.bytes : 0;
-    if (serves)
-        job.tip = vault_keep(world, id, backup_shown(world, id));
+    if (is_up)
+        job.tip = vault_keep(world, id, backup_visible_position(world, id));
     /* The shell creates the file before the tool connects. */
-    if (backup_file(world, id, &job) != 0 && serves &&
+    if (backup_file(world, id, &job) != 0 && is_up &&
         dump_locks_open(world, id, &job.locks) == SQL_FINE)
         job_add(world, id, &job);
     else

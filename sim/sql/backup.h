@@ -31,19 +31,19 @@ void dump_locks_close(struct world *world, uint32_t id, const struct dump_locks 
 /* Returns the machine that archive_to names, or else the database's own. */
 uint32_t backup_archive_machine(const struct world *world, uint32_t id);
 
-struct restore_wish {
+struct restore_options {
     bool with_log;     /* Also replay the archived WAL or binary log that follows the backup. */
     uint32_t machine;  /* The machine that has the backup, or 0 for any. */
     uint64_t until_ns; /* TIME_NEVER replays as far as possible. */
 };
 /* Starts a restore, now or once the database has started. `answer` receives the file and the
  * point in time that will be restored. Returns false if there is no complete backup. */
-bool backup_restore(struct world *world, uint32_t id, const struct restore_wish *wish,
+bool backup_restore(struct world *world, uint32_t id, const struct restore_options *options,
                     struct text *answer);
-bool backup_restores(const struct world *world, uint32_t id);
+bool backup_is_restoring(const struct world *world, uint32_t id);
 /* Makes a standby take a new full copy of its primary. It drops its old data when the copy is
  * complete. */
-void backup_copy_anew(struct world *world, uint32_t id);
+void backup_reinitialize_standby(struct world *world, uint32_t id);
 
 /* The `count_backed_up` of a database's struct ledger_keeper (backup_scan.c). */
 uint64_t backup_count_restorable_writes(const struct world *world, uint32_t member,

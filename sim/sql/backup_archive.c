@@ -6,9 +6,9 @@
 
 #include "sim/machine/machine.h"
 
-#define SEGMENT_BYTES (16 * 1024 * 1024ull)
-#define TRIES         3u               /* NUM_ARCHIVE_RETRIES of pgarch.c, one second apart. */
-#define REST_NS       (60 * SECOND_NS) /* PGARCH_AUTOWAKE_INTERVAL, after those tries. */
+#define SEGMENT_BYTES      (16 * 1024 * 1024ull)
+#define ARCHIVE_TRIES      3u               /* NUM_ARCHIVE_RETRIES of pgarch.c, one second apart. */
+#define ARCHIVE_BACKOFF_NS (60 * SECOND_NS) /* PGARCH_AUTOWAKE_INTERVAL, after those tries. */
 
 uint32_t backup_archive_machine(const struct world *world, uint32_t id)
 {
@@ -22,15 +22,17 @@ struct archiver_row backup_archiver(const struct world *world, uint32_t id)
     return copies_of(world, id)->archiver.counts;
 }
 
-void archive_ended(struct world *world, uint32_t id, const struct job *job, bool well)
+void archive_ended(struct world *world, uint32_t id, const struct job *job, bool succeeded)
 {
     struct archiver *archiver = &copies_of(world, id)->archiver;
     struct backup_label label;
     archiver->busy = 0;
-    if (!well) {
+    if (!succeeded) {
         archiver->counts.failed++;
         archiver->counts.failed_ns = world->now_ns;
-        archiver->retry_ns = world->now_ns + (++archiver->tries % TRIES == 0 ? REST_NS : SECOND_NS);
+        archiver->retry_ns =
+            world->now_ns +
+            (++archiver->tries % ARCHIVE_TRIES == 0 ? ARCHIVE_BACKOFF_NS : SECOND_NS);
         if (copies_of(world, id)->running)
             component_log_often(world, id, "LOG:  archive command failed with exit code 1");
         return;
@@ -44,12 +46,12 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
     archiver->tries = 0;
     archiver->counts.archived++;
     archiver->counts.archived_ns = world->now_ns;
-    archive_look(world, id);
+    archive_poll(world, id);
 }
 
 /* Selects the archive file that ends where the next segment begins, or creates one. Returns
  * false if there is no room. */
-static bool file_choose(struct world *world, uint32_t id, struct job *job)
+static bool choose_archive_file(struct world *world, uint32_t id, struct job *job)
 {
     const struct sql *db = sql_of(world, id);
     uint64_t lsn = copies_of(world, id)->archiver.lsn;
@@ -85,14 +87,14 @@ static uint32_t segment_due(const struct world *world, uint32_t id)
         bool late = timeout_ns != 0 && world->now_ns - archiver->switched_ns >= timeout_ns;
         return late || archiver->tries != 0 ? end : 0;
     }
-    uint32_t place = sql_log_place(world, db, archiver->lsn + SEGMENT_BYTES);
-    while (place < end && (sql_lsn(world, db, place) <= archiver->lsn ||
-                           (sql_record(world, db, place)->flags & RECORD_COMMITS) == 0))
-        place++;
-    return place;
+    uint32_t position = sql_log_position_at(world, db, archiver->lsn + SEGMENT_BYTES);
+    while (position < end && (sql_lsn(world, db, position) <= archiver->lsn ||
+                              (sql_record(world, db, position)->flags & RECORD_COMMITS) == 0))
+        position++;
+    return position;
 }
 
-void archive_look(struct world *world, uint32_t id)
+void archive_poll(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     struct archiver *archiver = &copies_of(world, id)->archiver;
@@ -103,19 +105,19 @@ void archive_look(struct world *world, uint32_t id)
     uint64_t oldest_lsn = sql_lsn(world, db, sql_log_oldest(world, id) - 1);
     if (archiver->lsn < oldest_lsn)
         archiver->lsn = oldest_lsn;
-    uint32_t place = segment_due(world, id);
-    if (place == 0)
+    uint32_t position = segment_due(world, id);
+    if (position == 0)
         return;
     /* A segment that is switched early still takes 16 MB. */
     struct job job = {.kind = JOB_ARCHIVE,
                       .machine = backup_archive_machine(world, id),
-                      .tip = vault_keep(world, id, place),
+                      .tip = vault_keep(world, id, position),
                       .bytes = SEGMENT_BYTES,
                       .plain_bytes = SEGMENT_BYTES};
     archiver->busy = 1;
     archiver->switched_ns = world->now_ns;
     if (job.machine != 0 && component_at(world, job.machine)->up && job.tip.count != 0 &&
-        file_choose(world, id, &job))
+        choose_archive_file(world, id, &job))
         job_add(world, id, &job);
     else
         archive_ended(world, id, &job, false);

@@ -33,84 +33,86 @@ static uint64_t time_of(const struct world *world, struct tip tip)
 
 /* Picks the newest backup, but prefers one of this database or its replicas to one of another
  * database. */
-static void choose_on(const struct world *world, uint32_t id, const struct restore_wish *wish,
-                      uint32_t machine, struct choice *choice)
+static void choose_backup_on_machine(const struct world *world, uint32_t id,
+                                     const struct restore_options *options, uint32_t machine,
+                                     struct choice *backup_choice)
 {
-    unsigned kind = wish->with_log && is_postgres(world, id) ? BACKUP_BASE : BACKUP_DUMP;
+    unsigned kind = options->with_log && is_postgres(world, id) ? BACKUP_BASE : BACKUP_DUMP;
     struct backup_label label;
     for (uint32_t file = 0; (file = backup_next(world, machine, file, &label)) != 0;) {
         uint32_t rank = 1u + ledger_are_kin(world, sql_of(world, id)->member, label.member);
-        if (label.kind != kind || label.began_ns > wish->until_ns ||
+        if (label.kind != kind || label.began_ns > options->until_ns ||
             (label.database_kind == KIND_POSTGRES) != is_postgres(world, id) ||
-            rank < choice->rank ||
-            (rank == choice->rank && label.began_ns < choice->label.began_ns))
+            rank < backup_choice->rank ||
+            (rank == backup_choice->rank && label.began_ns < backup_choice->label.began_ns))
             continue;
         if (file_at(world, file)->length < label.bytes)
-            choice->broken = file;
+            backup_choice->broken = file;
         else
-            *choice = (struct choice){.label = label, .file = file, .rank = rank};
+            *backup_choice = (struct choice){.label = label, .file = file, .rank = rank};
     }
 }
 
 /* --- The log that follows the backup ---------------------------------------------------------- */
 
 /* A readable range of the log, in an archive or in a database's own files. */
-struct stretch {
+struct log_range {
     struct tip tip;
     uint64_t first_lsn;
 };
 
-static void stretch_add(struct world *world, struct vector *stretches, struct tip tip,
-                        uint64_t first_lsn)
+static void log_range_add(struct world *world, struct vector *log_ranges, struct tip tip,
+                          uint64_t first_lsn)
 {
-    struct stretch *stretch = vector_push(&world->region, stretches, sizeof *stretch);
-    if (stretch != NULL)
-        *stretch = (struct stretch){tip, first_lsn};
+    struct log_range *log_range = vector_push(&world->region, log_ranges, sizeof *log_range);
+    if (log_range != NULL)
+        *log_range = (struct log_range){tip, first_lsn};
 }
 
 /* Adds the binary log or, for PostgreSQL, the WAL in pg_wal that may not have been archived yet. */
-static void own_log_add(struct world *world, uint32_t id, struct vector *stretches)
+static void own_log_add(struct world *world, uint32_t id, struct vector *log_ranges)
 {
     const struct sql *db = sql_of(world, id);
     uint32_t end = sql_log_shippable(world, id);
     if (!can_be_read(world, component_at(world, id)->machine) ||
         !(is_postgres(world, id) ? db->set.archive_mode : db->set.log_bin))
         return;
-    if (db->phase == SQL_UP && backup_shown(world, id) > end)
-        end = backup_shown(world, id);
-    stretch_add(world, stretches, vault_keep(world, id, end),
-                sql_lsn(world, db, sql_log_oldest(world, id) - 1));
+    if (db->phase == SQL_UP && backup_visible_position(world, id) > end)
+        end = backup_visible_position(world, id);
+    log_range_add(world, log_ranges, vault_keep(world, id, end),
+                  sql_lsn(world, db, sql_log_oldest(world, id) - 1));
 }
 
-static void stretches_find(struct world *world, uint32_t id, const struct backup_label *base,
-                           struct vector *stretches)
+static void find_log_ranges(struct world *world, uint32_t id, const struct backup_label *base,
+                            struct vector *log_ranges)
 {
     struct backup_label label;
     for (uint32_t at = 0; (at = component_next(world, at, KIND_NONE)) != 0;) {
         unsigned kind = component_at(world, at)->kind;
         if (sql_is_database(kind) && (at == id || sql_of(world, at)->member == base->member) &&
             ledger_are_kin(world, sql_of(world, at)->member, base->member))
-            own_log_add(world, at, stretches);
+            own_log_add(world, at, log_ranges);
         if (kind != KIND_MACHINE || !can_be_read(world, at))
             continue;
         for (uint32_t file = 0; (file = backup_next(world, at, file, &label)) != 0;)
             if (label.kind == BACKUP_ARCHIVE && label.system == base->system)
-                stretch_add(world, stretches, label.tip, label.first_lsn);
+                log_range_add(world, log_ranges, label.tip, label.first_lsn);
     }
 }
 
 /* Returns how far the ranges continue the log from `from` toward `to` without a gap. */
-static struct tip reach(const struct world *world, const struct vector *stretches, struct tip from,
-                        struct tip to)
+static struct tip extend_through_log_ranges(const struct world *world,
+                                            const struct vector *log_ranges, struct tip from,
+                                            struct tip to)
 {
     if (vault_common(world, from, to) != from.count)
         return from;
     for (bool further = true; further;) {
         further = false;
-        for (uint32_t i = 0; i < stretches->count; i++) {
-            const struct stretch *stretch = vector_at(&world->region, stretches, i);
-            uint32_t count = vault_common(world, stretch->tip, to);
-            if (count <= from.count || stretch->first_lsn > lsn_of(world, from))
+        for (uint32_t i = 0; i < log_ranges->count; i++) {
+            const struct log_range *log_range = vector_at(&world->region, log_ranges, i);
+            uint32_t count = vault_common(world, log_range->tip, to);
+            if (count <= from.count || log_range->first_lsn > lsn_of(world, from))
                 continue;
             from = (struct tip){to.line, count};
             further = true;
@@ -121,66 +123,68 @@ static struct tip reach(const struct world *world, const struct vector *stretche
 
 /* After an earlier restore there are several histories. Returns the tip that comes closest to
  * the target time. */
-static struct tip furthest(struct world *world, uint32_t id, const struct backup_label *base,
-                           uint64_t until_ns)
+static struct tip find_recovery_target(struct world *world, uint32_t id,
+                                       const struct backup_label *base, uint64_t until_ns)
 {
-    struct vector stretches = {0};
+    struct vector log_ranges = {0};
     struct tip best = base->tip;
-    stretches_find(world, id, base, &stretches);
-    for (uint32_t i = 0; i < stretches.count; i++) {
-        const struct stretch *stretch = vector_at(&world->region, &stretches, i);
-        const struct tip tip =
-            reach(world, &stretches, base->tip, vault_until(world, stretch->tip, until_ns));
+    find_log_ranges(world, id, base, &log_ranges);
+    for (uint32_t i = 0; i < log_ranges.count; i++) {
+        const struct log_range *log_range = vector_at(&world->region, &log_ranges, i);
+        const struct tip tip = extend_through_log_ranges(
+            world, &log_ranges, base->tip, vault_until(world, log_range->tip, until_ns));
         if (time_of(world, tip) > time_of(world, best))
             best = tip;
     }
-    vector_clear(&world->region, &stretches);
+    vector_clear(&world->region, &log_ranges);
     return best;
 }
 
 /* --- Restoring -------------------------------------------------------------------------------- */
 
-static void file_words(struct text *text, const struct world *world, uint32_t file)
+static void append_backup_path(struct text *text, const struct world *world, uint32_t file)
 {
     text_printf(text, "%s:%s", component_at(world, file_at(world, file)->machine)->name,
                 file_at(world, file)->name);
 }
 
-static void answer_add(struct text *answer, const struct world *world, const struct choice *choice,
-                       struct tip tip)
+static void append_restore_summary(struct text *answer, const struct world *world,
+                                   const struct choice *backup_choice, struct tip tip)
 {
     uint64_t time_ns = time_of(world, tip);
-    if (choice->broken != 0) {
-        file_words(answer, world, choice->broken);
+    if (backup_choice->broken != 0) {
+        append_backup_path(answer, world, backup_choice->broken);
         text_add(answer, ": unexpected end of file\n");
     }
-    file_words(answer, world, choice->file);
+    append_backup_path(answer, world, backup_choice->file);
     text_add(answer, " -> ");
-    clock_add(answer, time_ns > choice->label.began_ns ? time_ns : choice->label.began_ns, 3);
+    clock_add(answer,
+              time_ns > backup_choice->label.began_ns ? time_ns : backup_choice->label.began_ns, 3);
     text_add_char(answer, '\n');
 }
 
-bool backup_restore(struct world *world, uint32_t id, const struct restore_wish *wish,
+bool backup_restore(struct world *world, uint32_t id, const struct restore_options *options,
                     struct text *answer)
 {
-    struct choice choice = {0};
+    struct choice backup_choice = {0};
     for (uint32_t machine = 0; (machine = component_next(world, machine, KIND_MACHINE)) != 0;)
-        if ((wish->machine == 0 || wish->machine == machine) && can_be_read(world, machine))
-            choose_on(world, id, wish, machine, &choice);
-    if (choice.file == 0)
+        if ((options->machine == 0 || options->machine == machine) && can_be_read(world, machine))
+            choose_backup_on_machine(world, id, options, machine, &backup_choice);
+    if (backup_choice.file == 0)
         return false;
-    const struct backup_label *label = &choice.label;
+    const struct backup_label *label = &backup_choice.label;
     struct job job = {.kind = JOB_RESTORE,
-                      .machine = file_at(world, choice.file)->machine,
-                      .tip =
-                          wish->with_log ? furthest(world, id, label, wish->until_ns) : label->tip,
+                      .machine = file_at(world, backup_choice.file)->machine,
+                      .tip = options->with_log
+                                 ? find_recovery_target(world, id, label, options->until_ns)
+                                 : label->tip,
                       .base = label->tip.count,
                       .member = label->member,
                       .system = label->system,
                       .plain_bytes = label->kind == BACKUP_BASE ? label->bytes : 0};
     job.bytes = label->bytes + lsn_of(world, job.tip) - lsn_of(world, label->tip);
-    memcpy(job.name, file_at(world, choice.file)->name, sizeof job.name);
-    answer_add(answer, world, &choice, job.tip);
+    memcpy(job.name, file_at(world, backup_choice.file)->name, sizeof job.name);
+    append_restore_summary(answer, world, &backup_choice, job.tip);
     job_add(world, id, &job);
     return true;
 }
@@ -195,7 +199,7 @@ void restore_begin(struct world *world, uint32_t id, const struct job *job)
 
 /* A base backup brings its system identifier and starts a new timeline. A dump is only
  * statements. */
-static void lineage_after(struct world *world, uint32_t id, const struct job *job)
+static void update_lineage_after_restore(struct world *world, uint32_t id, const struct job *job)
 {
     struct lineage *lineage = &copies_of(world, id)->lineage;
     if (job->plain_bytes == 0) {
@@ -219,7 +223,7 @@ void restore_ended(struct world *world, uint32_t id, const struct job *job, cons
         copy_log(world, id, "pg_restore: error: {0}", "mysql: ERROR: {0}", failure);
     } else {
         ledger_join_members(world, db->member, job->member);
-        lineage_after(world, id, job);
+        update_lineage_after_restore(world, id, job);
         copy_install(world, id, job->tip, job->base, LOST_RESTORE);
         trace(world, id, TRACE_SQL_RESTORED, job->tip.count, 0);
     }

@@ -10,24 +10,24 @@ struct line {
     struct vector records;
 };
 
-static struct line *line_at(const struct world *world, uint32_t line)
+static struct line *vault_branch_at(const struct world *world, uint32_t line)
 {
     return vector_at_sized(&world->region, &world->vault, line - 1, sizeof(struct line));
 }
 
-const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t place)
+const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t position)
 {
-    const struct line *line = line_at(world, tip.line);
-    while (place <= line->from.count)
-        line = line_at(world, line->from.line);
-    return vector_at_sized(&world->region, &line->records, place - line->from.count - 1,
+    const struct line *line = vault_branch_at(world, tip.line);
+    while (position <= line->from.count)
+        line = vault_branch_at(world, line->from.line);
+    return vector_at_sized(&world->region, &line->records, position - line->from.count - 1,
                            sizeof(struct sql_record));
 }
 
 /* Returns the length of the prefix that `tip` shares with the log of `db`, or with `other` if
  * `db` is NULL. */
-static uint32_t common(const struct world *world, struct tip tip, struct tip other,
-                       const struct sql *db)
+static uint32_t common_prefix_length(const struct world *world, struct tip tip, struct tip other,
+                                     const struct sql *db)
 {
     uint32_t low = 0, high = tip.count < other.count ? tip.count : other.count;
     while (low < high) {
@@ -44,13 +44,13 @@ static uint32_t common(const struct world *world, struct tip tip, struct tip oth
 
 uint32_t vault_common(const struct world *world, struct tip a, struct tip b)
 {
-    return common(world, a, b, NULL);
+    return common_prefix_length(world, a, b, NULL);
 }
 
 uint32_t vault_common_with_log(const struct world *world, struct tip tip, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    return common(world, tip, (struct tip){.count = db->log.records.count}, db);
+    return common_prefix_length(world, tip, (struct tip){.count = db->log.records.count}, db);
 }
 
 struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_ns)
@@ -67,9 +67,9 @@ struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_
 }
 
 /* Returns a branch that ends at the tip, creating one if needed, or 0 if the region is full. */
-static uint32_t line_behind(struct world *world, struct tip tip)
+static uint32_t vault_branch_ending_at(struct world *world, struct tip tip)
 {
-    const struct line *old = tip.line == 0 ? NULL : line_at(world, tip.line);
+    const struct line *old = tip.line == 0 ? NULL : vault_branch_at(world, tip.line);
     if (old != NULL && old->from.count + old->records.count == tip.count)
         return tip.line;
     struct line *line = vector_push(&world->region, &world->vault, sizeof *line);
@@ -85,10 +85,10 @@ struct tip vault_keep(struct world *world, uint32_t id, uint32_t count)
     kept->count = vault_common_with_log(world, *kept, id);
     if (count <= kept->count)
         return (struct tip){kept->line, count};
-    uint32_t line = line_behind(world, *kept);
+    uint32_t line = vault_branch_ending_at(world, *kept);
     while (line != 0 && kept->count < count) {
         struct sql_record *record =
-            vector_push(&world->region, &line_at(world, line)->records, sizeof *record);
+            vector_push(&world->region, &vault_branch_at(world, line)->records, sizeof *record);
         if (record == NULL)
             break;
         kept->line = line;

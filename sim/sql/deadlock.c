@@ -36,7 +36,7 @@ static struct locker *search_add(const struct lock_set *set, struct locker *last
 /* A session in a lock queue ultimately waits for the lock's holders. Follows those edges from
  * `start`, breadth first. Returns the session that closes the cycle by waiting for `start`, or 0
  * if there is no cycle. The `from` links lead from that session back to `start`. */
-uint32_t circle_find(const struct lock_set *set, uint32_t start)
+uint32_t deadlock_find_cycle(const struct lock_set *set, uint32_t start)
 {
     struct locker *last = locker_at(set, start);
     if (last->wanted == 0 || (last->tables == 0 && last->rows == 0))
@@ -45,7 +45,7 @@ uint32_t circle_find(const struct lock_set *set, uint32_t start)
     last->from = last->next_found = 0;
     for (uint32_t session = start; session != 0; session = locker_at(set, session)->next_found) {
         const struct claim *wanted = claim_at(set, locker_at(set, session)->wanted);
-        struct lock_thing *thing = thing_at(set, wanted->thing);
+        struct lock_object *thing = lock_object_at(set, wanted->thing);
         const uint32_t blocker =
             thing->row != 0 && dialect_of(set) != SQL_POSTGRES ? innodb_blocker(set, wanted) : 0;
         if (blocker == start)
@@ -72,7 +72,7 @@ uint32_t circle_find(const struct lock_set *set, uint32_t start)
 }
 
 /* InnoDB rolls back the lightest transaction. In a tie, the victim is the one that waited last. */
-uint32_t circle_victim(const struct lock_set *set, uint32_t start, uint32_t end)
+uint32_t deadlock_choose_victim(const struct lock_set *set, uint32_t start, uint32_t end)
 {
     uint32_t victim = start;
     if (claim_is_named(set, locker_at(set, start)->wanted))

@@ -119,7 +119,7 @@ static void tick(struct world *world, uint32_t id, const struct event *event)
 static void receive(struct world *world, uint32_t id, struct endpoint_node *node,
                     const struct message *reply)
 {
-    if (!node->logged_in && sql_login_step(world, node->socket, id, reply) == SQL_LOGIN_GOES_ON)
+    if (!node->logged_in && sql_login_step(world, node->socket, id, reply) == SQL_LOGIN_IN_PROGRESS)
         return;
     node->logged_in = 1;
     node->checking = 0;
@@ -290,7 +290,7 @@ static uint32_t endpoint_leads_to(const struct world *world, uint32_t id, uint32
 static void endpoint_depends(const struct world *world, uint32_t id, struct dependencies *on)
 {
     const bool automatic = parameter_get(world, id, ENDPOINT_FAILOVER_AFTER) != UINT64_MAX;
-    (automatic ? dependency_add_copies
+    (automatic ? dependency_add_replicas
                : dependency_add)(world, on, (struct dependency){.part = dns_target(world, id)});
 }
 

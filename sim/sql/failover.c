@@ -122,7 +122,7 @@ static void rejoin(struct world *world, uint32_t id, struct endpoint_node *node,
                node->system == copies_of(world, dns_target(world, id))->lineage.system) {
         log_about(world, id, "{0} cannot follow {1}; reinitializing it from a full copy",
                   node->name);
-        backup_copy_anew(world, database);
+        backup_reinitialize_standby(world, database);
     }
 }
 

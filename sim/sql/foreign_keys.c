@@ -13,7 +13,7 @@ static bool is_repeatable(const struct statement *st)
     return st->txn->isolation != SQL_READ_COMMITTED;
 }
 
-static bool waited_in_vain(const struct statement *st, const struct table_data *table)
+static bool row_changed_during_wait(const struct statement *st, const struct table_data *table)
 {
     return is_repeatable(st) && st->txn->awaited_mode == LOCK_KEY_SHARED &&
            awaited_row_changed(st, table);
@@ -35,7 +35,7 @@ static enum sql_error parent_lock(const struct statement *st, int64_t key)
         gap_lock(st, gap_around(st, parent.data, key), LOCK_GAP_ONLY, LOCK_SHARED);
     if (!found)
         return SQL_NO_PARENT_ROW;
-    if (!st->innodb && (row_is_gone(&view, row) || waited_in_vain(st, parent.data)))
+    if (!st->innodb && (row_is_gone(&view, row) || row_changed_during_wait(st, parent.data)))
         return is_repeatable(st) ? SQL_CONCURRENT_UPDATE : SQL_NO_PARENT_ROW;
     if (!query_lock(st, row_target(&parent, row, LOCK_RECORD),
                     st->innodb ? LOCK_SHARED : LOCK_KEY_SHARED))
@@ -95,7 +95,7 @@ static bool child_is_locked(const struct statement *st, const struct row_view *v
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
     for (uint32_t i = 0; (i = locked_row_next(&set, view->table->number, i)) != 0;) {
-        const struct lock_thing *thing = thing_at(&set, i);
+        const struct lock_object *thing = lock_object_at(&set, i);
         struct row_id row = {(int64_t)thing->key, thing->row - 1, 0};
         row.node = row_node_find(view, row.key, row.serial);
         if ((thing->holders.count > 1 ||
@@ -128,7 +128,7 @@ static enum sql_error children_check(const struct statement *st, const struct op
     const struct row_view view = latest_view(st, child->data, false);
     if (st->tracks && !serializable_search(st, &view, INT64_MIN, INT64_MAX, false))
         return SQL_SERIALIZATION_FAILURE;
-    if (waited_in_vain(st, child->data))
+    if (row_changed_during_wait(st, child->data))
         return SQL_CONCURRENT_UPDATE;
     const bool referenced = children_count(st, child->data, key) != 0;
     if (referenced && !child_await(st, child, key))
@@ -194,8 +194,8 @@ static bool entry_insert(const struct statement *st, struct row_id row, int64_t 
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
     const uint32_t number = st->table.data->number;
-    const uint32_t gaps = thing_find(&set, number, 0, LOCK_VALUE_GAPS);
-    for (uint32_t c = gaps != 0 ? thing_at(&set, gaps)->holders.first : 0; c != 0;
+    const uint32_t gaps = lock_object_find(&set, number, 0, LOCK_VALUE_GAPS);
+    for (uint32_t c = gaps != 0 ? lock_object_at(&set, gaps)->holders.first : 0; c != 0;
          c = claim_at(&set, c)->next) {
         const struct claim *held = claim_at(&set, c);
         const int64_t locked = value < held->key    ? held->key
@@ -275,8 +275,8 @@ bool value_index_scan(const struct statement *st)
                                  .last = INT64_MAX};
     struct row_id first = {0};
     for (uint32_t thing = 0; (thing = locked_row_next(&set, passed.table, thing)) != 0;) {
-        struct row_id row = {(int64_t)thing_at(&set, thing)->key, thing_at(&set, thing)->row - 1,
-                             0};
+        struct row_id row = {(int64_t)lock_object_at(&set, thing)->key,
+                             lock_object_at(&set, thing)->row - 1, 0};
         int64_t value;
         row.node = row_node_find(&st->view, row.key, row.serial);
         if (entry_is_changing(st, row, &value) && value <= passed.last) {

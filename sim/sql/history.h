@@ -7,8 +7,8 @@
  * broadcast under. Frames and buses therefore need no extra fields.
  *
  * A seat is the number of a chat user, and `host` is the client component that numbers the seats
- * and messages (heard_host). Rooms and messages are indexes from 1, and 0 means none or that the
- * region is full.
+ * and messages (room_view_host). Rooms and messages are indexes from 1, and 0 means none or that
+ * the region is full.
  */
 #ifndef SIM_SQL_HISTORY_H
 #define SIM_SQL_HISTORY_H

@@ -4,13 +4,13 @@
 
 void scans_convert(const struct lock_set *set, const struct lock_target *target)
 {
-    const uint32_t scans = thing_find(set, target->table, 0, LOCK_ALL_ROWS);
-    for (uint32_t c = scans != 0 ? thing_at(set, scans)->holders.first : 0; c != 0;
+    const uint32_t scans = lock_object_find(set, target->table, 0, LOCK_ALL_ROWS);
+    for (uint32_t c = scans != 0 ? lock_object_at(set, scans)->holders.first : 0; c != 0;
          c = claim_at(set, c)->next) {
         struct claim row = *claim_at(set, c);
         if (target->position > row.last)
             continue;
-        row.thing = thing_need(set, target->table, (uint64_t)target->key, target->row);
+        row.thing = lock_object_need(set, target->table, (uint64_t)target->key, target->row);
         row.mode = row.mode == LOCK_SCAN_SHARED ? LOCK_SHARED : LOCK_ROW;
         row.kind = LOCK_CONVERTED;
         row.key = row.last = row.shown_key = target->key;
@@ -55,7 +55,7 @@ void structures_count(const struct lock_set *set, const struct lock_target *targ
     if (!structure_exists(locker, target->table, INTENTION, true))
         structure_need(locker, target->table, INTENTION, target->exclusive || writes);
     const uint32_t first =
-        is_row && claim->thing != 0 ? thing_at(set, claim->thing)->holders.first : 0;
+        is_row && claim->thing != 0 ? lock_object_at(set, claim->thing)->holders.first : 0;
     struct claim *holder = first != 0 ? claim_at(set, first) : NULL;
     if (holder != NULL && holder->kind == LOCK_IMPLICIT && state == CLAIM_BLOCKED) {
         holder->kind = LOCK_RECORD;
@@ -101,7 +101,7 @@ uint64_t locker_weight(const struct lock_set *set, uint32_t session)
  * waiter. */
 uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted)
 {
-    const struct lock_thing *thing = thing_at(set, wanted->thing);
+    const struct lock_object *thing = lock_object_at(set, wanted->thing);
     const uint32_t conflicts = lock_conflicts[wanted->mode];
     uint32_t blocker = 0;
     for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {
@@ -129,7 +129,7 @@ static uint64_t schedule_weight(const struct lock_set *set, uint32_t start)
         const struct locker *locker = locker_at(set, session);
         weight += locker->row_wait + 2 * waiting < set->locks->row_waits ? waiting : 1;
         for (uint32_t held = locker->rows; held != 0; held = claim_at(set, held)->next_held) {
-            const struct lock_thing *row = thing_at(set, claim_at(set, held)->thing);
+            const struct lock_object *row = lock_object_at(set, claim_at(set, held)->thing);
             /* Other locks can be shared. */
             uint32_t claim = row->row == 0 ? row->waiters.first : 0;
             for (; claim != 0; claim = claim_at(set, claim)->next) {
@@ -147,8 +147,9 @@ uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing)
 {
     uint32_t best = 0;
     uint64_t max = 0;
-    for (uint32_t c = thing_at(set, thing)->waiters.first; c != 0; c = claim_at(set, c)->next) {
-        if (best != 0 && set->locks->row_waiting == thing_at(set, thing)->waiters.count)
+    for (uint32_t c = lock_object_at(set, thing)->waiters.first; c != 0;
+         c = claim_at(set, c)->next) {
+        if (best != 0 && set->locks->row_waiting == lock_object_at(set, thing)->waiters.count)
             break; /* All waiters are waiting for this row, so none can outweigh the oldest. */
         const uint64_t weight = schedule_weight(set, claim_at(set, c)->session);
         best = weight > max ? c : best;

@@ -36,7 +36,7 @@ static uint32_t *bucket_of(const struct lock_set *set, uint32_t table, uint64_t 
 
 static void bucket_enter(const struct lock_set *set, uint32_t thing)
 {
-    struct lock_thing *entry = thing_at(set, thing);
+    struct lock_object *entry = lock_object_at(set, thing);
     uint32_t *bucket = bucket_of(set, entry->table, entry->key, entry->row);
     entry->next = *bucket;
     *bucket = thing;
@@ -54,7 +54,7 @@ static bool buckets_grow(const struct lock_set *set)
     for (uint32_t i = 0; i < old_count; i++)
         for (uint32_t thing = ((uint32_t *)arena_at(set->region, old))[i], next; thing != 0;
              thing = next) {
-            next = thing_at(set, thing)->next;
+            next = lock_object_at(set, thing)->next;
             bucket_enter(set, thing);
         }
     if (old != 0)
@@ -62,57 +62,58 @@ static bool buckets_grow(const struct lock_set *set)
     return true;
 }
 
-uint32_t thing_find(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row)
+uint32_t lock_object_find(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row)
 {
     uint32_t thing = set->locks->bucket_count != 0 ? *bucket_of(set, table, key, row) : 0;
-    while (thing != 0 && (thing_at(set, thing)->table != table ||
-                          thing_at(set, thing)->key != key || thing_at(set, thing)->row != row))
-        thing = thing_at(set, thing)->next;
+    while (thing != 0 &&
+           (lock_object_at(set, thing)->table != table || lock_object_at(set, thing)->key != key ||
+            lock_object_at(set, thing)->row != row))
+        thing = lock_object_at(set, thing)->next;
     return thing;
 }
 
-uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row)
+uint32_t lock_object_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row)
 {
     struct locks *locks = set->locks;
-    uint32_t thing = thing_find(set, table, key, row);
+    uint32_t thing = lock_object_find(set, table, key, row);
     if (thing != 0 || (locks->thing_count == locks->bucket_count && !buckets_grow(set)))
         return thing;
-    thing = rows_take(set->region, &locks->things, sizeof(struct lock_thing));
+    thing = rows_take(set->region, &locks->things, sizeof(struct lock_object));
     if (thing == 0)
         return 0;
-    thing_at(set, thing)->table = table;
-    thing_at(set, thing)->key = key;
-    thing_at(set, thing)->row = row;
+    lock_object_at(set, thing)->table = table;
+    lock_object_at(set, thing)->key = key;
+    lock_object_at(set, thing)->row = row;
     bucket_enter(set, thing);
     locks->thing_count++;
     return thing;
 }
 
-void thing_drop(const struct lock_set *set, uint32_t thing)
+void lock_object_drop(const struct lock_set *set, uint32_t thing)
 {
-    const struct lock_thing *entry = thing_at(set, thing);
+    const struct lock_object *entry = lock_object_at(set, thing);
     uint32_t *link = bucket_of(set, entry->table, entry->key, entry->row);
     while (*link != thing)
-        link = &thing_at(set, *link)->next;
+        link = &lock_object_at(set, *link)->next;
     *link = entry->next;
     set->locks->scans -= entry->row == LOCK_ALL_ROWS;
-    rows_give(set->region, &set->locks->things, sizeof(struct lock_thing), thing);
+    rows_give(set->region, &set->locks->things, sizeof(struct lock_object), thing);
     set->locks->thing_count--;
 }
 
-void things_clear(const struct lock_set *set)
+void lock_objects_clear(const struct lock_set *set)
 {
     struct locks *locks = set->locks;
     if (locks->buckets != 0)
         arena_give(set->region, locks->buckets, (uint64_t)locks->bucket_count * sizeof(uint32_t));
     locks->buckets = locks->bucket_count = locks->thing_count = locks->scans = 0;
-    rows_clear(set->region, &locks->things, sizeof(struct lock_thing));
+    rows_clear(set->region, &locks->things, sizeof(struct lock_object));
     rows_clear(set->region, &locks->claims, sizeof(struct claim));
 }
 
 uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing)
 {
-    const struct lock_thing *entry = thing_at(set, thing);
+    const struct lock_object *entry = lock_object_at(set, thing);
     uint32_t modes = 0;
     if (entry->row != 0) {
         for (uint32_t c = entry->holders.first; c != 0; c = claim_at(set, c)->next)
@@ -127,7 +128,7 @@ uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing
 /* Returns a claim that blocks this one, or 0. */
 static uint32_t holder_find(const struct lock_set *set, const struct claim *wanted, uint32_t modes)
 {
-    const struct claim_list *holders = &thing_at(set, wanted->thing)->holders;
+    const struct claim_list *holders = &lock_object_at(set, wanted->thing)->holders;
     uint32_t claim = (holders->modes & modes) != 0 ? holders->first : 0;
     while (claim != 0 && !claim_blocks(claim_at(set, claim), wanted, modes))
         claim = claim_at(set, claim)->next;
@@ -138,7 +139,7 @@ bool claim_fits(const struct lock_set *set, const struct claim *entry)
 {
     if (entry->mode == LOCK_INSERT)
         return holder_find(set, entry, MODE_BIT(LOCK_GAP)) == 0;
-    const struct claim_list *holders = &thing_at(set, entry->thing)->holders;
+    const struct claim_list *holders = &lock_object_at(set, entry->thing)->holders;
     const uint32_t conflicts = holders->modes & lock_conflicts[entry->mode];
     const uint32_t own = conflicts != 0 ? modes_held(set, entry->session, entry->thing) : 0;
     for (unsigned mode = LOCK_READ; conflicts >> mode != 0; mode++)
@@ -150,7 +151,7 @@ bool claim_fits(const struct lock_set *set, const struct claim *entry)
 
 uint32_t modes_awaited(const struct lock_set *set, const struct claim *wanted)
 {
-    const struct lock_thing *thing = thing_at(set, wanted->thing);
+    const struct lock_object *thing = lock_object_at(set, wanted->thing);
     uint32_t modes = thing->row != 0 ? lock_conflicts[wanted->mode] : UINT32_MAX;
     for (uint32_t c = wanted->passes ? 0 : wanted->before;
          c != 0 && (thing->holders.modes & ~modes) != 0; c = claim_at(set, c)->before)
@@ -173,7 +174,7 @@ uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session)
 /* Extends a range that the session holds, if the new range touches it. */
 static enum claim_state range_merge(const struct lock_set *set, const struct claim *range)
 {
-    for (uint32_t c = thing_at(set, range->thing)->holders.last; c != 0;
+    for (uint32_t c = lock_object_at(set, range->thing)->holders.last; c != 0;
          c = claim_at(set, c)->before) {
         struct claim *held = claim_at(set, c);
         if (held->session != range->session || held->mode != range->mode ||
@@ -193,15 +194,15 @@ enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
 {
     if (set->locks->scans != 0 && target->row < LOCK_VALUE)
         scans_convert(set, target);
-    *claim =
-        (struct claim){.thing = thing_find(set, target->table, target_key(target), target->row),
-                       .session = session,
-                       .mode = (uint8_t)mode,
-                       .kind = (uint8_t)target->kind,
-                       .since_ns = set->world->now_ns,
-                       .key = target->key,
-                       .last = target->last,
-                       .shown_key = mode == LOCK_INSERT ? target->position : target->key};
+    *claim = (struct claim){
+        .thing = lock_object_find(set, target->table, target_key(target), target->row),
+        .session = session,
+        .mode = (uint8_t)mode,
+        .kind = (uint8_t)target->kind,
+        .since_ns = set->world->now_ns,
+        .key = target->key,
+        .last = target->last,
+        .shown_key = mode == LOCK_INSERT ? target->position : target->key};
     if (claim->thing == 0)
         return CLAIM_FITS;
     if (mode == LOCK_GAP || target->row == LOCK_ALL_ROWS)
@@ -214,7 +215,7 @@ enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
     const bool postgres = sql_of(set->world, set->id)->dialect == SQL_POSTGRES;
     claim->passes = own != 0 || (postgres && !lock_is_for_writing(mode));
     const uint32_t ahead =
-        claim->passes || postgres ? 0 : thing_at(set, claim->thing)->waiters.modes;
+        claim->passes || postgres ? 0 : lock_object_at(set, claim->thing)->waiters.modes;
     return (ahead & lock_conflicts[mode]) == 0 && claim_fits(set, claim) ? CLAIM_FITS
                                                                          : CLAIM_BLOCKED;
 }
@@ -230,7 +231,7 @@ bool lock_is_free(struct world *world, uint32_t id, uint32_t session,
 uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t thing)
 {
     while (++thing <= set->locks->things.used) {
-        const struct lock_thing *entry = thing_at(set, thing);
+        const struct lock_object *entry = lock_object_at(set, thing);
         if (entry->holders.first != 0 && entry->table == table && entry->row != 0 &&
             entry->row < LOCK_VALUE)
             return thing;
@@ -242,7 +243,7 @@ void claim_hold(const struct lock_set *set, uint32_t claim)
 {
     struct claim *entry = claim_at(set, claim);
     struct locker *locker = locker_at(set, entry->session);
-    struct lock_thing *thing = thing_at(set, entry->thing);
+    struct lock_object *thing = lock_object_at(set, entry->thing);
     uint32_t *held = lock_is_on_rows(entry->mode) ? &locker->rows : &locker->tables;
     set->locks->scans += thing->row == LOCK_ALL_ROWS && thing->holders.first == 0;
     claim_insert(set, &thing->holders, claim, 0);
@@ -283,12 +284,13 @@ uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *s
     if (locker == NULL || locker->wanted == 0)
         return 0;
     const struct claim *wanted = claim_at(set, locker->wanted);
-    const struct lock_thing *thing = thing_at(set, wanted->thing);
+    const struct lock_object *thing = lock_object_at(set, wanted->thing);
     /* A session that waits for a tuple lock is blocked by that queue, not by the row's holder. */
     const bool queued = wanted->step == ROW_QUEUED && !wanted->passes;
-    const bool behind = lock_is_for_writing(wanted->mode) && queued && wanted->before != 0;
+    const bool is_queued_behind_other =
+        lock_is_for_writing(wanted->mode) && queued && wanted->before != 0;
     const uint32_t conflicts = lock_conflicts[wanted->mode];
-    uint32_t claim = behind || claim_fits(set, wanted) ? 0 : thing->holders.first;
+    uint32_t claim = is_queued_behind_other || claim_fits(set, wanted) ? 0 : thing->holders.first;
     for (; claim != 0 && count < room; claim = claim_at(set, claim)->next)
         if (claim_blocks(claim_at(set, claim), wanted, conflicts))
             sessions[count++] = claim_at(set, claim)->session;

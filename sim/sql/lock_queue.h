@@ -20,7 +20,7 @@ struct claim_list {
 };
 
 /* A locked table or row. It exists while a session holds it. */
-struct lock_thing {
+struct lock_object {
     uint32_t next; /* Next object in the hash bucket. */
     uint32_t table;
     uint64_t key;
@@ -89,9 +89,9 @@ static inline unsigned dialect_of(const struct lock_set *set)
     return sql_of(set->world, set->id)->dialect;
 }
 
-static inline struct lock_thing *thing_at(const struct lock_set *set, uint32_t thing)
+static inline struct lock_object *lock_object_at(const struct lock_set *set, uint32_t thing)
 {
-    return rows_at(set->region, &set->locks->things, sizeof(struct lock_thing), thing);
+    return rows_at(set->region, &set->locks->things, sizeof(struct lock_object), thing);
 }
 static inline struct claim *claim_at(const struct lock_set *set, uint32_t claim)
 {
@@ -99,7 +99,7 @@ static inline struct claim *claim_at(const struct lock_set *set, uint32_t claim)
 }
 static inline bool claim_is_named(const struct lock_set *set, uint32_t claim)
 {
-    return (thing_at(set, claim_at(set, claim)->thing)->table & LOCK_NAMED) != 0;
+    return (lock_object_at(set, claim_at(set, claim)->thing)->table & LOCK_NAMED) != 0;
 }
 /* Returns NULL if the session has never requested a lock. */
 static inline struct locker *locker_at(const struct lock_set *set, uint32_t session)
@@ -120,13 +120,13 @@ static inline uint64_t target_key(const struct lock_target *target)
 /* For each mode, the modes that other sessions cannot hold at the same time. */
 extern const uint16_t lock_conflicts[LOCK_MODES];
 
-uint32_t thing_find(const struct lock_set *set, uint32_t table, uint64_t key,
-                    uint32_t row); /* Returns 0 if it is not locked. */
+uint32_t lock_object_find(const struct lock_set *set, uint32_t table, uint64_t key,
+                          uint32_t row); /* Returns 0 if it is not locked. */
 /* These find or create the entry, and return NULL or 0 if the region is full. */
 struct locker *locker_need(const struct lock_set *set, uint32_t session);
-uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row);
-void thing_drop(const struct lock_set *set, uint32_t thing);
-void things_clear(const struct lock_set *set);
+uint32_t lock_object_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row);
+void lock_object_drop(const struct lock_set *set, uint32_t thing);
+void lock_objects_clear(const struct lock_set *set);
 
 /* Returns the modes in which a session holds a table, or an object in a declared table. */
 uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing);
@@ -163,8 +163,8 @@ uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *s
 
 /* --- deadlock.c ------------------------------------------------------------------------------- */
 
-uint32_t circle_find(const struct lock_set *set, uint32_t start);
-uint32_t circle_victim(const struct lock_set *set, uint32_t start, uint32_t end);
+uint32_t deadlock_find_cycle(const struct lock_set *set, uint32_t start);
+uint32_t deadlock_choose_victim(const struct lock_set *set, uint32_t start, uint32_t end);
 
 /* --- lock_innodb.c ---------------------------------------------------------------------------- */
 

@@ -5,7 +5,8 @@
 #include "sim/sql/named_locks.h"
 #include "sim/sql/sql.h"
 
-static enum lock_doing doing_of(const struct sql_session *session, const struct claim *claim)
+static enum lock_activity lock_activity_of(const struct sql_session *session,
+                                           const struct claim *claim)
 {
     if (session->dumps != 0)
         return LOCK_DOING_DUMP;
@@ -46,7 +47,7 @@ static uint32_t parties_read(const struct lock_set *set, uint32_t claim, struct 
         parties[count - 1] = (struct lock_party){
             .pid = session->pid,
             .waits_for = blocker != 0 ? sql_session(set->world, db, blocker)->pid : 0,
-            .doing = doing_of(session, entry),
+            .doing = lock_activity_of(session, entry),
             .exclusive = entry->mode == LOCK_EXCLUSIVE || lock_is_for_writing(entry->mode),
             .since_ns = entry->since_ns,
             .work_ns = session->statement.type == SQL_ALTER ? session->statement.sql.time_ns : 0};
@@ -54,8 +55,8 @@ static uint32_t parties_read(const struct lock_set *set, uint32_t claim, struct 
     return count;
 }
 
-static bool is_before(const struct lock_set *set, const struct lock_thing *a,
-                      const struct lock_thing *b)
+static bool is_before(const struct lock_set *set, const struct lock_object *a,
+                      const struct lock_object *b)
 {
     if (a->waiters.count != b->waiters.count)
         return a->waiters.count > b->waiters.count;
@@ -64,15 +65,16 @@ static bool is_before(const struct lock_set *set, const struct lock_thing *a,
     return claim_at(set, a->holders.first)->since_ns < claim_at(set, b->holders.first)->since_ns;
 }
 
-bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *line)
+bool lock_view_longest_queue(const struct world *world, uint32_t id,
+                             struct lock_queue_snapshot *queue)
 {
-    const struct lock_thing *best = NULL;
-    memset(line, 0, sizeof *line);
+    const struct lock_object *best = NULL;
+    memset(queue, 0, sizeof *queue);
     if (!sql_is_database(component_at(world, id)->kind))
         return false;
     const struct lock_set set = lock_set_of(world, id);
     for (uint32_t row = 1; row <= set.locks->things.used; row++) {
-        const struct lock_thing *thing = thing_at(&set, row);
+        const struct lock_object *thing = lock_object_at(&set, row);
         if (thing->holders.first != 0 && (best == NULL || is_before(&set, thing, best)))
             best = thing;
     }
@@ -80,15 +82,15 @@ bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *li
         return false;
     const bool is_named = (best->table & LOCK_NAMED) != 0;
     if (is_named)
-        named_lock_append_name(&TEXT(line->table), world, best->table, best->key);
+        named_lock_append_name(&TEXT(queue->table), world, best->table, best->key);
     else
-        text_add(&TEXT(line->table), sql_table_name(world, best->table));
-    line->is_row =
+        text_add(&TEXT(queue->table), sql_table_name(world, best->table));
+    queue->is_row =
         best->row != 0 ? best->row != LOCK_ALL_ROWS : best->key != WHOLE_TABLE && !is_named;
-    line->key = line->is_row ? best->key : 0;
+    queue->key = queue->is_row ? best->key : 0;
     if (best->row >= LOCK_VALUE_GAPS && best->waiters.first != 0)
-        line->key = (uint64_t)claim_at(&set, best->waiters.first)->shown_key;
-    line->holders = parties_read(&set, best->holders.first, line->holder, LOCK_VIEW_HOLDERS);
-    line->waiters = parties_read(&set, best->waiters.first, line->waiter, LOCK_VIEW_WAITERS);
+        queue->key = (uint64_t)claim_at(&set, best->waiters.first)->shown_key;
+    queue->holders = parties_read(&set, best->holders.first, queue->holder, LOCK_VIEW_HOLDERS);
+    queue->waiters = parties_read(&set, best->waiters.first, queue->waiter, LOCK_VIEW_WAITERS);
     return true;
 }

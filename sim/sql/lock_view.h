@@ -10,7 +10,7 @@
 #define LOCK_VIEW_HOLDERS 4u
 #define LOCK_VIEW_WAITERS 32u
 
-enum lock_doing {
+enum lock_activity {
     LOCK_DOING_SELECT, /* Statements of an application. */
     LOCK_DOING_WRITE,
     LOCK_DOING_LONG_TRANSACTION, /* This and the following are admin sessions. */
@@ -23,13 +23,13 @@ enum lock_doing {
 struct lock_party {
     uint32_t pid;       /* As the database's own session lists show it. */
     uint32_t waits_for; /* The pid of its blocker, or 0 if it holds the lock. */
-    uint32_t doing;     /* enum lock_doing */
+    uint32_t doing;     /* enum lock_activity */
     uint32_t exclusive; /* 1 if the lock is exclusive. */
     uint64_t since_ns;  /* When it got the lock or began to wait. */
     uint64_t work_ns;   /* How long an ALTER takes once it has the table. */
 };
 
-struct lock_line {
+struct lock_queue_snapshot {
     char table[64];
     uint32_t is_row;           /* 1 if the lock is on the row `key`. */
     uint32_t holders, waiters; /* Totals. The arrays contain only the first ones. */
@@ -41,6 +41,7 @@ struct lock_line {
 
 /* Gets the database's longest lock queue or, if nothing waits, the table that has been locked
  * longest. Returns false if the component is not a database or no lock is held. */
-bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *line);
+bool lock_view_longest_queue(const struct world *world, uint32_t id,
+                             struct lock_queue_snapshot *queue);
 
 #endif

@@ -2,7 +2,7 @@
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/query.h"
 
-#define EVENT_LOOK 0u /* Other events carry an enum lock_end. */
+#define EVENT_DEADLOCK_CHECK 0u /* Other events carry an enum lock_end. */
 
 static event_id event_after(const struct lock_set *set, uint32_t session, uint64_t delay_ns,
                             uint32_t what)
@@ -33,7 +33,7 @@ static uint32_t yields_to(const struct lock_set *set, unsigned mode)
 static uint64_t timer_ns(const struct lock_set *set, const struct locker *locker, uint64_t what)
 {
     const struct sql_settings *settings = &sql_of(set->world, set->id)->set;
-    if (what == EVENT_LOOK)
+    if (what == EVENT_DEADLOCK_CHECK)
         return settings->deadlock_timeout_ns;
     if (locker->timeout_ns != 0)
         return locker->timeout_ns != TIME_NEVER ? locker->timeout_ns : 0;
@@ -50,8 +50,9 @@ static void timers_start(const struct lock_set *set, uint32_t session)
     if (locker->end == 0 && timer_ns(set, locker, LOCK_TIMED_OUT) != 0)
         locker->end =
             event_after(set, session, timer_ns(set, locker, LOCK_TIMED_OUT), LOCK_TIMED_OUT);
-    if (locker->look == 0 && timer_ns(set, locker, EVENT_LOOK) != 0)
-        locker->look = event_after(set, session, timer_ns(set, locker, EVENT_LOOK), EVENT_LOOK);
+    if (locker->look == 0 && timer_ns(set, locker, EVENT_DEADLOCK_CHECK) != 0)
+        locker->look = event_after(set, session, timer_ns(set, locker, EVENT_DEADLOCK_CHECK),
+                                   EVENT_DEADLOCK_CHECK);
 }
 
 static bool timer_postponed(const struct lock_set *set, uint32_t session, uint64_t what)
@@ -61,16 +62,16 @@ static bool timer_postponed(const struct lock_set *set, uint32_t session, uint64
     if (locker->timers_ns == claim_at(set, locker->wanted)->since_ns ||
         due_ns <= set->world->now_ns)
         return false;
-    *(what == EVENT_LOOK ? &locker->look : &locker->end) =
+    *(what == EVENT_DEADLOCK_CHECK ? &locker->look : &locker->end) =
         event_after(set, session, due_ns - set->world->now_ns, (uint32_t)what);
     return true;
 }
 
-static void line_leave(const struct lock_set *set, uint32_t claim)
+static void lock_wait_end(const struct lock_set *set, uint32_t claim)
 {
     const struct claim *entry = claim_at(set, claim);
     struct locker *locker = locker_at(set, entry->session);
-    claim_remove(set, &thing_at(set, entry->thing)->waiters, claim);
+    claim_remove(set, &lock_object_at(set, entry->thing)->waiters, claim);
     events_cancel(set, locker);
     locker->wanted = 0;
     set->locks->waiting--;
@@ -80,7 +81,7 @@ static void line_leave(const struct lock_set *set, uint32_t claim)
     }
 }
 
-static void end_tell(const struct lock_set *set, uint32_t session, enum lock_end end)
+static void post_lock_wait_result(const struct lock_set *set, uint32_t session, enum lock_end end)
 {
     locker_at(set, session)->turn = ++set->locks->turns;
     locker_at(set, session)->end = event_after(set, session, 0, end);
@@ -88,12 +89,12 @@ static void end_tell(const struct lock_set *set, uint32_t session, enum lock_end
 
 static void grant(const struct lock_set *set, uint32_t claim)
 {
-    line_leave(set, claim);
+    lock_wait_end(set, claim);
     claim_hold(set, claim);
-    end_tell(set, claim_at(set, claim)->session, LOCK_GRANTED);
+    post_lock_wait_result(set, claim_at(set, claim)->session, LOCK_GRANTED);
 }
 
-static void table_advance(const struct lock_set *set, const struct lock_thing *table)
+static void table_advance(const struct lock_set *set, const struct lock_object *table)
 {
     uint32_t ahead = 0;
     for (uint32_t claim = table->waiters.first, next; claim != 0; claim = next) {
@@ -112,7 +113,7 @@ static void table_advance(const struct lock_set *set, const struct lock_thing *t
 /* In PostgreSQL, every session that waited for the previous holder begins a new wait for the
  * next one, and so does the session that gets the tuple lock. A commit empties the queue for
  * that lock. */
-static void postgres_row_advance(const struct lock_set *set, const struct lock_thing *row,
+static void postgres_row_advance(const struct lock_set *set, const struct lock_object *row,
                                  bool changed_hands, bool committed)
 {
     for (uint32_t claim = row->waiters.first; claim != 0; claim = claim_at(set, claim)->next) {
@@ -130,7 +131,7 @@ static void postgres_row_advance(const struct lock_set *set, const struct lock_t
 
 /* This avoids a walk along the whole queue whenever a hot row changes hands. FOR NO KEY UPDATE
  * still admits FOR KEY SHARE, and its own holder's upgrade. */
-static bool blocks_all_waiters(const struct lock_thing *thing)
+static bool blocks_all_waiters(const struct lock_object *thing)
 {
     return (thing->holders.modes & MODE_BIT(LOCK_ROW)) != 0 ||
            ((thing->holders.modes & MODE_BIT(LOCK_NO_KEY)) != 0 &&
@@ -139,7 +140,7 @@ static bool blocks_all_waiters(const struct lock_thing *thing)
 
 /* Grants all grantable requests on an object of a declared table, and returns whether there were
  * any. */
-static bool declared_advance(const struct lock_set *set, const struct lock_thing *thing)
+static bool declared_advance(const struct lock_set *set, const struct lock_object *thing)
 {
     const uint32_t waiters = thing->waiters.count;
     uint32_t ahead = 0;
@@ -156,12 +157,12 @@ static bool declared_advance(const struct lock_set *set, const struct lock_thing
 }
 
 /* InnoDB's waiters now wait for other holders, which closes a cycle if such a holder waits too. */
-static void holders_recheck(const struct lock_set *set, const struct lock_thing *thing)
+static void holders_recheck(const struct lock_set *set, const struct lock_object *thing)
 {
     for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {
         struct locker *holder = locker_at(set, claim_at(set, c)->session);
         if (holder->wanted != 0 && holder->look == 0)
-            holder->look = event_after(set, claim_at(set, c)->session, 0, EVENT_LOOK);
+            holder->look = event_after(set, claim_at(set, c)->session, 0, EVENT_DEADLOCK_CHECK);
     }
 }
 
@@ -169,7 +170,7 @@ static void holders_recheck(const struct lock_set *set, const struct lock_thing 
 static void claim_drop(const struct lock_set *set, uint32_t claim)
 {
     const struct claim dropped = *claim_at(set, claim);
-    const struct lock_thing *thing = thing_at(set, dropped.thing);
+    const struct lock_object *thing = lock_object_at(set, dropped.thing);
     bool is_free = thing->holders.first == 0;
     rows_give(set->region, &set->locks->claims, sizeof(struct claim), claim);
     if (!lock_is_on_rows(dropped.mode)) {
@@ -187,22 +188,22 @@ static void claim_drop(const struct lock_set *set, uint32_t claim)
             holders_recheck(set, thing);
     }
     if (thing->holders.first == 0)
-        thing_drop(set, dropped.thing);
+        lock_object_drop(set, dropped.thing);
 }
 
-static void give_up(const struct lock_set *set, struct locker *locker)
+static void lock_wait_cancel(const struct lock_set *set, struct locker *locker)
 {
     uint32_t claim = locker->wanted;
     events_cancel(set, locker);
     if (claim == 0)
         return;
-    line_leave(set, claim);
+    lock_wait_end(set, claim);
     claim_drop(set, claim);
 }
 
 /* PostgreSQL first tries to break a cycle by granting a request that is blocked only by its
  * queue position. Returns true if it did. */
-static bool let_pass(const struct lock_set *set, uint32_t end)
+static bool grant_out_of_order(const struct lock_set *set, uint32_t end)
 {
     for (uint32_t session = end; session != 0; session = locker_at(set, session)->from)
         if (claim_fits(set, claim_at(set, locker_at(set, session)->wanted))) {
@@ -212,27 +213,28 @@ static bool let_pass(const struct lock_set *set, uint32_t end)
     return false;
 }
 
-static void circles_break(const struct lock_set *set, uint32_t start, bool innodb)
+static void resolve_deadlocks(const struct lock_set *set, uint32_t start, bool innodb)
 {
-    for (uint32_t end; (end = circle_find(set, start)) != 0;) {
-        if (!innodb && let_pass(set, end))
+    for (uint32_t end; (end = deadlock_find_cycle(set, start)) != 0;) {
+        if (!innodb && grant_out_of_order(set, end))
             continue;
-        uint32_t victim = innodb ? circle_victim(set, start, end) : start;
+        uint32_t victim = innodb ? deadlock_choose_victim(set, start, end) : start;
         uint32_t awaited = start;
         for (uint32_t session = end; session != victim; session = locker_at(set, session)->from)
             awaited = session;
-        if (thing_at(set, claim_at(set, locker_at(set, victim)->wanted)->thing)->row != 0)
+        if (lock_object_at(set, claim_at(set, locker_at(set, victim)->wanted)->thing)->row != 0)
             query_deadlocked(set->world, set->id, victim, awaited);
-        give_up(set, locker_at(set, victim));
-        end_tell(set, victim, LOCK_DEADLOCK);
+        lock_wait_cancel(set, locker_at(set, victim));
+        post_lock_wait_result(set, victim, LOCK_DEADLOCK);
     }
 }
 
 /* PostgreSQL's queue is FIFO, except that an upgrade goes first. In MySQL an exclusive request goes
  * before all others. */
-static uint32_t place_in_line(const struct lock_set *set, const struct claim *claim, bool innodb)
+static uint32_t lock_queue_insert_point(const struct lock_set *set, const struct claim *claim,
+                                        bool innodb)
 {
-    uint32_t before = thing_at(set, claim->thing)->waiters.first;
+    uint32_t before = lock_object_at(set, claim->thing)->waiters.first;
     if (claim->mode != LOCK_EXCLUSIVE)
         return 0;
     if (!innodb)
@@ -242,14 +244,14 @@ static uint32_t place_in_line(const struct lock_set *set, const struct claim *cl
     return before;
 }
 
-static void line_join(const struct lock_set *set, uint32_t claim)
+static void lock_wait_begin(const struct lock_set *set, uint32_t claim)
 {
     const bool innodb = dialect_of(set) != SQL_POSTGRES;
     struct claim *entry = claim_at(set, claim);
     struct locker *locker = locker_at(set, entry->session);
     const bool row = lock_is_on_rows(entry->mode);
-    claim_insert(set, &thing_at(set, entry->thing)->waiters, claim,
-                 place_in_line(set, entry, innodb));
+    claim_insert(set, &lock_object_at(set, entry->thing)->waiters, claim,
+                 lock_queue_insert_point(set, entry, innodb));
     if (row && !innodb && (entry->before == 0 || claim_at(set, entry->before)->step == ROW_FOLLOWS))
         entry->step = ROW_TUPLE_LOCK;
     if (entry->passes && !innodb)
@@ -262,16 +264,16 @@ static void line_join(const struct lock_set *set, uint32_t claim)
     set->locks->row_waits += row;
     timers_start(set, entry->session);
     if (innodb && (sql_of(set->world, set->id)->set.deadlock_detect != 0 || !row))
-        circles_break(set, entry->session, true);
+        resolve_deadlocks(set, entry->session, true);
 }
 
-static bool ask(const struct lock_set *set, uint32_t session, uint32_t table, uint64_t key,
-                enum lock_mode mode)
+static bool lock_request_implicit(const struct lock_set *set, uint32_t session, uint32_t table,
+                                  uint64_t key, enum lock_mode mode)
 {
-    uint32_t thing = locker_need(set, session) != NULL ? thing_need(set, table, key, 0) : 0;
+    uint32_t thing = locker_need(set, session) != NULL ? lock_object_need(set, table, key, 0) : 0;
     if (thing == 0)
         return false;
-    const uint32_t holder = thing_at(set, thing)->holders.first;
+    const uint32_t holder = lock_object_at(set, thing)->holders.first;
     const uint32_t own = mode != LOCK_ROW ? modes_held(set, session, thing) : 0;
     const uint32_t covering =
         MODE_BIT(mode) | MODE_BIT(LOCK_EXCLUSIVE) | (mode == LOCK_READ ? MODE_BIT(LOCK_WRITE) : 0);
@@ -283,10 +285,10 @@ static bool ask(const struct lock_set *set, uint32_t session, uint32_t table, ui
         return false;
     *claim_at(set, claim) = (struct claim){
         .thing = thing, .session = session, .mode = (uint8_t)mode, .since_ns = set->world->now_ns};
-    const uint32_t pending = own == 0 ? thing_at(set, thing)->waiters.modes : 0;
+    const uint32_t pending = own == 0 ? lock_object_at(set, thing)->waiters.modes : 0;
     if ((pending != 0 && (pending & yields_to(set, mode)) != 0) ||
         !claim_fits(set, claim_at(set, claim))) {
-        line_join(set, claim);
+        lock_wait_begin(set, claim);
         return false;
     }
     claim_hold(set, claim);
@@ -297,13 +299,13 @@ bool lock_table(struct world *world, uint32_t id, uint32_t session, uint32_t tab
                 enum lock_mode mode)
 {
     struct lock_set set = lock_set_of(world, id);
-    return ask(&set, session, table, WHOLE_TABLE, mode);
+    return lock_request_implicit(&set, session, table, WHOLE_TABLE, mode);
 }
 
 bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table, uint64_t key)
 {
     struct lock_set set = lock_set_of(world, id);
-    return ask(&set, session, table, key, LOCK_ROW);
+    return lock_request_implicit(&set, session, table, key, LOCK_ROW);
 }
 
 bool lock_declared(struct world *world, uint32_t id, uint32_t session,
@@ -317,13 +319,13 @@ bool lock_declared(struct world *world, uint32_t id, uint32_t session,
     if (state == CLAIM_HELD)
         return true;
     if (entry.thing == 0)
-        entry.thing = thing_need(&set, target->table, target_key(target), target->row);
+        entry.thing = lock_object_need(&set, target->table, target_key(target), target->row);
     const uint32_t claim =
         entry.thing ? rows_take(set.region, &set.locks->claims, sizeof entry) : 0;
     if (claim == 0)
         return false;
     *claim_at(&set, claim) = entry;
-    (state == CLAIM_FITS ? claim_hold : line_join)(&set, claim);
+    (state == CLAIM_FITS ? claim_hold : lock_wait_begin)(&set, claim);
     return state == CLAIM_FITS;
 }
 
@@ -344,32 +346,33 @@ enum lock_end locks_event(struct world *world, uint32_t id, const struct event *
     struct locker *locker = locker_at(&set, *session);
     if (locker == NULL || locker->turn != event->payload.u64[0])
         return 0;
-    if ((what == EVENT_LOOK || what == LOCK_TIMED_OUT) && timer_postponed(&set, *session, what))
+    if ((what == EVENT_DEADLOCK_CHECK || what == LOCK_TIMED_OUT) &&
+        timer_postponed(&set, *session, what))
         return 0;
-    if (what == EVENT_LOOK) {
+    if (what == EVENT_DEADLOCK_CHECK) {
         locker->look = 0;
-        circles_break(&set, *session, dialect_of(&set) != SQL_POSTGRES);
+        resolve_deadlocks(&set, *session, dialect_of(&set) != SQL_POSTGRES);
         return 0;
     }
     locker->end = 0;
-    give_up(&set, locker);
+    lock_wait_cancel(&set, locker);
     set.locks->timeouts += what == LOCK_TIMED_OUT;
     set.locks->deadlocks += what == LOCK_DEADLOCK;
     return (enum lock_end)what;
 }
 
-void locks_give_up(struct world *world, uint32_t id, uint32_t session)
+void locks_cancel_wait(struct world *world, uint32_t id, uint32_t session)
 {
     struct lock_set set = lock_set_of(world, id);
     if (locker_at(&set, session) != NULL)
-        give_up(&set, locker_at(&set, session));
+        lock_wait_cancel(&set, locker_at(&set, session));
 }
 
 static void held_release(const struct lock_set *set, uint32_t claim)
 {
     for (uint32_t next; claim != 0; claim = next) {
         next = claim_at(set, claim)->next_held;
-        claim_remove(set, &thing_at(set, claim_at(set, claim)->thing)->holders, claim);
+        claim_remove(set, &lock_object_at(set, claim_at(set, claim)->thing)->holders, claim);
         claim_drop(set, claim);
     }
 }
@@ -378,7 +381,7 @@ void lock_drop(struct world *world, uint32_t id, uint32_t session, const struct 
                enum lock_mode mode)
 {
     const struct lock_set set = lock_set_of(world, id);
-    const uint32_t thing = thing_find(&set, target->table, target_key(target), target->row);
+    const uint32_t thing = lock_object_find(&set, target->table, target_key(target), target->row);
     uint32_t *link = &locker_at(&set, session)->rows;
     while (*link != 0 &&
            (claim_at(&set, *link)->thing != thing || claim_at(&set, *link)->mode != mode))
@@ -411,10 +414,11 @@ bool lock_named(struct world *world, uint32_t id, uint32_t session, uint32_t nam
                 bool waits)
 {
     const struct lock_set set = lock_set_of(world, id);
-    const uint32_t thing = locker_need(&set, session) != NULL ? thing_need(&set, name, key, 0) : 0;
+    const uint32_t thing =
+        locker_need(&set, session) != NULL ? lock_object_need(&set, name, key, 0) : 0;
     if (thing == 0)
         return false;
-    const uint32_t holder = thing_at(&set, thing)->holders.first;
+    const uint32_t holder = lock_object_at(&set, thing)->holders.first;
     const bool fits = holder == 0 || claim_at(&set, holder)->session == session;
     const uint32_t claim =
         fits || waits ? rows_take(set.region, &set.locks->claims, sizeof(struct claim)) : 0;
@@ -423,7 +427,7 @@ bool lock_named(struct world *world, uint32_t id, uint32_t session, uint32_t nam
     *claim_at(&set, claim) = (struct claim){
         .thing = thing, .session = session, .mode = LOCK_EXCLUSIVE, .since_ns = world->now_ns};
     locker_at(&set, session)->has_named = 1;
-    (fits ? claim_hold : line_join)(&set, claim);
+    (fits ? claim_hold : lock_wait_begin)(&set, claim);
     return fits;
 }
 
@@ -439,8 +443,9 @@ bool lock_drop_named(struct world *world, uint32_t id, uint32_t session, uint32_
                      uint64_t key)
 {
     const struct lock_set set = lock_set_of(world, id);
-    const uint32_t thing = thing_find(&set, name, key, 0);
-    if (thing == 0 || claim_at(&set, thing_at(&set, thing)->holders.first)->session != session)
+    const uint32_t thing = lock_object_find(&set, name, key, 0);
+    if (thing == 0 ||
+        claim_at(&set, lock_object_at(&set, thing)->holders.first)->session != session)
         return false;
     uint32_t *link = &locker_at(&set, session)->tables;
     while (claim_at(&set, *link)->thing != thing)
@@ -465,7 +470,7 @@ void locks_release_named(struct world *world, uint32_t id, uint32_t session)
     struct locker *locker = locker_at(&set, session);
     if (locker == NULL || !locker->has_named)
         return;
-    give_up(&set, locker);
+    lock_wait_cancel(&set, locker);
     table_claims_release(&set, locker, true);
     locker->has_named = 0;
 }
@@ -476,7 +481,7 @@ void locks_release(struct world *world, uint32_t id, uint32_t session)
     struct locker *locker = locker_at(&set, session);
     if (locker == NULL)
         return;
-    give_up(&set, locker);
+    lock_wait_cancel(&set, locker);
     held_release(&set, locker->rows);
     if (locker->has_named) {
         table_claims_release(&set, locker, false);
@@ -493,7 +498,7 @@ void locks_clear(struct world *world, uint32_t id)
     for (uint32_t session = 0; session < set.locks->lockers.count; session++)
         events_cancel(&set, locker_at(&set, session));
     vector_clear(set.region, &set.locks->lockers);
-    things_clear(&set);
+    lock_objects_clear(&set);
     set.locks->waiting = set.locks->row_waiting = 0;
 }
 
@@ -505,7 +510,7 @@ bool locks_wait_of(const struct world *world, uint32_t id, uint32_t session,
     if (locker == NULL || locker->wanted == 0)
         return false;
     const struct claim *wanted = claim_at(&set, locker->wanted);
-    const struct lock_thing *thing = thing_at(&set, wanted->thing);
+    const struct lock_object *thing = lock_object_at(&set, wanted->thing);
     *claim = (struct lock_claim){.session = session,
                                  .table = thing->table,
                                  .key = thing->row != 0 ? (uint64_t)wanted->shown_key : thing->key,

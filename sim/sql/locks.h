@@ -144,7 +144,7 @@ enum lock_end locks_event(struct world *world, uint32_t id, const struct event *
                           uint32_t *session);
 
 /* Cancels the session's wait, if any, because its statement was canceled. It keeps its locks. */
-void locks_give_up(struct world *world, uint32_t id, uint32_t session);
+void locks_cancel_wait(struct world *world, uint32_t id, uint32_t session);
 
 /* Cancels the session's wait and releases its locks, at the end of its transaction or of the
  * session. A commit does this when it can be acknowledged, after the fsyncs and the standbys.

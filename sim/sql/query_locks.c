@@ -94,8 +94,8 @@ void gap_lock(const struct statement *st, struct lock_target gap, enum lock_kind
 bool gap_enter(const struct statement *st, int64_t key)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
-    const uint32_t gaps = thing_find(&set, st->table.data->number, 0, LOCK_GAPS);
-    if (gaps == 0 || (thing_at(&set, gaps)->holders.modes & MODE_BIT(LOCK_GAP)) == 0)
+    const uint32_t gaps = lock_object_find(&set, st->table.data->number, 0, LOCK_GAPS);
+    if (gaps == 0 || (lock_object_at(&set, gaps)->holders.modes & MODE_BIT(LOCK_GAP)) == 0)
         return true;
     struct lock_target gap = gap_around(st, st->table.data, key);
     gap.position = key;
@@ -149,11 +149,12 @@ static struct lock_target obstacle_find(const struct statement *st, int64_t posi
     const uint32_t number = st->table.data->number;
     struct obstacle first = {.limit = position};
     struct row_id row;
-    if (thing_find(&set, number, 0, LOCK_ALL_ROWS) != 0 && row_from(st, st->txn->scanned, &row))
+    if (lock_object_find(&set, number, 0, LOCK_ALL_ROWS) != 0 &&
+        row_from(st, st->txn->scanned, &row))
         obstacle_consider(st, row, &first);
     for (uint32_t thing = 0; (thing = locked_row_next(&set, number, thing)) != 0;) {
-        row =
-            (struct row_id){(int64_t)thing_at(&set, thing)->key, thing_at(&set, thing)->row - 1, 0};
+        row = (struct row_id){(int64_t)lock_object_at(&set, thing)->key,
+                              lock_object_at(&set, thing)->row - 1, 0};
         const uint32_t serial = row.serial;
         if (rows_find(&st->view, &row, row.key, 0) && row.serial == serial)
             obstacle_consider(st, row, &first);
@@ -205,7 +206,7 @@ uint64_t query_rows_locked(const struct world *world, uint32_t id, uint32_t sess
     uint64_t count = 0;
     for (uint32_t c = locker != NULL ? locker->rows : 0; c != 0; c = claim_at(&set, c)->next_held) {
         const struct claim *claim = claim_at(&set, c);
-        const struct lock_thing *thing = thing_at(&set, claim->thing);
+        const struct lock_object *thing = lock_object_at(&set, claim->thing);
         struct table_data empty;
         if (thing->row == LOCK_ALL_ROWS) {
             const struct row_view view = rows_committed(world, id, thing->table, &empty);

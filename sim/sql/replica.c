@@ -49,12 +49,12 @@ void incoming_remove(struct world *world, uint32_t id)
 /* --- Replacing the log ------------------------------------------------------------------------ */
 
 static struct sql_record record_from(const struct world *world, struct tip tip, uint32_t base,
-                                     uint32_t place)
+                                     uint32_t position)
 {
-    struct sql_record record = *vault_record(world, tip, place);
-    if (place > base)
+    struct sql_record record = *vault_record(world, tip, position);
+    if (position > base)
         record = record_logged(record);
-    if (place <= base && (record.flags & RECORD_BINLOG_ONLY) != 0) {
+    if (position <= base && (record.flags & RECORD_BINLOG_ONLY) != 0) {
         record.change = CHANGE_NOTHING;
         record.write = 0;
     }
@@ -62,37 +62,38 @@ static struct sql_record record_from(const struct world *world, struct tip tip, 
     return record;
 }
 
-static uint32_t records_that_stay(const struct world *world, const struct sql *db, struct tip tip,
-                                  uint32_t base)
+static uint32_t count_retained_records(const struct world *world, const struct sql *db,
+                                       struct tip tip, uint32_t base)
 {
-    uint32_t stay = 0;
-    for (uint32_t place = 1; place <= tip.count && place <= db->log.records.count; place++) {
-        const struct sql_record *own = sql_record(world, db, place);
-        const struct sql_record record = record_from(world, tip, base, place);
+    uint32_t retained = 0;
+    for (uint32_t position = 1; position <= tip.count && position <= db->log.records.count;
+         position++) {
+        const struct sql_record *own = sql_record(world, db, position);
+        const struct sql_record record = record_from(world, tip, base, position);
         if (!same_commit(own, &record) || own->change != record.change)
             break;
         if ((own->flags & RECORD_COMMITS) != 0)
-            stay = place;
+            retained = position;
     }
-    return stay;
+    return retained;
 }
 
 /* Resets the state that refers to log positions which may no longer exist. */
-static void places_forget(struct world *world, uint32_t id)
+static void reset_log_positions(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
     const struct sql_log *log = &sql_of(world, id)->log;
     world_cancel_timer(world, &c->waits.timer);
-    c->waits = (struct waiting_for){0};
+    c->waits = (struct sync_replication_waits){0};
     c->replay = (struct replay){.synced = log->wal.synced, .chunk = log->wal.synced};
     if (c->archiver.lsn > log->end)
         c->archiver.lsn = log->end;
-    for (uint32_t i = 0; i < SLOTS_MOST; i++)
+    for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
         if (c->slots[i].lsn > log->end)
             c->slots[i].lsn = log->end;
 }
 
-static void tick_plan(struct world *world, uint32_t id)
+static void schedule_replication_tick(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
     world_cancel_timer(world, &c->tick);
@@ -109,9 +110,9 @@ void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t bas
     incoming_remove(world, id);
     c->era++;
     c->running = 0; /* Suppress replication_logged while the log is replaced. */
-    sql_log_cut(world, id, records_that_stay(world, db, tip, base), cause);
-    for (uint32_t place = db->log.records.count + 1; place <= tip.count; place++) {
-        const struct sql_record record = record_from(world, tip, base, place);
+    sql_log_cut(world, id, count_retained_records(world, db, tip, base), cause);
+    for (uint32_t position = db->log.records.count + 1; position <= tip.count; position++) {
+        const struct sql_record record = record_from(world, tip, base, position);
         sql_log_add(world, id, &record);
     }
     sql_log_settle(world, id);
@@ -119,8 +120,8 @@ void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t bas
     c->running = 1;
     c->kept = (struct tip){tip.line, base};
     c->archiver.lsn = db->log.end;
-    places_forget(world, id);
-    tick_plan(world, id);
+    reset_log_positions(world, id);
+    schedule_replication_tick(world, id);
     waits_changed(world, id);
     standby_locks_recover(world, id);
 }
@@ -179,7 +180,7 @@ static void demote(struct world *world, uint32_t id)
 
 /* An empty database is already a complete copy of an empty source. For any other source, it
  * needs a base backup. */
-static void first_copy(struct world *world, uint32_t id)
+static void prepare_initial_sync(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
     uint32_t source = replication_source(world, id);
@@ -201,7 +202,7 @@ void copy_follow(struct world *world, uint32_t id)
     struct copies *c = copies_of(world, id);
     struct sql *db = sql_of(world, id);
     const char *name = sql_text(world, id, SQL_REPLICAOF);
-    if (strcmp(name, c->receiver.source) == 0 || backup_restores(world, id))
+    if (strcmp(name, c->receiver.source) == 0 || backup_is_restoring(world, id))
         return;
     bool bare = c->receiver.bare != 0;
     receiver_close(world, id);
@@ -220,7 +221,7 @@ void copy_follow(struct world *world, uint32_t id)
         demote(world, id);
         trace(world, id, TRACE_REPLICA_OF, component_find(world, name), db->log.end);
     }
-    first_copy(world, id);
+    prepare_initial_sync(world, id);
     c->receiver.retry = copy_after(world, id, 0, COPY_EVENT_CONNECT, 0);
     replay_next(world, id);
 }
@@ -245,7 +246,7 @@ void replication_set_running(struct world *world, uint32_t id, bool io, bool sql
         apply_set_running(world, id, running);
 }
 
-static void text_forget(struct world *world, ref values, unsigned row)
+static void clear_text_parameter(struct world *world, ref values, unsigned row)
 {
     uint64_t *value = (uint64_t *)arena_at(&world->region, values) + row;
     string_give(world, (ref)*value);
@@ -257,8 +258,8 @@ bool replication_promote(struct world *world, uint32_t id)
     const struct component *process = component_at(world, id);
     if (!sql_of(world, id)->replication.standby || !sql_serves(sql_of(world, id)))
         return false;
-    text_forget(world, process->running, sql_text_row(SQL_REPLICAOF));
-    text_forget(world, process->file, sql_text_row(SQL_REPLICAOF));
+    clear_text_parameter(world, process->running, sql_text_row(SQL_REPLICAOF));
+    clear_text_parameter(world, process->file, sql_text_row(SQL_REPLICAOF));
     sql_read_only_set(world, id, false);
     copy_follow(world, id);
     return true;
@@ -267,7 +268,7 @@ bool replication_promote(struct world *world, uint32_t id)
 /* --- Lifecycle -------------------------------------------------------------------------------- */
 
 /* Starts a new system identifier and timeline, as initdb does. */
-static void begin_anew(struct world *world, uint32_t id)
+static void init_lineage(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
     c->disk_gone_ns = file_gone_ns(world, id);
@@ -283,10 +284,10 @@ void replication_init(struct world *world, uint32_t id)
     replication->state = arena_take(&world->region, sizeof(struct copies));
     replication->standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
     if (replication->state != 0)
-        begin_anew(world, id);
+        init_lineage(world, id);
 }
 
-static bool runs(const struct world *world, uint32_t id)
+static bool replication_is_running(const struct world *world, uint32_t id)
 {
     return sql_of(world, id)->replication.state != 0 && copies_of(world, id)->running != 0;
 }
@@ -299,7 +300,7 @@ void replication_start(struct world *world, uint32_t id)
     struct copies *c = copies_of(world, id);
     bool standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
     if (c->disk_gone_ns != file_gone_ns(world, id))
-        begin_anew(world, id);
+        init_lineage(world, id);
     c->lineage.timeline += db->replication.standby && !standby;
     db->replication.standby = standby;
     if (standby)
@@ -308,8 +309,8 @@ void replication_start(struct world *world, uint32_t id)
         replication_cut(world, id, LOST_BEHIND); /* A primary never applies its relay log. */
     c->running = 1;
     incoming_remove(world, id);
-    places_forget(world, id);
-    tick_plan(world, id);
+    reset_log_positions(world, id);
+    schedule_replication_tick(world, id);
     waits_changed(world, id);
     jobs_start(world, id);
     standby_locks_recover(world, id);
@@ -318,7 +319,7 @@ void replication_start(struct world *world, uint32_t id)
 
 void replication_gone(struct world *world, uint32_t id)
 {
-    if (!runs(world, id))
+    if (!replication_is_running(world, id))
         return;
     struct copies *c = copies_of(world, id);
     c->running = 0;
@@ -345,23 +346,23 @@ void replication_removed(struct world *world, uint32_t id)
 
 void replication_changed(struct world *world, uint32_t id)
 {
-    if (!runs(world, id))
+    if (!replication_is_running(world, id))
         return;
     copy_follow(world, id);
     waits_changed(world, id);
-    archive_look(world, id);
+    archive_poll(world, id);
 }
 
 void replication_logged(struct world *world, uint32_t id)
 {
-    if (!runs(world, id))
+    if (!replication_is_running(world, id))
         return;
     senders_send(world, id);
     if (sql_of(world, id)->replication.standby) {
-        receiver_tell(world, id);
+        receiver_report_progress(world, id);
         replay_next(world, id);
     }
-    archive_look(world, id);
+    archive_poll(world, id);
 }
 
 /* --- Events and sockets ----------------------------------------------------------------------- */
@@ -369,12 +370,12 @@ void replication_logged(struct world *world, uint32_t id)
 static void tick(struct world *world, uint32_t id)
 {
     copies_of(world, id)->tick = 0;
-    tick_plan(world, id);
+    schedule_replication_tick(world, id);
     senders_tick(world, id);
     receiver_tick(world, id);
     slots_tick(world, id);
     relay_purge(world, id);
-    archive_look(world, id);
+    archive_poll(world, id);
 }
 
 /* The response is handled in an event of its own, because the session is still in use here. */
@@ -393,7 +394,7 @@ void replication_answered(struct world *world, uint32_t id, uint32_t session,
 void replication_event(struct world *world, uint32_t id, const struct event *event)
 {
     const uint64_t *numbers = event->payload.u64;
-    if (!runs(world, id) || numbers[3] != copies_of(world, id)->era)
+    if (!replication_is_running(world, id) || numbers[3] != copies_of(world, id)->era)
         return;
     switch ((enum copy_event)event_what(event)) {
     case COPY_EVENT_TICK:
@@ -439,7 +440,7 @@ void replication_event(struct world *world, uint32_t id, const struct event *eve
 void replication_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
 {
     uint32_t sender = (uint32_t)tcp_cookie(world, socket, id);
-    if (!runs(world, id))
+    if (!replication_is_running(world, id))
         return;
     if (sender != 0)
         senders_socket(world, id, sender - 1, what);

@@ -21,30 +21,30 @@ static bool is_ddl(const struct sql_record *record)
 }
 
 static uint32_t transaction_end(const struct world *world, const struct relay *relay,
-                                uint32_t place)
+                                uint32_t position)
 {
-    while ((relay_record(world, relay, place)->flags & RECORD_COMMITS) == 0)
-        place++;
-    return place;
+    while ((relay_record(world, relay, position)->flags & RECORD_COMMITS) == 0)
+        position++;
+    return position;
 }
 
 static bool row_is_locked(const struct lock_set *set, const struct sql_record *record)
 {
     return record->change == CHANGE_UPDATE &&
-           thing_find(set, record->table, record->key, record->row & ~ROW_DELETED) != 0;
+           lock_object_find(set, record->table, record->key, record->row & ~ROW_DELETED) != 0;
 }
 
 static bool needs_session(const struct world *world, uint32_t id, const struct sql_record *record)
 {
     const struct lock_set set = lock_set_of(world, id);
-    const uint32_t found = thing_find(&set, record->table, WHOLE_TABLE, 0);
+    const uint32_t found = lock_object_find(&set, record->table, WHOLE_TABLE, 0);
     if (record->change == CHANGE_NOTHING)
         return false;
     if (is_ddl(record) || sql_table_of(world, id, record->table).dropped != 0)
         return true;
     if (found == 0)
         return false;
-    const struct lock_thing *table = thing_at(&set, found);
+    const struct lock_object *table = lock_object_at(&set, found);
     for (uint32_t claim = table->holders.first; claim != 0; claim = claim_at(&set, claim)->next)
         if (claim_at(&set, claim)->mode > LOCK_WRITE &&
             claim_at(&set, claim)->mode != LOCK_UPGRADABLE)
@@ -56,9 +56,9 @@ static bool needs_session(const struct world *world, uint32_t id, const struct s
 static bool depends(const struct world *world, const struct relay *relay, uint32_t applied,
                     const struct sql_record *record)
 {
-    for (uint32_t place = applied + 1;
-         record->change == CHANGE_UPDATE && place <= relay->dispatched; place++) {
-        const struct sql_record *other = relay_record(world, relay, place);
+    for (uint32_t position = applied + 1;
+         record->change == CHANGE_UPDATE && position <= relay->dispatched; position++) {
+        const struct sql_record *other = relay_record(world, relay, position);
         if (other->change == CHANGE_UPDATE && other->table == record->table &&
             other->key == record->key)
             return true;
@@ -96,7 +96,7 @@ static void statement_send(struct world *world, uint32_t id)
     const struct lock_set set = lock_set_of(world, id);
     locks_set_timeout(world, id, c->replay.session,
                       row_is_locked(&set, record) ? 0 : NO_LOCK_TIMEOUT_NS);
-    sql_session_ask(world, id, c->replay.session, &statement);
+    sql_session_execute(world, id, c->replay.session, &statement);
 }
 
 /* Returns false if the next transaction has to wait for a worker to finish. */
@@ -107,8 +107,8 @@ static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
     bool alone = false;
     if (errant_is_own(world, id, relay_record(world, &c->relay, first)))
         return false;
-    for (uint32_t place = first; place <= last; place++) {
-        const struct sql_record *record = relay_record(world, &c->relay, place);
+    for (uint32_t position = first; position <= last; position++) {
+        const struct sql_record *record = relay_record(world, &c->relay, position);
         if (depends(world, &c->relay, applied, record))
             return false;
         alone = alone || needs_session(world, id, record);
@@ -161,11 +161,12 @@ void apply_next(struct world *world, uint32_t id)
     const uint32_t received = relay_received(world, id, NULL);
     if (db->log.errant.count != 0 && !c->replay.stopped && sql_serves(db))
         skip_own(world, id, received);
-    const uint32_t before = sql_source_place(world, db, db->log.replayed);
+    const uint32_t before = sql_source_position(world, db, db->log.replayed);
     sql_log_replay(world, id, sql_log_safe(world, id));
-    const uint32_t applied = sql_source_place(world, db, db->log.replayed);
-    for (uint32_t place = before + 1; place <= applied && c->replay.workers != 0; place++) {
-        const struct sql_record *record = relay_record(world, &c->relay, place);
+    const uint32_t applied = sql_source_position(world, db, db->log.replayed);
+    for (uint32_t position = before + 1; position <= applied && c->replay.workers != 0;
+         position++) {
+        const struct sql_record *record = relay_record(world, &c->relay, position);
         if (!errant_is_own(world, id, record))
             c->replay.workers -= record->flags & RECORD_COMMITS;
     }
@@ -189,13 +190,13 @@ void apply_executed(struct world *world, uint32_t id, uint32_t last)
 {
     const struct relay *relay = &copies_of(world, id)->relay;
     relay_record(world, relay, last)->flags |= EXECUTED;
-    for (uint32_t place; (place = relay_committed(world, id)) < relay->dispatched;) {
-        const uint32_t end = transaction_end(world, relay, place + 1);
+    for (uint32_t position; (position = relay_committed(world, id)) < relay->dispatched;) {
+        const uint32_t end = transaction_end(world, relay, position + 1);
         if ((relay_record(world, relay, end)->flags & EXECUTED) == 0 ||
             !sql_serves(sql_of(world, id)) || world->region.full)
             return;
-        while (place < end)
-            sql_log_add(world, id, relay_record(world, relay, ++place));
+        while (position < end)
+            sql_log_add(world, id, relay_record(world, relay, ++position));
         sql_log_commit(world, id, sql_of(world, id)->set.flush_at_commit == 1);
     }
 }

@@ -55,7 +55,7 @@ uint32_t standby_lock(struct world *world, uint32_t id, uint16_t table)
         statement.flags |= SQL_BEGINS;
         statement.sql.table = table;
         locks_set_timeout(world, id, session, NO_LOCK_TIMEOUT_NS);
-        sql_session_ask(world, id, session, &statement);
+        sql_session_execute(world, id, session, &statement);
     }
     return session;
 }
@@ -71,10 +71,10 @@ void standby_locks_recover(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     const uint32_t count = is_postgres(world, id) ? db->log.records.count : 0;
-    for (uint32_t place = 1; place <= count; place++) {
-        const struct sql_record lock = *sql_record(world, db, place);
+    for (uint32_t position = 1; position <= count; position++) {
+        const struct sql_record lock = *sql_record(world, db, position);
         bool held = lock.change == CHANGE_LOCK;
-        for (uint32_t later = place + 1; held && later <= count; later++)
+        for (uint32_t later = position + 1; held && later <= count; later++)
             held = sql_record(world, db, later)->table != lock.table ||
                    sql_record(world, db, later)->change < CHANGE_ALTER;
         if (held && db->replication.standby) {

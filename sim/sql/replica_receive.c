@@ -38,7 +38,7 @@ static void receiver_retry(struct world *world, uint32_t id)
     r->retry = copy_after(world, id, delay_ns, COPY_EVENT_CONNECT, 0);
 }
 
-static void unreached(struct world *world, uint32_t id)
+static void handle_connection_failure(struct world *world, uint32_t id)
 {
     const struct receiver *r = &copies_of(world, id)->receiver;
     if (r->streams)
@@ -67,7 +67,7 @@ void receiver_connect(struct world *world, uint32_t id)
     if (r->socket != 0)
         tcp_set_cookie(world, r->socket, id, COPY_COOKIE);
     else
-        unreached(world, id);
+        handle_connection_failure(world, id);
 }
 
 static void start_send(struct world *world, uint32_t id)
@@ -83,28 +83,28 @@ static void start_send(struct world *world, uint32_t id)
     tcp_send(world, c->receiver.socket, id, &message);
 }
 
-static void status_send(struct world *world, uint32_t id, bool anyway)
+static void status_send(struct world *world, uint32_t id, bool force)
 {
     struct receiver *r = &copies_of(world, id)->receiver;
     const struct sql_log *log = &sql_of(world, id)->log;
     /* MySQL reports only the position of its relay log. */
     bool all = is_postgres(world, id);
-    const uint32_t has[3] = {all ? log->wal.written : relay_received(world, id, NULL),
-                             all ? log->wal.synced : 0, all ? log->replayed : 0};
+    const uint32_t positions[3] = {all ? log->wal.written : relay_received(world, id, NULL),
+                                   all ? log->wal.synced : 0, all ? log->replayed : 0};
     struct message message = copy_message(COPY_STATUS, 39);
-    if (!anyway && memcmp(has, r->told, sizeof has) == 0)
+    if (!force && memcmp(positions, r->told, sizeof positions) == 0)
         return;
-    memcpy(r->told, has, sizeof has);
+    memcpy(r->told, positions, sizeof positions);
     r->said_ns = world->now_ns;
     if (r->streams) {
-        message.wal.written = has[0];
-        message.wal.synced = has[1];
-        message.wal.applied = has[2];
+        message.wal.written = positions[0];
+        message.wal.synced = positions[1];
+        message.wal.applied = positions[2];
     }
     tcp_send(world, r->socket, id, &message);
 }
 
-void receiver_tell(struct world *world, uint32_t id)
+void receiver_report_progress(struct world *world, uint32_t id)
 {
     if (copies_of(world, id)->receiver.streams)
         status_send(world, id, false);
@@ -179,7 +179,8 @@ static void fork_log(struct world *world, uint32_t id, uint32_t timeline)
 }
 
 /* PostgreSQL keeps retrying, whereas MySQL's I/O thread exits. */
-static void refused(struct world *world, uint32_t id, const struct message *message)
+static void handle_primary_rejection(struct world *world, uint32_t id,
+                                     const struct message *message)
 {
     struct copies *c = copies_of(world, id);
     if (c->receiver.refusal != message->wal.state)
@@ -205,7 +206,7 @@ static void copy_failed(struct world *world, uint32_t id, bool full)
     receiver_retry(world, id);
 }
 
-static void piece_came(struct world *world, uint32_t id, const struct message *piece)
+static void receive_base_backup_chunk(struct world *world, uint32_t id, const struct message *piece)
 {
     struct copies *c = copies_of(world, id);
     struct receiver *r = &c->receiver;
@@ -219,7 +220,7 @@ static void piece_came(struct world *world, uint32_t id, const struct message *p
         copy_failed(world, id, error == FILE_FULL);
         return;
     }
-    if (piece->type != COPY_WHOLE || piece->payload == 0)
+    if (piece->type != COPY_LAST_PIECE || piece->payload == 0)
         return;
     r->copying = 2;
     r->copy = (struct tip){piece->wal.first, piece->wal.last};
@@ -251,7 +252,7 @@ void receiver_copied(struct world *world, uint32_t id, bool failed)
     receiver_connect(world, id);
 }
 
-void backup_copy_anew(struct world *world, uint32_t id)
+void backup_reinitialize_standby(struct world *world, uint32_t id)
 {
     receiver_close(world, id);
     copies_of(world, id)->receiver.anew = 1;
@@ -286,7 +287,7 @@ static void stream_began(struct world *world, uint32_t id, const struct message 
     status_send(world, id, true);
 }
 
-static void records_came(struct world *world, uint32_t id, const struct message *message)
+static void receive_log_records(struct world *world, uint32_t id, const struct message *message)
 {
     const struct sql_record *records = payload_of(world, message);
     const uint32_t count = records != NULL ? message->wal.last - message->wal.first + 1 : 0;
@@ -305,28 +306,28 @@ static void receiver_read(struct world *world, uint32_t id)
 {
     struct receiver *r = &copies_of(world, id)->receiver;
     const struct sql *db = sql_of(world, id);
-    uint32_t had = relay_received(world, id, NULL);
+    uint32_t received_before = relay_received(world, id, NULL);
     struct message message;
     while (r->socket != 0 && tcp_receive(world, r->socket, id, &message)) {
         r->heard_ns = world->now_ns;
         if (db->phase == SQL_ENDS)
             continue; /* The shutdown checkpoint is in progress. */
         if (message.type == COPY_RECORDS)
-            records_came(world, id, &message);
+            receive_log_records(world, id, &message);
         else if (message.type == COPY_STREAMS && message.payload != 0)
             stream_began(world, id, &message);
-        else if (message.type == COPY_PIECE || message.type == COPY_WHOLE)
-            piece_came(world, id, &message);
+        else if (message.type == COPY_PIECE || message.type == COPY_LAST_PIECE)
+            receive_base_backup_chunk(world, id, &message);
         else if (message.type == COPY_REFUSED)
-            refused(world, id, &message);
+            handle_primary_rejection(world, id, &message);
     }
-    if (relay_received(world, id, NULL) == had)
+    if (relay_received(world, id, NULL) == received_before)
         return;
     if (is_postgres(world, id))
         sql_log_flush(world, id);
     else
         apply_next(world, id);
-    receiver_tell(world, id);
+    receiver_report_progress(world, id);
 }
 
 void receiver_socket(struct world *world, uint32_t id, enum socket_event what)
@@ -339,5 +340,5 @@ void receiver_socket(struct world *world, uint32_t id, enum socket_event what)
     else if (what == SOCKET_READABLE)
         receiver_read(world, id);
     else if (what != SOCKET_WRITABLE && r->copying != 2)
-        unreached(world, id);
+        handle_connection_failure(world, id);
 }

@@ -12,29 +12,29 @@
 uint32_t relay_committed(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    return sql_source_place(world, db, db->log.records.count);
+    return sql_source_position(world, db, db->log.records.count);
 }
 
 uint32_t relay_received(const struct world *world, uint32_t id, struct sql_record *last)
 {
     const struct relay *relay = &copies_of(world, id)->relay;
     const uint32_t count = relay->records.count;
-    const uint32_t place = count != 0 ? relay->base + count : relay_committed(world, id);
+    const uint32_t position = count != 0 ? relay->base + count : relay_committed(world, id);
     if (last != NULL)
-        *last = count != 0   ? *relay_record(world, relay, place)
-                : place != 0 ? sql_source_record(world, sql_of(world, id), place)
-                             : (struct sql_record){0};
-    return place;
+        *last = count != 0      ? *relay_record(world, relay, position)
+                : position != 0 ? sql_source_record(world, sql_of(world, id), position)
+                                : (struct sql_record){0};
+    return position;
 }
 
 uint32_t replication_received(const struct world *world, uint32_t id, uint32_t source)
 {
     const struct sql *db = sql_of(world, source);
     struct sql_record last;
-    const uint32_t place = relay_received(world, id, &last);
-    const bool matches = place != 0 && place <= db->log.records.count &&
-                         same_commit(&last, sql_record(world, db, place));
-    return matches ? place : 0;
+    const uint32_t position = relay_received(world, id, &last);
+    const bool matches = position != 0 && position <= db->log.records.count &&
+                         same_commit(&last, sql_record(world, db, position));
+    return matches ? position : 0;
 }
 
 bool relay_append(struct world *world, uint32_t id, const struct sql_record *records,
@@ -71,15 +71,15 @@ void relay_purge(struct world *world, uint32_t id)
     if (relay->records.count == 0)
         return;
     const uint32_t durable = sql_log_durable(world, id);
-    const uint32_t place =
-        sql_source_place(world, db, durable < db->log.replayed ? durable : db->log.replayed);
-    if (place <= relay->base || place - relay->base < relay->records.count / 2)
+    const uint32_t position =
+        sql_source_position(world, db, durable < db->log.replayed ? durable : db->log.replayed);
+    if (position <= relay->base || position - relay->base < relay->records.count / 2)
         return;
-    const uint32_t purged = place - relay->base, left = relay->records.count - purged;
+    const uint32_t purged = position - relay->base, left = relay->records.count - purged;
     struct sql_record *first = relay_record(world, relay, relay->base + 1);
     memmove(first, first + purged, left * sizeof *first);
     memset(first + left, 0, purged * sizeof *first);
-    relay->base = place;
+    relay->base = position;
     relay->records.count = left;
     if (relay->file_bytes >= RELAY_MAX_BYTES) {
         relay->file_bytes = left != 0 ? first[left - 1].end - first->end + first->bytes : 0;
@@ -97,10 +97,10 @@ void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause)
     if (cause == LOST_POWER && file != 0)
         kept = file_at(world, file)->durable;
     while (relay->records.count != 0) {
-        const uint32_t place = relay->base + relay->records.count;
-        struct sql_record *last = relay_record(world, relay, place);
+        const uint32_t position = relay->base + relay->records.count;
+        struct sql_record *last = relay_record(world, relay, position);
         if (relay->file_bytes <= kept && (last->flags & RECORD_COMMITS) != 0 &&
-            committed >= relay->base && place > committed)
+            committed >= relay->base && position > committed)
             break;
         sql_books_relay(world, id, last->write, cause);
         relay->file_bytes -= last->bytes;

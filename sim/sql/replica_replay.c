@@ -13,7 +13,7 @@
 #define PRUNE_NS (200 * MS_NS)
 #define PRUNES   (1ull << 32) /* A flag in the number of COPY_EVENT_REPLAYED. */
 
-static bool takes_table(const struct sql_record *record)
+static bool needs_table_lock(const struct sql_record *record)
 {
     return record->change == CHANGE_ALTER || record->change == CHANGE_DROP ||
            record->change == CHANGE_LOCK;
@@ -27,7 +27,7 @@ static bool prunes(const struct world *world, uint32_t id, const struct sql_reco
 
 /* Applications read with READ COMMITTED, but an admin session's transaction keeps its first
  * snapshot. */
-static bool is_in_the_way(const struct replay *replay, const struct sql_session *session)
+static bool conflicts_with_cleanup(const struct replay *replay, const struct sql_session *session)
 {
     bool runs = session->state == SESSION_RUNS || session->state == SESSION_SLEEPS;
     bool open = session->state >= SESSION_IDLE && session->in_transaction && !session->aborted;
@@ -49,7 +49,7 @@ static void reader_cancel(struct world *world, uint32_t id, uint32_t session,
         sql_session_end(world, id, session, SQL_RECOVERY_CONFLICT);
     }
     component_log_often(world, id,
-                        takes_table(record)
+                        needs_table_lock(record)
                             ? "DETAIL:  User was holding a relation lock for too long."
                             : "DETAIL:  User query might have needed to see row versions that must "
                               "be removed.");
@@ -75,14 +75,15 @@ static bool must_wait(struct world *world, uint32_t id, const struct sql_record 
     struct replay *replay = &copies_of(world, id)->replay;
     uint64_t delay_ns = db->set.standby_delay_ns;
     uint64_t waited_ns = world->now_ns - replay->receipt_ns;
-    bool waits = takes_table(record) && lock_waits(world, id, record, waited_ns >= delay_ns);
+    bool waits = needs_table_lock(record) && lock_waits(world, id, record, waited_ns >= delay_ns);
     if (replay->blocked_ns == 0) {
         replay->blocked_ns = world->now_ns;
         replay->wait_ns = MS_NS;
     }
     for (uint32_t i = 1;
-         i <= db->sessions.used && !takes_table(record) && (!waits || waited_ns >= delay_ns); i++) {
-        if (!is_in_the_way(replay, sql_session(world, db, i)))
+         i <= db->sessions.used && !needs_table_lock(record) && (!waits || waited_ns >= delay_ns);
+         i++) {
+        if (!conflicts_with_cleanup(replay, sql_session(world, db, i)))
             continue;
         if (waited_ns >= delay_ns)
             reader_cancel(world, id, i, record);
@@ -103,20 +104,20 @@ static bool must_wait(struct world *world, uint32_t id, const struct sql_record 
 /* Returns the last position of the next replay step. A step consists of whole transactions, and
  * only the first may conflict with a reader. *conflict_at is set to the record that may
  * conflict. */
-static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *meets)
+static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *conflict_at)
 {
     const struct sql *db = sql_of(world, id);
     uint32_t from = db->log.replayed, end = from;
-    for (uint32_t place = from + 1; place <= db->log.wal.synced; place++) {
-        const struct sql_record *record = sql_record(world, db, place);
-        bool may_meet = takes_table(record) || prunes(world, id, record);
-        if (may_meet && end != from)
+    for (uint32_t position = from + 1; position <= db->log.wal.synced; position++) {
+        const struct sql_record *record = sql_record(world, db, position);
+        bool may_conflict = needs_table_lock(record) || prunes(world, id, record);
+        if (may_conflict && end != from)
             return end;
-        if (may_meet)
-            *meets = place;
+        if (may_conflict)
+            *conflict_at = position;
         if ((record->flags & RECORD_COMMITS) == 0)
             continue;
-        end = place;
+        end = position;
         if (record->end - sql_lsn(world, db, from) >= REPLAY_STEP_BYTES)
             return end;
     }
@@ -145,14 +146,14 @@ void replay_next(struct world *world, uint32_t id)
     }
     if (replay->blocked_ns == 0 && db->log.replayed >= replay->chunk)
         replay->receipt_ns = world->now_ns;
-    uint32_t meets = 0, end = step_end(world, id, &meets);
+    uint32_t conflict_at = 0, end = step_end(world, id, &conflict_at);
     uint64_t bytes = sql_lsn(world, db, end) - sql_lsn(world, db, db->log.replayed), number = end;
     replay->busy = 1;
-    if (meets != 0) {
-        const struct sql_record record = *sql_record(world, db, meets);
+    if (conflict_at != 0) {
+        const struct sql_record record = *sql_record(world, db, conflict_at);
         if (must_wait(world, id, &record))
             return;
-        if (!takes_table(&record)) {
+        if (!needs_table_lock(&record)) {
             replay->pruned_ns = record.time_ns;
             number |= PRUNES;
         }
@@ -174,10 +175,10 @@ void replay_resume(struct world *world, uint32_t id)
 static void wal_apply(struct world *world, uint32_t id, uint32_t end)
 {
     const struct sql *db = sql_of(world, id);
-    uint32_t place = db->log.replayed;
+    uint32_t position = db->log.replayed;
     sql_log_replay(world, id, end);
-    while (place < db->log.replayed) {
-        const struct sql_record record = *sql_record(world, db, ++place);
+    while (position < db->log.replayed) {
+        const struct sql_record record = *sql_record(world, db, ++position);
         if (record.change >= CHANGE_ALTER && record.change != CHANGE_LOCK)
             standby_unlock(world, id, record.table);
     }
@@ -194,6 +195,6 @@ void replay_done(struct world *world, uint32_t id, uint64_t number)
     replay->busy = 0;
     if ((number & PRUNES) != 0)
         replay->horizon_ns = world->now_ns;
-    receiver_tell(world, id);
+    receiver_report_progress(world, id);
     replay_next(world, id);
 }

@@ -30,7 +30,8 @@ static void sender_lost(struct world *world, uint32_t id, struct sender *sender)
 {
     trace(world, id, TRACE_REPLICA_LOST, sender->peer, 0);
     sender_close(world, id, sender);
-    waits_heard(world, id); /* The next standby in the list may already have the commit. */
+    waits_standby_progressed(world,
+                             id); /* The next standby in the list may already have the commit. */
 }
 
 /* --- Sending ---------------------------------------------------------------------------------- */
@@ -44,11 +45,11 @@ static void lineage_add(struct world *world, uint32_t id, struct message *messag
     message->wal.state = sql_of(world, id)->member;
 }
 
-static void pieces_send(struct world *world, uint32_t id, struct sender *sender)
+static void send_base_backup_chunks(struct world *world, uint32_t id, struct sender *sender)
 {
     while (sender->bytes_left != 0 && tcp_writable(world, sender->socket, id)) {
         bool last = sender->bytes_left <= SEND_BYTES;
-        struct message piece = copy_message(last ? COPY_WHOLE : COPY_PIECE,
+        struct message piece = copy_message(last ? COPY_LAST_PIECE : COPY_PIECE,
                                             (uint32_t)(last ? sender->bytes_left : SEND_BYTES));
         piece.wal.first = sender->line;
         piece.wal.last = sender->sent;
@@ -77,8 +78,8 @@ static bool records_send(struct world *world, uint32_t id, struct sender *sender
         payload_write(world, &message, (last - sender->sent) * (uint32_t)sizeof *records);
     if (records == NULL)
         return false;
-    for (uint32_t place = sender->sent + 1; place <= last; place++) {
-        *records = record_logged(*sql_record(world, db, place));
+    for (uint32_t position = sender->sent + 1; position <= last; position++) {
+        *records = record_logged(*sql_record(world, db, position));
         records++->flags &= RECORD_COMMITS;
     }
     if (!tcp_send(world, sender->socket, id, &message))
@@ -88,7 +89,8 @@ static bool records_send(struct world *world, uint32_t id, struct sender *sender
     return true;
 }
 
-static void refuse(struct world *world, uint32_t id, struct sender *sender, enum copy_refusal why)
+static void reject_standby(struct world *world, uint32_t id, struct sender *sender,
+                           enum copy_refusal why)
 {
     struct message message = copy_message(COPY_REFUSED, 120);
     message.wal.state = why;
@@ -100,13 +102,13 @@ static void refuse(struct world *world, uint32_t id, struct sender *sender, enum
 static void sender_send(struct world *world, uint32_t id, struct sender *sender)
 {
     if (sender->state == SENDER_BACKUP)
-        pieces_send(world, id, sender);
+        send_base_backup_chunks(world, id, sender);
     if (sender->state < SENDER_CATCHUP)
         return;
     uint32_t end = sql_log_shippable(world, id);
     while (sender->sent < end && tcp_writable(world, sender->socket, id)) {
         if (sender->sent + 1 < sql_log_oldest(world, id)) {
-            refuse(world, id, sender, COPY_REMOVED);
+            reject_standby(world, id, sender, COPY_REMOVED);
             return;
         }
         if (!records_send(world, id, sender, end))
@@ -128,7 +130,7 @@ void senders_send(struct world *world, uint32_t id)
 void senders_tick(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
-    const struct message alive = copy_message(COPY_ALIVE, FRAME_BYTES);
+    const struct message alive = copy_message(COPY_KEEPALIVE, FRAME_BYTES);
     for (uint32_t i = 0; i < c->senders.count; i++) {
         struct sender *sender = sender_at(world, c, i);
         if (sender->state == SENDER_FREE)
@@ -144,7 +146,7 @@ void senders_tick(struct world *world, uint32_t id)
     }
 }
 
-bool replication_holds_end(const struct world *world, uint32_t id)
+bool replication_delays_shutdown(const struct world *world, uint32_t id)
 {
     const struct copies *c = copies_of(world, id);
     for (uint32_t i = 0; i < c->senders.count && is_postgres(world, id); i++) {
@@ -157,8 +159,8 @@ bool replication_holds_end(const struct world *world, uint32_t id)
 
 /* --- A standby connects ----------------------------------------------------------------------- */
 
-static enum copy_refusal why_not(const struct world *world, uint32_t id,
-                                 const struct copy_start *start)
+static enum copy_refusal check_replication_start(const struct world *world, uint32_t id,
+                                                 const struct copy_start *start)
 {
     const struct sql *db = sql_of(world, id);
     if (!is_postgres(world, id) && !db->set.log_bin)
@@ -197,13 +199,13 @@ static void stream_begin(struct world *world, uint32_t id, struct sender *sender
     copy_log(world, id, NULL, "[Note] Start binlog_dump to replica {0}", sender->name);
 }
 
-static void started(struct world *world, uint32_t id, struct sender *sender,
-                    const struct message *message)
+static void handle_replication_start(struct world *world, uint32_t id, struct sender *sender,
+                                     const struct message *message)
 {
     const struct copy_start *start = payload_of(world, message);
     if (start == NULL)
         return;
-    enum copy_refusal why = why_not(world, id, start);
+    enum copy_refusal why = check_replication_start(world, id, start);
     if (needs_copy(world, id, start, why)) {
         const struct tip tip = vault_keep(world, id, sql_log_shippable(world, id));
         sender->state = SENDER_BACKUP;
@@ -212,7 +214,7 @@ static void started(struct world *world, uint32_t id, struct sender *sender,
         sender->bytes_left = sql_of(world, id)->tables.bytes + COPY_HEADER_BYTES;
         trace(world, id, TRACE_RESYNC_FULL, sender->peer, 0);
     } else if (why != COPY_FINE) {
-        refuse(world, id, sender, why);
+        reject_standby(world, id, sender, why);
         return;
     } else {
         stream_begin(world, id, sender, start->count);
@@ -222,20 +224,20 @@ static void started(struct world *world, uint32_t id, struct sender *sender,
 }
 
 /* Returns the index of a free sender, after closing any earlier connection of the same standby. */
-static uint32_t sender_place(struct world *world, uint32_t id, uint32_t peer)
+static uint32_t allocate_sender(struct world *world, uint32_t id, uint32_t peer)
 {
     struct copies *c = copies_of(world, id);
-    uint32_t place = c->senders.count;
+    uint32_t position = c->senders.count;
     for (uint32_t i = c->senders.count; i-- > 0;) {
         struct sender *sender = sender_at(world, c, i);
         if (sender->peer == peer)
             sender_close(world, id, sender);
         if (sender->state == SENDER_FREE)
-            place = i;
+            position = i;
     }
-    if (place == c->senders.count)
+    if (position == c->senders.count)
         vector_push(&world->region, &c->senders, sizeof(struct sender));
-    return place;
+    return position;
 }
 
 void replication_accept(struct world *world, uint32_t id, uint32_t socket,
@@ -243,9 +245,9 @@ void replication_accept(struct world *world, uint32_t id, uint32_t socket,
 {
     struct copies *c = copies_of(world, id);
     uint32_t peer = tcp_peer(world, socket, id);
-    bool takes = c->running && sql_of(world, id)->phase == SQL_UP && first->type == COPY_START &&
-                 component_is_process(world, peer);
-    uint32_t i = takes ? sender_place(world, id, peer) : c->senders.count;
+    bool accepts = c->running && sql_of(world, id)->phase == SQL_UP && first->type == COPY_START &&
+                   component_is_process(world, peer);
+    uint32_t i = accepts ? allocate_sender(world, id, peer) : c->senders.count;
     if (i == c->senders.count) {
         tcp_close(world, socket, id);
         return;
@@ -256,13 +258,13 @@ void replication_accept(struct world *world, uint32_t id, uint32_t socket,
     text_add(&TEXT(sender->name), component_at(world, peer)->name);
     tcp_set_cookie(world, socket, id, COPY_COOKIE | (i + 1));
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
-    started(world, id, sender, first);
+    handle_replication_start(world, id, sender, first);
 }
 
 /* --- Status messages from the standby --------------------------------------------------------- */
 
-static void status_heard(struct world *world, uint32_t id, struct sender *sender,
-                         const struct message *status)
+static void handle_standby_status(struct world *world, uint32_t id, struct sender *sender,
+                                  const struct message *status)
 {
     struct copies *c = copies_of(world, id);
     if (sender->state < SENDER_CATCHUP)
@@ -274,7 +276,7 @@ static void status_heard(struct world *world, uint32_t id, struct sender *sender
         c->slots[sender->slot - 1].lsn = sql_lsn(world, sql_of(world, id), status->wal.synced);
         c->slots[sender->slot - 1].lost = 0;
     }
-    waits_heard(world, id);
+    waits_standby_progressed(world, id);
 }
 
 void senders_socket(struct world *world, uint32_t id, uint32_t i, enum socket_event what)
@@ -291,6 +293,6 @@ void senders_socket(struct world *world, uint32_t id, uint32_t i, enum socket_ev
            tcp_receive(world, sender->socket, id, &message)) {
         sender->heard_ns = world->now_ns;
         if (message.type == COPY_STATUS)
-            status_heard(world, id, sender, &message);
+            handle_standby_status(world, id, sender, &message);
     }
 }

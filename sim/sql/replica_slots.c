@@ -6,7 +6,7 @@
 
 uint32_t slot_of_standby(const struct copies *c, const char *name)
 {
-    for (uint32_t i = 0; i < SLOTS_MOST; i++)
+    for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
         if (*c->slots[i].name != 0 && text_same_key(c->slots[i].name, name))
             return i + 1;
     return 0;
@@ -23,17 +23,17 @@ static bool is_active(const struct world *world, const struct copies *c, uint32_
 enum slot_result replication_slot_create(struct world *world, uint32_t id, const char *name)
 {
     struct copies *c = copies_of(world, id);
-    size_t letters = 0;
-    while (name[letters] != 0 && strchr("abcdefghijklmnopqrstuvwxyz0123456789_", name[letters]))
-        letters++;
-    if (letters == 0 || letters >= SLOT_NAME_BYTES || name[letters] != 0)
+    size_t length = 0;
+    while (name[length] != 0 && strchr("abcdefghijklmnopqrstuvwxyz0123456789_", name[length]))
+        length++;
+    if (length == 0 || length >= SLOT_NAME_BYTES || name[length] != 0)
         return SLOT_BAD_NAME;
     if (slot_of_standby(c, name) != 0)
         return SLOT_EXISTS;
     uint32_t i = 0;
-    while (i < SLOTS_MOST && *c->slots[i].name != 0)
+    while (i < REPLICATION_SLOTS_MAX && *c->slots[i].name != 0)
         i++;
-    if (i == SLOTS_MOST)
+    if (i == REPLICATION_SLOTS_MAX)
         return SLOT_ALL_USED;
     c->slots[i].lsn = sql_of(world, id)->log.end;
     text_add(&TEXT(c->slots[i].name), name);
@@ -55,14 +55,14 @@ enum slot_result replication_slot_drop(struct world *world, uint32_t id, const c
     return SLOT_DONE;
 }
 
-static uint64_t behind(const struct sql *db, uint64_t lsn)
+static uint64_t log_bytes_after(const struct sql *db, uint64_t lsn)
 {
     return lsn < db->log.end ? db->log.end - lsn : 0;
 }
 
-static uint64_t slot_keeps(const struct sql *db, const struct slot *slot)
+static uint64_t slot_retained_bytes(const struct sql *db, const struct slot *slot)
 {
-    uint64_t bytes = *slot->name == 0 || slot->lost ? 0 : behind(db, slot->lsn);
+    uint64_t bytes = *slot->name == 0 || slot->lost ? 0 : log_bytes_after(db, slot->lsn);
     return bytes < db->set.slot_keep_bytes ? bytes : db->set.slot_keep_bytes;
 }
 
@@ -74,7 +74,7 @@ static bool is_removed(const struct world *world, uint32_t id, const struct slot
 void slots_tick(struct world *world, uint32_t id)
 {
     struct slot *slots = copies_of(world, id)->slots;
-    for (uint32_t i = 0; i < SLOTS_MOST; i++) {
+    for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++) {
         if (*slots[i].name == 0 || slots[i].lost || !is_removed(world, id, &slots[i]))
             continue;
         slots[i].lost = 1;
@@ -89,11 +89,11 @@ bool replication_slot_row(const struct world *world, uint32_t id, uint32_t i, st
 {
     const struct copies *c = copies_of(world, id);
     const struct sql *db = sql_of(world, id);
-    for (uint32_t at = 0; at < SLOTS_MOST; at++) {
+    for (uint32_t at = 0; at < REPLICATION_SLOTS_MAX; at++) {
         const struct slot *slot = &c->slots[at];
         if (*slot->name == 0 || i-- != 0)
             continue;
-        uint64_t bytes = behind(db, slot->lsn);
+        uint64_t bytes = log_bytes_after(db, slot->lsn);
         bool lost = slot->lost || is_removed(world, id, slot);
         *row = (struct slot_row){.name = slot->name,
                                  .wal_status = lost                              ? "lost"
@@ -103,7 +103,7 @@ bool replication_slot_row(const struct world *world, uint32_t id, uint32_t i, st
                                  .active = is_active(world, c, at + 1),
                                  .lost = lost,
                                  .restart_lsn = slot->lsn,
-                                 .kept_bytes = lost ? 0 : slot_keeps(db, slot)};
+                                 .kept_bytes = lost ? 0 : slot_retained_bytes(db, slot)};
         return true;
     }
     return false;
@@ -117,21 +117,23 @@ static uint64_t larger(uint64_t a, uint64_t b)
 uint64_t replication_slot_bytes(const struct world *world, uint32_t id)
 {
     uint64_t bytes = 0;
-    for (uint32_t i = 0; i < SLOTS_MOST; i++)
-        bytes = larger(bytes, slot_keeps(sql_of(world, id), &copies_of(world, id)->slots[i]));
+    for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
+        bytes =
+            larger(bytes, slot_retained_bytes(sql_of(world, id), &copies_of(world, id)->slots[i]));
     return bytes;
 }
 
-uint64_t replication_kept_bytes(const struct world *world, uint32_t id)
+uint64_t replication_retained_bytes(const struct world *world, uint32_t id)
 {
     const struct copies *c = copies_of(world, id);
     const struct sql *db = sql_of(world, id);
     uint64_t bytes = replication_slot_bytes(world, id);
     if (db->set.archive_mode && !db->replication.standby)
-        bytes = larger(bytes, behind(db, c->archiver.lsn));
+        bytes = larger(bytes, log_bytes_after(db, c->archiver.lsn));
     /* pg_basebackup holds a slot for as long as it runs. */
     for (uint32_t i = 0; i < c->senders.count; i++)
         if (sender_at(world, c, i)->state == SENDER_BACKUP)
-            bytes = larger(bytes, behind(db, sql_lsn(world, db, sender_at(world, c, i)->sent)));
+            bytes = larger(bytes,
+                           log_bytes_after(db, sql_lsn(world, db, sender_at(world, c, i)->sent)));
     return bytes;
 }

@@ -30,10 +30,10 @@ enum copy_type {
     COPY_STREAMS, /* state: the primary's ledger member; payload: struct lineage */
     COPY_REFUSED, /* state: enum copy_refusal; first: the primary's timeline */
     COPY_PIECE,
-    COPY_WHOLE,   /* The last chunk. first, last: its tip; otherwise like COPY_STREAMS */
-    COPY_RECORDS, /* first, last; payload: the records */
-    COPY_STATUS,  /* written, synced, applied */
-    COPY_ALIVE
+    COPY_LAST_PIECE, /* The last chunk. first, last: its tip; otherwise like COPY_STREAMS */
+    COPY_RECORDS,    /* first, last; payload: the records */
+    COPY_STATUS,     /* written, synced, applied */
+    COPY_KEEPALIVE
 };
 enum copy_refusal { COPY_FINE, COPY_FOREIGN, COPY_FORKED, COPY_REMOVED, COPY_NO_BINLOG };
 
@@ -122,7 +122,7 @@ struct relay {
     uint64_t file_bytes;
 };
 
-struct waiting_for {
+struct sync_replication_waits {
     uint32_t wanted, any;    /* From synchronous_standby_names. */
     uint32_t confirmed[3];   /* Indexed like sender.has. */
     uint32_t alone;          /* 1 if semi-sync has timed out and fallen back to asynchronous. */
@@ -160,11 +160,11 @@ struct archiver {
 struct copies {
     struct lineage lineage;
     struct vector senders, jobs;
-    struct slot slots[SLOTS_MOST];
+    struct slot slots[REPLICATION_SLOTS_MAX];
     struct receiver receiver;
     struct replay replay;
     struct relay relay;
-    struct waiting_for waits;
+    struct sync_replication_waits waits;
     struct archiver archiver;
     struct tip kept; /* The part of this database's log that the vault holds. */
     uint32_t running, era;
@@ -182,9 +182,9 @@ static inline struct sender *sender_at(const struct world *world, const struct c
     return vector_at_sized(&world->region, &c->senders, i, sizeof(struct sender));
 }
 static inline struct sql_record *relay_record(const struct world *world, const struct relay *relay,
-                                              uint32_t place)
+                                              uint32_t position)
 {
-    return vector_at_sized(&world->region, &relay->records, place - relay->base - 1,
+    return vector_at_sized(&world->region, &relay->records, position - relay->base - 1,
                            sizeof(struct sql_record));
 }
 static inline bool is_postgres(const struct world *world, uint32_t id)
@@ -238,7 +238,7 @@ void receiver_close(struct world *world, uint32_t id);
 void receiver_socket(struct world *world, uint32_t id, enum socket_event what);
 void receiver_copied(struct world *world, uint32_t id, bool failed);
 /* Reports the standby's positions if they have changed. */
-void receiver_tell(struct world *world, uint32_t id);
+void receiver_report_progress(struct world *world, uint32_t id);
 void receiver_tick(struct world *world, uint32_t id);
 const char *receiver_error(const struct world *world, uint32_t id);
 void replay_next(struct world *world, uint32_t id);
@@ -269,7 +269,7 @@ void standby_locks_recover(struct world *world, uint32_t id);
 
 /* Call this when the settings or the connected standbys change. */
 void waits_changed(struct world *world, uint32_t id);
-void waits_heard(struct world *world, uint32_t id);
+void waits_standby_progressed(struct world *world, uint32_t id);
 void waits_timer(struct world *world, uint32_t id);
 bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t sender);
 /* Returns the index + 1, or 0. */
@@ -279,7 +279,7 @@ void slots_tick(struct world *world, uint32_t id);
 /* --- backup_vault.c --------------------------------------------------------------------------- */
 
 struct tip vault_keep(struct world *world, uint32_t id, uint32_t count);
-const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t place);
+const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t position);
 uint32_t vault_common(const struct world *world, struct tip a, struct tip b);
 uint32_t vault_common_with_log(const struct world *world, struct tip tip, uint32_t id);
 struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_ns);
@@ -302,15 +302,15 @@ uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
                      struct backup_label *label);
 void backup_label_put(struct world *world, uint32_t file, const struct backup_label *label);
 /* Returns the last log position that is visible to readers. */
-uint32_t backup_shown(const struct world *world, uint32_t id);
+uint32_t backup_visible_position(const struct world *world, uint32_t id);
 uint32_t backup_file(struct world *world, uint32_t id, const struct job *job);
 void job_add(struct world *world, uint32_t id, const struct job *job);
 void job_step(struct world *world, uint32_t id, uint32_t i);
 void job_worked(struct world *world, uint32_t id, uint32_t i);
 void jobs_start(struct world *world, uint32_t id);
 void jobs_gone(struct world *world, uint32_t id);
-void archive_look(struct world *world, uint32_t id);
-void archive_ended(struct world *world, uint32_t id, const struct job *job, bool well);
+void archive_poll(struct world *world, uint32_t id);
+void archive_ended(struct world *world, uint32_t id, const struct job *job, bool succeeded);
 void restore_begin(struct world *world, uint32_t id, const struct job *job);
 void restore_ended(struct world *world, uint32_t id, const struct job *job, const char *failure);
 

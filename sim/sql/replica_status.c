@@ -14,8 +14,8 @@ uint32_t replication_replicas(const struct world *world, uint32_t id)
 }
 
 /* Returns the size and age of the records after position `has`, up to `end`. */
-static struct replication_lag lag_behind(const struct world *world, const struct sql *db,
-                                         uint32_t has, uint32_t end)
+static struct replication_lag lag_after_position(const struct world *world, const struct sql *db,
+                                                 uint32_t has, uint32_t end)
 {
     if (has >= end)
         return (struct replication_lag){0};
@@ -26,8 +26,8 @@ static struct replication_lag lag_behind(const struct world *world, const struct
 static struct replication_lag lag_of(const struct world *world, uint32_t standby, uint32_t source)
 {
     const struct sql *own = sql_of(world, standby), *other = sql_of(world, source);
-    uint32_t end = backup_shown(world, source), low = 0;
-    uint32_t high = sql_source_place(world, own, backup_shown(world, standby));
+    uint32_t end = backup_visible_position(world, source), low = 0;
+    uint32_t high = sql_source_position(world, own, backup_visible_position(world, standby));
     if (sql_log_shippable(world, source) > end)
         end = sql_log_shippable(world, source);
     if (high > end)
@@ -40,24 +40,24 @@ static struct replication_lag lag_of(const struct world *world, uint32_t standby
         else
             high = middle - 1;
     }
-    return lag_behind(world, other, low, end);
+    return lag_after_position(world, other, low, end);
 }
 
 struct replication_lag replication_lag(const struct world *world, uint32_t id)
 {
     enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
     uint32_t source = replication_source(world, id);
-    struct replication_lag most = {0};
+    struct replication_lag worst = {0};
     if (source != 0)
         return lag_of(world, id, source);
     for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;) {
         if (replication_source(world, other) != id)
             continue;
         const struct replication_lag lag = lag_of(world, other, id);
-        if (lag.bytes > most.bytes)
-            most = lag;
+        if (lag.bytes > worst.bytes)
+            worst = lag;
     }
-    return most;
+    return worst;
 }
 
 static const char *sync_state(const struct world *world, const struct copies *c, uint32_t i)
@@ -87,7 +87,7 @@ bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct 
             .write_lsn = sql_lsn(world, db, sender->has[0]),
             .flush_lsn = sql_lsn(world, db, sender->has[1]),
             .replay_lsn = sql_lsn(world, db, sender->has[2]),
-            .replay_lag_ns = lag_behind(world, db, sender->has[2], sender->sent).time_ns};
+            .replay_lag_ns = lag_after_position(world, db, sender->has[2], sender->sent).time_ns};
         return true;
     }
     return false;
@@ -101,7 +101,7 @@ bool replication_receiver(const struct world *world, uint32_t id, struct receive
     struct sql_record received, shown = {0};
     if (!db->replication.standby)
         return false;
-    const uint32_t replayed = sql_source_place(world, db, db->log.replayed);
+    const uint32_t replayed = sql_source_position(world, db, db->log.replayed);
     const bool behind = replayed < relay_received(world, id, &received);
     if (replayed != 0)
         shown = sql_source_record(world, db, replayed);
@@ -121,21 +121,21 @@ bool replication_receiver(const struct world *world, uint32_t id, struct receive
     return true;
 }
 
-static void places_words(struct text *text, const struct message *message)
+static void append_position_range(struct text *text, const struct message *message)
 {
     text_printf(text, " %u..%u", message->wal.first, message->wal.last);
 }
 
 #define ROW(type, name, way, more) [(type)&0xff] = {name, way, more, NULL, NULL}
 static const struct message_row rows[] = {
-    ROW(COPY_START, "START_REPLICATION", MESSAGE_ASKS, NULL),
-    ROW(COPY_STREAMS, "Streaming", MESSAGE_ANSWERS, NULL),
-    ROW(COPY_REFUSED, "ERROR", MESSAGE_ANSWERS, NULL),
-    ROW(COPY_PIECE, "Base backup", MESSAGE_ANSWERS, NULL),
-    ROW(COPY_WHOLE, "Base backup ends", MESSAGE_ANSWERS, NULL),
-    ROW(COPY_RECORDS, "Log", MESSAGE_ANSWERS, places_words),
-    ROW(COPY_STATUS, "Standby status", MESSAGE_ASKS, NULL),
-    ROW(COPY_ALIVE, "Keepalive", MESSAGE_ANSWERS, NULL),
+    ROW(COPY_START, "START_REPLICATION", MESSAGE_IS_REQUEST, NULL),
+    ROW(COPY_STREAMS, "Streaming", MESSAGE_IS_RESPONSE, NULL),
+    ROW(COPY_REFUSED, "ERROR", MESSAGE_IS_RESPONSE, NULL),
+    ROW(COPY_PIECE, "Base backup", MESSAGE_IS_RESPONSE, NULL),
+    ROW(COPY_LAST_PIECE, "Base backup ends", MESSAGE_IS_RESPONSE, NULL),
+    ROW(COPY_RECORDS, "Log", MESSAGE_IS_RESPONSE, append_position_range),
+    ROW(COPY_STATUS, "Standby status", MESSAGE_IS_REQUEST, NULL),
+    ROW(COPY_KEEPALIVE, "Keepalive", MESSAGE_IS_RESPONSE, NULL),
 };
 
 const struct protocol sql_copy_protocol = {PROTOCOL_OF(KIND_MYSQL), false,

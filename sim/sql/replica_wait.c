@@ -78,7 +78,7 @@ bool replication_check_names(const char *names, unsigned row, struct error *erro
                      "NAME,NAME | * | \"FIRST 1 (a, b)\" | \"ANY 1 (a, b)\"");
 }
 
-static bool counts(const struct sender *sender)
+static bool is_sync_candidate(const struct sender *sender)
 {
     return sender->state == SENDER_STREAMING && sender->priority != 0;
 }
@@ -89,25 +89,25 @@ bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t s
     uint32_t before = 0;
     for (uint32_t i = 0; i < c->senders.count && !c->waits.any; i++) {
         const struct sender *other = sender_at(world, c, i);
-        before += counts(other) && (other->priority < own->priority ||
-                                    (other->priority == own->priority && i < sender));
+        before += is_sync_candidate(other) && (other->priority < own->priority ||
+                                               (other->priority == own->priority && i < sender));
     }
-    return counts(own) && before < c->waits.wanted;
+    return is_sync_candidate(own) && before < c->waits.wanted;
 }
 
 /* Returns the last position that enough synchronous standbys have reached, or 0 if no new
  * position qualifies. */
-static uint32_t place_of_enough(const struct world *world, const struct copies *c, unsigned how)
+static uint32_t quorum_position(const struct world *world, const struct copies *c, unsigned stage)
 {
     uint32_t best = 0;
     for (uint32_t i = 0; i < c->senders.count; i++) {
-        uint32_t place = sender_at(world, c, i)->has[how], have = 0;
-        if (place <= best || place <= c->waits.confirmed[how])
+        uint32_t reached = sender_at(world, c, i)->has[stage], have = 0;
+        if (reached <= best || reached <= c->waits.confirmed[stage])
             continue;
         for (uint32_t j = 0; j < c->senders.count; j++)
-            have += sender_at(world, c, j)->has[how] >= place && waits_is_sync(world, c, j);
+            have += sender_at(world, c, j)->has[stage] >= reached && waits_is_sync(world, c, j);
         if (have >= c->waits.wanted)
-            best = place;
+            best = reached;
     }
     return best;
 }
@@ -128,7 +128,7 @@ bool replication_semi_sync(const struct world *world, uint32_t id)
 
 /* Updates the confirmed position, and returns whether it advanced. Semi-sync switches back on
  * when a replica has caught up. */
-static bool semi_sync_heard(struct world *world, uint32_t id)
+static bool semi_sync_update(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
     uint32_t before = c->waits.confirmed[0];
@@ -148,7 +148,7 @@ static bool semi_sync_heard(struct world *world, uint32_t id)
 void waits_timer(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    struct waiting_for *waits = &copies_of(world, id)->waits;
+    struct sync_replication_waits *waits = &copies_of(world, id)->waits;
     uint64_t since_ns = waits->oldest_ns;
     world_cancel_timer(world, &waits->timer);
     if (waits->oldest <= waits->confirmed[0] || !replication_semi_sync(world, id))
@@ -171,7 +171,7 @@ void waits_timer(struct world *world, uint32_t id)
 
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position)
 {
-    struct waiting_for *waits = &copies_of(world, id)->waits;
+    struct sync_replication_waits *waits = &copies_of(world, id)->waits;
     if (is_postgres(world, id))
         return waits->wanted == 0 || level < SQL_LEVEL_REMOTE_WRITE ||
                position <= waits->confirmed[level - SQL_LEVEL_REMOTE_WRITE];
@@ -187,18 +187,18 @@ bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint
     return false;
 }
 
-void waits_heard(struct world *world, uint32_t id)
+void waits_standby_progressed(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
-    bool more = semi_sync_is_set(sql_of(world, id)) && semi_sync_heard(world, id);
-    for (unsigned how = 0; how < 3 && c->waits.wanted != 0; how++) {
-        uint32_t place = place_of_enough(world, c, how);
-        if (place != 0) {
-            c->waits.confirmed[how] = place;
-            more = true;
+    bool advanced = semi_sync_is_set(sql_of(world, id)) && semi_sync_update(world, id);
+    for (unsigned stage = 0; stage < 3 && c->waits.wanted != 0; stage++) {
+        uint32_t reached = quorum_position(world, c, stage);
+        if (reached != 0) {
+            c->waits.confirmed[stage] = reached;
+            advanced = true;
         }
     }
-    if (more)
+    if (advanced)
         sql_commits_confirm(world, id);
 }
 
@@ -217,7 +217,7 @@ void waits_changed(struct world *world, uint32_t id)
     }
     if (!semi_sync_is_set(sql_of(world, id)))
         c->waits.alone = c->waits.oldest = 0;
-    waits_heard(world, id);
+    waits_standby_progressed(world, id);
     waits_timer(world, id);
     sql_commits_confirm(world, id);
 }

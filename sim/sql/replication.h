@@ -59,9 +59,9 @@ bool errant_skip(struct world *world, uint32_t id, const struct sql_record *reco
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position);
 /* Returns true while a PostgreSQL shutdown must wait, because a connected standby has not synced
  * all WAL. */
-bool replication_holds_end(const struct world *world, uint32_t id);
+bool replication_delays_shutdown(const struct world *world, uint32_t id);
 /* Returns how many bytes at the end of the log the slots and the archiver still need. */
-uint64_t replication_kept_bytes(const struct world *world, uint32_t id);
+uint64_t replication_retained_bytes(const struct world *world, uint32_t id);
 /* Returns the same for the slots only. */
 uint64_t replication_slot_bytes(const struct world *world, uint32_t id);
 /* These validate replicaof and synchronous_standby_names ("" for none). An error points at the
@@ -125,8 +125,8 @@ struct receiver_row {
 bool replication_receiver(const struct world *world, uint32_t id, struct receiver_row *row);
 
 /* A standby uses the slot that has its name, with _ in place of -. */
-#define SLOT_NAME_BYTES 64u
-#define SLOTS_MOST      10u /* max_replication_slots */
+#define SLOT_NAME_BYTES       64u
+#define REPLICATION_SLOTS_MAX 10u /* max_replication_slots */
 enum slot_result {
     SLOT_DONE,
     SLOT_BAD_NAME,

@@ -146,8 +146,8 @@ struct row_view rows_committed(const struct world *world, uint32_t id, uint32_t 
 void row_show(struct world *world, uint32_t id, uint32_t place);
 void row_hide(struct world *world, uint32_t id, uint32_t place);
 /* Returns the log position of the row's latest record, or 0 if there is none. */
-uint32_t row_latest_place(const struct world *world, const struct sql *db, uint32_t number,
-                          int64_t key, uint32_t serial);
+uint32_t row_latest_position(const struct world *world, const struct sql *db, uint32_t number,
+                             int64_t key, uint32_t serial);
 /* Returns the version that last replaced this value of a key; 0 if there is none. */
 uint32_t row_replaced_by(const struct row_view *view, int64_t key, int64_t value);
 uint64_t rows_with_value(struct world *world, struct sql *db, struct table_data *table,

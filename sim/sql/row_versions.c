@@ -45,8 +45,8 @@ struct row_view rows_committed(const struct world *world, uint32_t id, uint32_t 
         .snapshot = UINT32_MAX};
 }
 
-uint32_t row_latest_place(const struct world *world, const struct sql *db, uint32_t number,
-                          int64_t key, uint32_t serial)
+uint32_t row_latest_position(const struct world *world, const struct sql *db, uint32_t number,
+                             int64_t key, uint32_t serial)
 {
     struct table_data empty;
     const struct row_view view =

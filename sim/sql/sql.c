@@ -28,8 +28,8 @@ void sql_settle(struct world *world, uint32_t id)
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void happens_to_others(struct world *world, uint32_t id, unsigned what,
-                              const struct payload *payload)
+static void dispatch_subsystem_event(struct world *world, uint32_t id, unsigned what,
+                                     const struct payload *payload)
 {
     const struct event event = {.time_ns = world->now_ns,
                                 .kind =
@@ -48,11 +48,12 @@ static void happens_to_others(struct world *world, uint32_t id, unsigned what,
     }
 }
 
-static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+static void sql_dispatch_event(struct world *world, uint32_t id, unsigned what,
+                               const struct payload *payload)
 {
     struct sql *db = sql_of(world, id);
     if (what >= COPY_EVENTS) {
-        happens_to_others(world, id, what, payload);
+        dispatch_subsystem_event(world, id, what, payload);
     } else if (what >= SQL_EVENT_WORKED && what <= SQL_EVENT_NEXT) {
         sessions_event(world, id, what, payload);
     } else if (what == SQL_EVENT_SYNCED) {
@@ -75,7 +76,7 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
 
 /* TRUTH db.pg.stop. Without a session there is no backend to kill, and a paused postmaster
  * cannot restart anything. */
-static void is_out_of_memory(struct world *world, uint32_t id)
+static void handle_out_of_memory(struct world *world, uint32_t id)
 {
     if (sql_of(world, id)->connections != 0 && component_at(world, id)->paused == 0)
         sql_kill_backend(world, id);
@@ -86,14 +87,14 @@ static void is_out_of_memory(struct world *world, uint32_t id)
 static void sql_event(struct world *world, uint32_t id, const struct event *event)
 {
     if (event_what(event) == SQL_EVENT_OUT_OF_MEMORY) {
-        is_out_of_memory(world, id);
+        handle_out_of_memory(world, id);
         return;
     }
     if (component_at(world, id)->paused != 0) {
         late_keep(world, &sql_of(world, id)->missed, event);
         return;
     }
-    happens(world, id, event_what(event), &event->payload);
+    sql_dispatch_event(world, id, event_what(event), &event->payload);
     sql_settle(world, id);
 }
 
@@ -122,10 +123,10 @@ static void sql_settled(struct world *world, uint32_t id)
 }
 
 /* On SIGCONT, handles the events that came due during the pause, in order. */
-static void thaws(struct world *world, uint32_t id)
+static void sql_resume(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &sql_of(world, id)->missed, happens);
+    late_happen(world, id, &sql_of(world, id)->missed, sql_dispatch_event);
     if (sql_of(world, id)->unread != 0)
         sql_settled(world, id);
 }
@@ -143,13 +144,13 @@ static void sql_signal(struct world *world, uint32_t id, enum signal signal)
         life_gone(world, id, LOST_POWER);
         break;
     case SIGNAL_TERM:
-        life_stop(world, id);
+        sql_process_stop(world, id);
         break;
     case SIGNAL_STOP:
         process_pause(world, id);
         break;
     case SIGNAL_CONT:
-        thaws(world, id);
+        sql_resume(world, id);
         break;
     }
     sql_settle(world, id);
@@ -172,7 +173,7 @@ static void sql_removed(struct world *world, uint32_t id)
     if (sql_of(world, id)->member == 0) /* Its parameters were rejected. */
         return;
     replication_removed(world, id);
-    life_lose_files(world, id, LOST_COMMAND);
+    sql_process_lose_files(world, id, LOST_COMMAND);
     books_close(world, id);
 }
 
@@ -208,7 +209,7 @@ static void sql_resources(struct world *world, uint32_t id, struct resource_list
 
 static void sql_release_files(struct world *world, uint32_t id)
 {
-    life_lose_files(world, id, LOST_DISK);
+    sql_process_lose_files(world, id, LOST_DISK);
 }
 
 #define DATABASE                                                                                   \

@@ -192,7 +192,7 @@ enum sql_state {
     SESSION_RUNS,   /* Running on a core, or waiting for one. */
     SESSION_SLEEPS, /* Waiting for query_time. */
     SESSION_COMMITS,
-    SESSION_WAITS_COPY /* Committed locally, and waiting for a standby. */
+    SESSION_WAITS_STANDBY /* Committed locally, and waiting for a standby. */
 };
 
 struct sql_session {
@@ -328,8 +328,8 @@ uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enu
 /* Sends a statement to an idle session. The response goes to admin_session_handle_response,
  * possibly before this returns. So does an error with SQL_FATAL, after which the session no
  * longer exists. A crash sends no response, but calls admin_sessions_clear. */
-void sql_session_ask(struct world *world, uint32_t id, uint32_t session,
-                     const struct message *question);
+void sql_session_execute(struct world *world, uint32_t id, uint32_t session,
+                         const struct message *question);
 /* Fails the current statement, like pg_cancel_backend or KILL QUERY. Returns false if no
  * statement is running or it is too late to cancel. */
 bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum sql_error why);
@@ -353,7 +353,7 @@ uint32_t sql_log_shippable(const struct world *world, uint32_t id);
 /* Returns the first position that the log files still contain. */
 uint32_t sql_log_oldest(const struct world *world, uint32_t id);
 /* Returns the last position that ends at or before an LSN. */
-uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t lsn);
+uint32_t sql_log_position_at(const struct world *world, const struct sql *db, uint64_t lsn);
 /* Appends a copy of another database's record (or a CHANGE_NOTHING) without making it visible.
  * Call ledger_join first. */
 void sql_log_add(struct world *world, uint32_t id, const struct sql_record *record);
@@ -380,7 +380,7 @@ void sql_log_settle(struct world *world, uint32_t id);
 /* A writable MySQL replica also logs its own (errant) commits, so its positions can be ahead of
  * its source's. This converts to the source's, and changes nothing if there are no errant
  * commits. */
-uint32_t sql_source_place(const struct world *world, const struct sql *db, uint32_t place);
+uint32_t sql_source_position(const struct world *world, const struct sql *db, uint32_t place);
 struct sql_record sql_source_record(const struct world *world, const struct sql *db,
                                     uint32_t source_place);
 /* Calls replication_confirms again for the waiting commits. */

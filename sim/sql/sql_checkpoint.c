@@ -11,11 +11,11 @@
 
 #define PAGE_BYTES 8192u
 /* Sleep after each page while the checkpoint is ahead of schedule. */
-#define NAP_NS (100 * MS_NS)
+#define CHECKPOINT_SLEEP_NS (100 * MS_NS)
 
 enum { CHECKPOINT_NONE, CHECKPOINT_SPREADS, CHECKPOINT_FLUSHES, CHECKPOINT_SYNCS };
 
-static uint64_t distance(const struct sql *db)
+static uint64_t checkpoint_distance_bytes(const struct sql *db)
 {
     return is_postgres(db) ? db->set.log_bytes * 10 / 19 : db->set.log_bytes / 4 * 3;
 }
@@ -28,28 +28,30 @@ static void timer_set(struct world *world, uint32_t id, uint64_t after_ns)
 }
 
 /* The log must be on disk before the pages that it describes. */
-static void flushes(struct world *world, uint32_t id)
+static void checkpoint_flush_log(struct world *world, uint32_t id)
 {
     timer_set(world, id, 0);
     sql_of(world, id)->log.checkpoint_stage = CHECKPOINT_FLUSHES;
     sql_log_flush(world, id);
 }
 
-static void begins(struct world *world, uint32_t id, const char *spread_line)
+static void checkpoint_begin(struct world *world, uint32_t id, const char *spread_line)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
     const uint64_t pages = (log->end - log->checkpoint) / PAGE_BYTES + 1;
-    const uint64_t most_ns = db->set.checkpoint_ns / 10 * 9;
+    const uint64_t max_spread_ns = db->set.checkpoint_ns / 10 * 9;
     log->checkpointing = sql_lsn(world, db, log->whole);
     log->checkpoint_began_ns = world->now_ns;
     if (spread_line == NULL || !is_postgres(db)) {
-        flushes(world, id);
+        checkpoint_flush_log(world, id);
         return;
     }
     component_log_often(world, id, spread_line);
     log->checkpoint_stage = CHECKPOINT_SPREADS;
-    timer_set(world, id, pages < most_ns / NAP_NS ? pages * NAP_NS : most_ns);
+    timer_set(world, id,
+              pages < max_spread_ns / CHECKPOINT_SLEEP_NS ? pages * CHECKPOINT_SLEEP_NS
+                                                          : max_spread_ns);
 }
 
 void sql_checkpoint(struct world *world, uint32_t id)
@@ -57,10 +59,10 @@ void sql_checkpoint(struct world *world, uint32_t id)
     struct sql_log *log = &sql_of(world, id)->log;
     log->checkpoint_again = log->checkpoint_stage == CHECKPOINT_SYNCS;
     if (log->checkpoint_again == 0)
-        begins(world, id, NULL);
+        checkpoint_begin(world, id, NULL);
 }
 
-static void syncs(struct world *world, uint32_t id)
+static void checkpoint_sync_data_file(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->log.checkpoint_stage = CHECKPOINT_SYNCS;
@@ -77,13 +79,13 @@ void checkpoint_turn(struct world *world, uint32_t id)
     if (log->checkpoint_stage == CHECKPOINT_FLUSHES) {
         if (log->wal.synced_lsn >= log->checkpointing &&
             (db->phase != SQL_ENDS || log->decided == log->whole))
-            syncs(world, id);
+            checkpoint_sync_data_file(world, id);
     } else if (log->checkpoint_stage == CHECKPOINT_SPREADS) {
-        if (log->end - log->checkpointing >= distance(db) / 10 * 9)
-            flushes(world, id);
+        if (log->end - log->checkpointing >= checkpoint_distance_bytes(db) / 10 * 9)
+            checkpoint_flush_log(world, id);
     } else if (log->checkpoint_stage == CHECKPOINT_NONE && db->phase != SQL_RECOVERS) {
-        if (sql_lsn(world, db, log->whole) >= log->checkpoint + distance(db))
-            begins(world, id, "LOG:  checkpoint starting: wal");
+        if (sql_lsn(world, db, log->whole) >= log->checkpoint + checkpoint_distance_bytes(db))
+            checkpoint_begin(world, id, "LOG:  checkpoint starting: wal");
         else if (log->checkpointer == 0 && is_postgres(db) && log->end > log->checkpoint)
             timer_set(world, id,
                       until_next(world, log->checkpoint_began_ns, db->set.checkpoint_ns));
@@ -95,9 +97,9 @@ void checkpoint_due(struct world *world, uint32_t id)
     const uint32_t stage = sql_of(world, id)->log.checkpoint_stage;
     timer_set(world, id, 0);
     if (stage == CHECKPOINT_NONE)
-        begins(world, id, "LOG:  checkpoint starting: time");
+        checkpoint_begin(world, id, "LOG:  checkpoint starting: time");
     else if (stage == CHECKPOINT_SPREADS)
-        flushes(world, id);
+        checkpoint_flush_log(world, id);
     else if (stage == CHECKPOINT_SYNCS)
         checkpoint_synced(world, id, FILE_OK);
 }
@@ -109,24 +111,25 @@ void checkpoint_synced(struct world *world, uint32_t id, enum file_error error)
     if (log->checkpoint_stage != CHECKPOINT_SYNCS)
         return;
     if (error != FILE_OK) {
-        life_fail(world, id,
-                  is_postgres(db)
-                      ? "PANIC:  could not fsync file \"base/16385/16391\": Input/output error"
-                      : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
+        sql_process_abort(
+            world, id,
+            is_postgres(db)
+                ? "PANIC:  could not fsync file \"base/16385/16391\": Input/output error"
+                : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
         return;
     }
-    const uint64_t kept = is_postgres(db) ? replication_kept_bytes(world, id) : 0;
+    const uint64_t kept = is_postgres(db) ? replication_retained_bytes(world, id) : 0;
     const uint64_t needed = kept < log->end ? log->end - kept : 0;
     log->checkpoint = log->checkpointing;
     log->checkpoint_stage = CHECKPOINT_NONE;
     db->checkpoints++;
-    files_forget_before(world, db, &log->wal, needed < log->checkpoint ? needed : log->checkpoint);
+    files_remove_before(world, db, &log->wal, needed < log->checkpoint ? needed : log->checkpoint);
     if (!is_postgres(db))
         files_reserve(world, id, 0);
     if (log->checkpoint_again != 0)
         sql_checkpoint(world, id);
     else if (db->phase == SQL_RECOVERS || db->phase == SQL_ENDS)
-        life_checkpointed(world, id);
+        sql_process_checkpointed(world, id);
     else
         log_turn(world, id);
 }

@@ -46,7 +46,7 @@ static enum sql_level level_of(const struct sql *db, const struct sql_session *s
                                                       : db->set.level);
 }
 
-static void shows(struct world *world, uint32_t id, uint32_t session)
+static void commit_make_visible(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
@@ -61,25 +61,25 @@ static void shows(struct world *world, uint32_t id, uint32_t session)
     release_locks(world, id, session);
 }
 
-static void finishes(struct world *world, uint32_t id, uint32_t session)
+static void commit_finish(struct world *world, uint32_t id, uint32_t session)
 {
-    shows(world, id, session);
+    commit_make_visible(world, id, session);
     statement_answer(world, id, session, SQL_FINE, 0);
 }
 
-static void is_local(struct world *world, uint32_t id, uint32_t session)
+static void commit_locally_durable(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
     const unsigned level = s->transaction_level;
     if (db->set.after_commit != 0)
-        shows(world, id, session);
+        commit_make_visible(world, id, session);
     if (level <= SQL_LEVEL_LOCAL || (s->ends != 0 && db->dialect != SQL_MYSQL) ||
         replication_confirms(world, id, level, s->place)) {
-        finishes(world, id, session);
+        commit_finish(world, id, session);
         return;
     }
-    session_set(world, db, s, SESSION_WAITS_COPY);
+    session_set(world, db, s, SESSION_WAITS_STANDBY);
     row_list_put_last(session_links(world, db), &db->waiting[level], session);
     if (s->canceled != 0)
         commit_cancel(world, id, session);
@@ -120,13 +120,13 @@ void commit_begin(struct world *world, uint32_t id, uint32_t session)
     locks_mark_committed(world, id, session);
     changes_log(world, id, s);
     if (s->first > s->place) { /* The transaction was read-only. */
-        finishes(world, id, session);
+        commit_finish(world, id, session);
         return;
     }
     if (!is_postgres(db) && db->set.log_bin == 0)
-        shows(world, id, session);
+        commit_make_visible(world, id, session);
     if (level == SQL_LEVEL_OFF)
-        finishes(world, id, session);
+        commit_finish(world, id, session);
     else
         row_list_put_last(session_links(world, db), &db->committing, session);
     sql_log_commit(world, id, waits);
@@ -139,7 +139,7 @@ void commits_turn(struct world *world, uint32_t id)
     while ((session = db->committing.first) != 0 && db->failing == 0 &&
            sql_session(world, db, session)->place <= sql_log_safe(world, id)) {
         row_list_take_out(session_links(world, db), &db->committing, session);
-        is_local(world, id, session);
+        commit_locally_durable(world, id, session);
     }
 }
 
@@ -152,7 +152,7 @@ void sql_commits_confirm(struct world *world, uint32_t id)
                replication_confirms(world, id, level, sql_session(world, db, session)->place) &&
                session == db->waiting[level].first) {
             row_list_take_out(session_links(world, db), &db->waiting[level], session);
-            finishes(world, id, session);
+            commit_finish(world, id, session);
         }
     }
 }
@@ -165,7 +165,7 @@ void commit_leave(struct world *world, uint32_t id, uint32_t session)
                       s->state == SESSION_COMMITS ? &db->committing
                                                   : &db->waiting[s->transaction_level],
                       session);
-    shows(world, id, session);
+    commit_make_visible(world, id, session);
 }
 
 /* The transaction is already committed locally, so a cancel can only end the wait for a replica,
@@ -175,7 +175,7 @@ bool commit_cancel(struct world *world, uint32_t id, uint32_t session)
     const struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
     s->canceled = db->dialect != SQL_MYSQL;
-    if (s->canceled == 0 || s->state != SESSION_WAITS_COPY)
+    if (s->canceled == 0 || s->state != SESSION_WAITS_STANDBY)
         return false;
     if (is_postgres(db))
         component_log_often(

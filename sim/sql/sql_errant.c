@@ -52,7 +52,7 @@ bool errant_skip(struct world *world, uint32_t id, const struct sql_record *reco
     const uint32_t place = db->log.records.count, index = db->replication.skipped.count;
     const uint64_t before = index != 0 ? skipped_at(world, db, index - 1)->bytes : 0;
     const struct skipped entry = {*record, before + record->bytes, place,
-                                  sql_source_place(world, db, place) + 1};
+                                  sql_source_position(world, db, place) + 1};
     struct skipped *skipped = vector_push(&world->region, &db->replication.skipped, sizeof entry);
     if (skipped != NULL)
         *skipped = entry;
@@ -105,7 +105,7 @@ static uint32_t skipped_up_to(const struct world *world, const struct sql *db, u
     return low;
 }
 
-uint32_t sql_source_place(const struct world *world, const struct sql *db, uint32_t place)
+uint32_t sql_source_position(const struct world *world, const struct sql *db, uint32_t place)
 {
     return place - count_up_to(world, db, place, false) + skipped_up_to(world, db, place, false);
 }

@@ -12,7 +12,8 @@
 
 #define BINLOG_BYTES (1ull << 30) /* max_binlog_size */
 #define REDO_FILES   32u
-#define FILES_MOST   8u /* Older WAL or redo segments are merged, because a world has few files. */
+#define LOG_SEGMENTS_MAX                                                                           \
+    8u /* Older WAL or redo segments are merged, because a world has few files. */
 
 static struct sql_segment *last_of(const struct world *world, const struct sql_files *files)
 {
@@ -84,7 +85,7 @@ static bool is_on_disk(const struct world *world, const struct sql_segment *segm
 static void segments_join(struct world *world, const struct sql *db, struct sql_files *files)
 {
     uint64_t written;
-    while (files->segments.count >= FILES_MOST) {
+    while (files->segments.count >= LOG_SEGMENTS_MAX) {
         struct sql_segment *first = segment_at(world, files, 0), *next = first + 1;
         if (!is_on_disk(world, first) || !is_on_disk(world, next) ||
             file_append(world, first->file, 0, &written) != FILE_OK)
@@ -121,19 +122,19 @@ static enum file_error segment_add(struct world *world, uint32_t id, struct sql_
 }
 
 /* Returns the last position at or before `lsn` that ends a transaction. */
-static uint32_t whole_up_to(const struct world *world, const struct sql *db, uint64_t lsn)
+static uint32_t last_commit_up_to(const struct world *world, const struct sql *db, uint64_t lsn)
 {
-    uint32_t place = sql_log_place(world, db, lsn);
-    while (place != 0 && (sql_record(world, db, place)->flags & RECORD_COMMITS) == 0)
-        place--;
-    return place;
+    uint32_t position = sql_log_position_at(world, db, lsn);
+    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_COMMITS) == 0)
+        position--;
+    return position;
 }
 
 enum file_error files_write(struct world *world, uint32_t id, struct sql_files *files,
-                            uint32_t place)
+                            uint32_t position)
 {
     const struct sql *db = sql_of(world, id);
-    const uint64_t lsn = sql_lsn(world, db, place);
+    const uint64_t lsn = sql_lsn(world, db, position);
     enum file_error error = FILE_OK;
     while (files->written_lsn < lsn && error == FILE_OK) {
         const struct sql_segment *last = last_of(world, files);
@@ -148,8 +149,8 @@ enum file_error files_write(struct world *world, uint32_t id, struct sql_files *
         error = file_append(world, last->file, bytes, &written);
         files->written_lsn += written;
     }
-    if (place > files->written)
-        files->written = whole_up_to(world, db, files->written_lsn);
+    if (position > files->written)
+        files->written = last_commit_up_to(world, db, files->written_lsn);
     return error;
 }
 
@@ -177,7 +178,7 @@ static uint64_t durable_from(const struct world *world, const struct sql_files *
 uint32_t files_durable(const struct world *world, const struct sql *db,
                        const struct sql_files *files)
 {
-    return whole_up_to(world, db, durable_from(world, files, 0));
+    return last_commit_up_to(world, db, durable_from(world, files, 0));
 }
 
 void files_sync(struct world *world, uint32_t id, struct sql_files *files)
@@ -202,12 +203,12 @@ void files_synced(struct world *world, uint32_t id, struct sql_files *files)
     if (lsn <= files->synced_lsn)
         return;
     files->synced_lsn = lsn;
-    files->synced = whole_up_to(world, sql_of(world, id), lsn);
+    files->synced = last_commit_up_to(world, sql_of(world, id), lsn);
 }
 
-void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place)
+void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t position)
 {
-    const uint64_t lsn = sql_lsn(world, sql_of(world, id), place);
+    const uint64_t lsn = sql_lsn(world, sql_of(world, id), position);
     struct sql_segment *last;
     while ((last = last_of(world, files)) != NULL && last->begin >= lsn) {
         file_remove(world, last->file);
@@ -220,12 +221,12 @@ void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32
         last->end = lsn;
     files->written_lsn = files->written_lsn < lsn ? files->written_lsn : lsn;
     files->synced_lsn = files->synced_lsn < lsn ? files->synced_lsn : lsn;
-    files->written = min_u32(files->written, place);
-    files->synced = min_u32(files->synced, place);
-    files->wanted = min_u32(files->wanted, place);
+    files->written = min_u32(files->written, position);
+    files->synced = min_u32(files->synced, position);
+    files->wanted = min_u32(files->wanted, position);
 }
 
-void files_forget_before(struct world *world, const struct sql *db, struct sql_files *files,
+void files_remove_before(struct world *world, const struct sql *db, struct sql_files *files,
                          uint64_t lsn)
 {
     uint32_t gone = 0;
@@ -241,7 +242,7 @@ void files_forget_before(struct world *world, const struct sql *db, struct sql_f
     file_truncate(world, first->file, first->end - lsn);
 }
 
-void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files)
+void files_start_new_segment(struct world *world, uint32_t id, struct sql_files *files)
 {
     const struct sql *db = sql_of(world, id);
     for (uint32_t i = 0; i < files->segments.count; i++) {

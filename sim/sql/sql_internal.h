@@ -57,8 +57,8 @@ void books_add(struct world *world, struct sql *db, uint32_t place, bool own);
 void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause);
 void books_regain(struct world *world, struct sql *db, uint32_t place);
 /* Returns the write's log position, or 0. */
-uint32_t books_place(const struct world *world, const struct sql *db, uint32_t write);
-uint64_t books_acked_behind(const struct world *world, const struct sql *db, uint32_t place);
+uint32_t books_position(const struct world *world, const struct sql *db, uint32_t write);
+uint64_t books_acked_after(const struct world *world, const struct sql *db, uint32_t place);
 
 /* --- sql_tables.c ----------------------------------------------------------------------------- */
 
@@ -89,11 +89,11 @@ void files_synced(struct world *world, uint32_t id, struct sql_files *files);
 uint32_t files_durable(const struct world *world, const struct sql *db,
                        const struct sql_files *files);
 void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place);
-void files_forget_before(struct world *world, const struct sql *db, struct sql_files *files,
+void files_remove_before(struct world *world, const struct sql *db, struct sql_files *files,
                          uint64_t lsn);
 /* Marks the existing files as durable, and makes the next write go to a new file at the end of
  * the log. */
-void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files);
+void files_start_new_segment(struct world *world, uint32_t id, struct sql_files *files);
 /* Preallocates the log's space, and checks that `more` further bytes are available. */
 enum file_error files_reserve(struct world *world, uint32_t id, uint64_t more);
 uint64_t files_bytes(const struct world *world, const struct sql_files *files);
@@ -112,7 +112,7 @@ void log_turn(struct world *world, uint32_t id);
 void log_synced(struct world *world, uint32_t id, const struct payload *payload);
 void log_writer(struct world *world, uint32_t id);
 /* Returns how many records would survive a kill or, with `power`, a power cut. */
-uint32_t log_kept(const struct world *world, const struct sql *db, bool power);
+uint32_t log_surviving_records(const struct world *world, const struct sql *db, bool power);
 void log_changed(struct world *world, uint32_t id); /* Parameters were set. */
 /* Starts a new binary log after the last record. */
 void log_begin_binlog(struct world *world, uint32_t id);
@@ -169,14 +169,15 @@ void sessions_forget(struct world *world, uint32_t id);
 /* --- sql_lifecycle.c -------------------------------------------------------------------------- */
 
 void life_start(struct world *world, uint32_t id);
-void life_stop(struct world *world, uint32_t id);
+void sql_process_stop(struct world *world, uint32_t id);
 void life_gone(struct world *world, uint32_t id, enum ledger_cause cause);
 void life_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload);
-void life_checkpointed(struct world *world, uint32_t id);
-void life_session_left(struct world *world, uint32_t id);
+void sql_process_checkpointed(struct world *world, uint32_t id);
+void sql_process_session_closed(struct world *world, uint32_t id);
 /* Logs the line, and aborts the process after the current event. */
-void life_fail(struct world *world, uint32_t id, const char *line);
-void life_make_files(struct world *world, uint32_t id); /* Creates the files unless they exist. */
-void life_lose_files(struct world *world, uint32_t id, enum ledger_cause cause);
+void sql_process_abort(struct world *world, uint32_t id, const char *line);
+void sql_process_create_files(struct world *world,
+                              uint32_t id); /* Creates the files unless they exist. */
+void sql_process_lose_files(struct world *world, uint32_t id, enum ledger_cause cause);
 
 #endif

@@ -44,7 +44,7 @@ static const struct loss *loss_of(const struct world *world, uint32_t member, ui
     return vector_at(&world->region, &book_of(world, member)->losses, entry & ENTRY_NUMBER);
 }
 
-static uint32_t place_in(uint32_t entry)
+static uint32_t entry_position(uint32_t entry)
 {
     return (entry & ENTRY_GONE) != 0 ? 0 : entry & ENTRY_NUMBER;
 }
@@ -95,7 +95,7 @@ static uint64_t acked_up_to(const struct world *world, const struct sql *db, uin
     return sum;
 }
 
-uint64_t books_acked_behind(const struct world *world, const struct sql *db, uint32_t place)
+uint64_t books_acked_after(const struct world *world, const struct sql *db, uint32_t place)
 {
     return acked_up_to(world, db, db->log.records.count) - acked_up_to(world, db, place);
 }
@@ -125,15 +125,15 @@ void books_close(struct world *world, uint32_t id)
         book_of(world, sql_of(world, id)->member)->component = 0;
 }
 
-uint32_t books_place(const struct world *world, const struct sql *db, uint32_t write)
+uint32_t books_position(const struct world *world, const struct sql *db, uint32_t write)
 {
-    return place_in(entry_of(world, db->member, write));
+    return entry_position(entry_of(world, db->member, write));
 }
 
 void books_regain(struct world *world, struct sql *db, uint32_t place)
 {
     uint32_t write = sql_record(world, db, place)->write;
-    if (write == 0 || books_place(world, db, write) != 0)
+    if (write == 0 || books_position(world, db, write) != 0)
         return;
     entry_put(world, db->member, write, place);
     acked_set(world, db, place, ledger_is_acked(world, write));
@@ -149,7 +149,7 @@ void books_add(struct world *world, struct sql *db, uint32_t place, bool own)
         return;
     if (own)
         ledger_taken(world, db->member, write, write);
-    if (books_place(world, db, write) != 0) {
+    if (books_position(world, db, write) != 0) {
         ledger_twice(world, db->member, write);
         return;
     }
@@ -173,7 +173,7 @@ static void entry_lose(struct world *world, uint32_t member, uint32_t write,
 void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause)
 {
     const uint32_t write = sql_record(world, db, place)->write;
-    if (write == 0 || books_place(world, db, write) != place)
+    if (write == 0 || books_position(world, db, write) != place)
         return;
     acked_set(world, db, place, false);
     entry_lose(world, db->member, write, cause);
@@ -182,7 +182,7 @@ void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger
 void sql_books_relay(struct world *world, uint32_t id, uint32_t write, enum ledger_cause cause)
 {
     const struct sql *db = sql_of(world, id);
-    if (write != 0 && cause == LOST_CAUSES && books_place(world, db, write) == 0)
+    if (write != 0 && cause == LOST_CAUSES && books_position(world, db, write) == 0)
         entry_put(world, db->member, write, ENTRY_RELAY);
     else if (cause != LOST_CAUSES && (entry_of(world, db->member, write) & ENTRY_RELAY) != 0)
         entry_lose(world, db->member, write, cause);
@@ -192,7 +192,7 @@ void sql_books_relay(struct world *world, uint32_t id, uint32_t write, enum ledg
 
 static uint32_t place(const struct world *world, uint32_t member, uint64_t write)
 {
-    return place_in(entry_of(world, member, write));
+    return entry_position(entry_of(world, member, write));
 }
 
 static struct ledger_fate acked(struct world *world, uint32_t member, uint64_t write)
@@ -211,8 +211,8 @@ static bool replaced(const struct world *world, uint32_t member, uint64_t write)
         return false;
     const struct sql_record *record = sql_record(world, db, at);
     if (record->row != 0)
-        return row_latest_place(world, db, record->table, (int64_t)record->key,
-                                record_serial(record)) > at;
+        return row_latest_position(world, db, record->table, (int64_t)record->key,
+                                   record_serial(record)) > at;
     return record->change == CHANGE_UPDATE &&
            tables_get(world, db, record->table, record->key) > at;
 }
@@ -242,17 +242,17 @@ static bool check(const struct world *world, uint32_t member, struct text *why)
 {
     const struct book *book = book_of(world, member);
     const struct sql *db = book->component != 0 ? sql_of(world, book->component) : NULL;
-    uint64_t there = 0, found = 0, with_ok = 0;
+    uint64_t recorded = 0, found = 0, acked_count = 0;
     for (uint32_t write = 1; write < book->entries.count; write++) {
         uint32_t at = place(world, member, write);
-        there += at != 0;
-        with_ok += at != 0 && ledger_is_acked(world, write);
+        recorded += at != 0;
+        acked_count += at != 0 && ledger_is_acked(world, write);
         found += at != 0 && db != NULL && at <= db->log.records.count &&
                  sql_record(world, db, at)->write == write;
     }
-    return !ledger_differs(why, "database: writes in its log", found, there) &&
-           !ledger_differs(why, "database: acked", with_ok,
-                           db != NULL ? books_acked_behind(world, db, 0) : 0);
+    return !ledger_differs(why, "database: writes in its log", found, recorded) &&
+           !ledger_differs(why, "database: acked", acked_count,
+                           db != NULL ? books_acked_after(world, db, 0) : 0);
 }
 
 const struct ledger_keeper sql_keeper = {.fate = fate,

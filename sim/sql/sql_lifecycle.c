@@ -8,7 +8,8 @@
 
 #define BACKLOG 1024u
 
-static void say(struct world *world, uint32_t id, const char *postgres, const char *mysql)
+static void log_lifecycle_note(struct world *world, uint32_t id, const char *postgres,
+                               const char *mysql)
 {
     const char *words = is_postgres(sql_of(world, id)) ? postgres : mysql;
     if (words != NULL)
@@ -45,19 +46,20 @@ void life_gone(struct world *world, uint32_t id, enum ledger_cause cause)
     vector_clear(&world->region, &db->missed);
     sessions_forget(world, id);
     locks_clear(world, id);
-    persons_gone(world, id);
+    admin_sessions_clear(world, id);
     log_crash(world, id, cause);
     if (ran)
         replication_gone(world, id);
 }
 
-static void exits(struct world *world, uint32_t id, uint64_t status, enum ledger_cause cause)
+static void exit_database_process(struct world *world, uint32_t id, uint64_t status,
+                                  enum ledger_cause cause)
 {
     component_exit(world, id, status);
     life_gone(world, id, cause);
 }
 
-void life_fail(struct world *world, uint32_t id, const char *line)
+void sql_process_abort(struct world *world, uint32_t id, const char *line)
 {
     struct sql *db = sql_of(world, id);
     if (db->failing != 0)
@@ -67,7 +69,7 @@ void life_fail(struct world *world, uint32_t id, const char *line)
     sql_after(world, id, 0, SQL_EVENT_FAILS);
 }
 
-static void ends(struct world *world, uint32_t id)
+static void begin_shutdown(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->phase = SQL_ENDS;
@@ -75,36 +77,36 @@ static void ends(struct world *world, uint32_t id)
         tcp_unlisten(world, id);
     sessions_end(world, id);
     ledger_service(world, id, false, LOST_SHUTDOWN);
-    say(world, id, "shutting down", NULL);
+    log_lifecycle_note(world, id, "shutting down", NULL);
     sql_checkpoint(world, id);
 }
 
-void life_session_left(struct world *world, uint32_t id)
+void sql_process_session_closed(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     if (db->phase == SQL_DRAINS && db->connections == 0)
         sql_after(world, id, 0, SQL_EVENT_DRAINED);
 }
 
-void life_stop(struct world *world, uint32_t id)
+void sql_process_stop(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     const enum sql_stop how = (enum sql_stop)db->stop;
     db->stop = STOP_FAST;
     if (!component_at(world, id)->up || (db->phase == SQL_ENDS && how != STOP_IMMEDIATE))
         return;
-    say(world, id,
-        how == STOP_FAST    ? "received fast shutdown request"
-        : how == STOP_SMART ? "received smart shutdown request"
-                            : "received immediate shutdown request",
-        "Normal shutdown");
+    log_lifecycle_note(world, id,
+                       how == STOP_FAST    ? "received fast shutdown request"
+                       : how == STOP_SMART ? "received smart shutdown request"
+                                           : "received immediate shutdown request",
+                       "Normal shutdown");
     if (how == STOP_IMMEDIATE || !sql_serves(db)) {
-        say(world, id, "database system is shut down", "Shutdown complete");
-        exits(world, id, 0, LOST_SHUTDOWN);
+        log_lifecycle_note(world, id, "database system is shut down", "Shutdown complete");
+        exit_database_process(world, id, 0, LOST_SHUTDOWN);
     } else if (how == STOP_SMART && db->connections != 0) {
         db->phase = SQL_DRAINS;
     } else {
-        ends(world, id);
+        begin_shutdown(world, id);
     }
 }
 
@@ -115,7 +117,7 @@ static void file_lose(struct world *world, uint32_t *file)
     *file = 0;
 }
 
-void life_lose_files(struct world *world, uint32_t id, enum ledger_cause cause)
+void sql_process_lose_files(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
     sql_log_cut(world, id, 0, cause);
@@ -133,7 +135,7 @@ void sql_disk_gone(struct world *world, uint32_t machine)
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (component_at(world, id)->machine == machine &&
             sql_is_database(component_at(world, id)->kind))
-            life_lose_files(world, id, LOST_DISK);
+            sql_process_lose_files(world, id, LOST_DISK);
 }
 
 void sql_shut(struct world *world, uint32_t id)
@@ -155,14 +157,15 @@ void sql_open(struct world *world, uint32_t id)
     db->restarts = 0;
     tcp_listen(world, id, BACKLOG);
     ledger_service(world, id, true, LOST_CAUSES);
-    say(world, id,
-        db->replication.standby != 0 ? "database system is ready to accept read-only connections"
-                                     : "database system is ready to accept connections",
-        db->dialect == SQL_MYSQL ? "mysqld: ready for connections."
-                                 : "mariadbd: ready for connections.");
+    log_lifecycle_note(world, id,
+                       db->replication.standby != 0
+                           ? "database system is ready to accept read-only connections"
+                           : "database system is ready to accept connections",
+                       db->dialect == SQL_MYSQL ? "mysqld: ready for connections."
+                                                : "mariadbd: ready for connections.");
 }
 
-static void opens(struct world *world, uint32_t id)
+static void finish_startup(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->log.clean = db->log.lacked_room = 0;
@@ -174,7 +177,7 @@ static void opens(struct world *world, uint32_t id)
     replication_start(world, id);
 }
 
-void life_make_files(struct world *world, uint32_t id)
+void sql_process_create_files(struct world *world, uint32_t id)
 {
     static const char *const names[SQL_DIALECTS][2] = {
         {"base/16385/16391", "pg_wal/xlogtemp"},
@@ -193,19 +196,21 @@ static bool files_open(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     uint64_t written;
-    life_make_files(world, id);
+    sql_process_create_files(world, id);
     enum file_error error =
         db->data_file == 0 ? FILE_FULL : file_append(world, db->data_file, 0, &written);
     if (error == FILE_OK)
         error = files_reserve(world, id, db->log.lacked_room != 0 ? WAL_SEGMENT_BYTES : 0);
     if (error == FILE_FAILED)
-        life_fail(world, id,
-                  is_postgres(db)
-                      ? "FATAL:  could not read file \"global/pg_control\": Input/output error"
-                      : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
+        sql_process_abort(
+            world, id,
+            is_postgres(db)
+                ? "FATAL:  could not read file \"global/pg_control\": Input/output error"
+                : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
     else if (error == FILE_FULL && is_postgres(db))
-        life_fail(world, id,
-                  "FATAL:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device");
+        sql_process_abort(
+            world, id,
+            "FATAL:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device");
     return db->failing == 0;
 }
 
@@ -221,13 +226,13 @@ static const struct sql_segment *segment_with(const struct world *world, const s
 
 /* Replays one segment. It is read from disk unless it is in the page cache, and then replayed on
  * one core. */
-static void replays(struct world *world, uint32_t id, bool is_read)
+static void recover_next_segment(struct world *world, uint32_t id, bool is_read)
 {
     struct sql *db = sql_of(world, id);
     const struct sql_segment *segment = segment_with(world, db, db->recovery_lsn);
     const struct payload era = {.u32 = {db->era}};
     if (db->recovery_lsn >= db->log.end) {
-        say(world, id, "redo done", "InnoDB: Apply batch completed!");
+        log_lifecycle_note(world, id, "redo done", "InnoDB: Apply batch completed!");
         sql_log_replay(world, id, db->log.records.count);
         sql_checkpoint(world, id);
         return;
@@ -243,7 +248,7 @@ static void replays(struct world *world, uint32_t id, bool is_read)
             SQL_EVENT_REPLAYED, &era);
 }
 
-static void booted(struct world *world, uint32_t id)
+static void handle_boot_finished(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     if (!files_open(world, id))
@@ -251,37 +256,38 @@ static void booted(struct world *world, uint32_t id)
     log_begin_binlog(world, id);
     if (db->log.clean != 0) {
         sql_log_replay(world, id, db->log.records.count);
-        opens(world, id);
+        finish_startup(world, id);
         return;
     }
     db->phase = SQL_RECOVERS;
     db->recovery_began_ns = world->now_ns;
     db->recovery_lsn = db->log.checkpoint;
     trace(world, id, TRACE_SQL_RECOVERS, db->log.end - db->log.checkpoint, 0);
-    say(world, id, "database system was not properly shut down; automatic recovery in progress",
-        "InnoDB: Starting crash recovery.");
-    replays(world, id, false);
+    log_lifecycle_note(world, id,
+                       "database system was not properly shut down; automatic recovery in progress",
+                       "InnoDB: Starting crash recovery.");
+    recover_next_segment(world, id, false);
 }
 
-void life_checkpointed(struct world *world, uint32_t id)
+void sql_process_checkpointed(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     if (db->phase == SQL_RECOVERS) {
         db->recovery_ns = world->now_ns - db->recovery_began_ns;
-        opens(world, id);
+        finish_startup(world, id);
         return;
     }
     db->log.clean = 1;
-    if (replication_holds_end(world, id)) {
+    if (replication_delays_shutdown(world, id)) {
         sql_after(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
         return;
     }
     log_begin_binlog(world, id); /* Closing a binary log syncs it. */
-    say(world, id, "database system is shut down", "Shutdown complete");
-    exits(world, id, 0, LOST_SHUTDOWN);
+    log_lifecycle_note(world, id, "database system is shut down", "Shutdown complete");
+    exit_database_process(world, id, 0, LOST_SHUTDOWN);
 }
 
-static void boots(struct world *world, uint32_t id)
+static void begin_boot(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->phase = SQL_BOOTS;
@@ -289,7 +295,7 @@ static void boots(struct world *world, uint32_t id)
     if (is_postgres(db))
         tcp_listen(world, id, BACKLOG);
     if (db->era++ == 0) /* A newly added database is up at once. */
-        booted(world, id);
+        handle_boot_finished(world, id);
     else
         sql_after(world, id, db->set.startup_ns, SQL_EVENT_BOOTED);
 }
@@ -300,7 +306,7 @@ void life_start(struct world *world, uint32_t id)
     sql_settings_read(world, id);
     if (is_postgres(db) && db->pids < component_pid(world, id))
         db->pids = component_pid(world, id);
-    boots(world, id);
+    begin_boot(world, id);
 }
 
 /* The postmaster survives, and reinitializes as after any crash (db.pg.stop). */
@@ -316,7 +322,7 @@ void sql_kill_backend(struct world *world, uint32_t id)
     sql_note(world, id, "all server processes terminated; reinitializing");
     life_gone(world, id, LOST_KILL);
     sql_of(world, id)->restarts = 1;
-    boots(world, id);
+    begin_boot(world, id);
     sql_settle(world, id);
 }
 
@@ -324,18 +330,19 @@ void life_event(struct world *world, uint32_t id, unsigned what, const struct pa
 {
     const struct sql *db = sql_of(world, id);
     if (what == SQL_EVENT_BOOTED && db->phase == SQL_BOOTS)
-        booted(world, id);
+        handle_boot_finished(world, id);
     else if (what == SQL_EVENT_READ && payload->u64[2] != FILE_OK)
-        life_fail(world, id,
-                  is_postgres(db)
-                      ? "PANIC:  could not read from log segment: Input/output error"
-                      : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
+        sql_process_abort(
+            world, id,
+            is_postgres(db)
+                ? "PANIC:  could not read from log segment: Input/output error"
+                : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
     else if ((what == SQL_EVENT_READ || what == SQL_EVENT_REPLAYED) && db->phase == SQL_RECOVERS)
-        replays(world, id, what == SQL_EVENT_READ);
+        recover_next_segment(world, id, what == SQL_EVENT_READ);
     else if (what == SQL_EVENT_DRAINED && db->phase == SQL_DRAINS)
-        ends(world, id);
+        begin_shutdown(world, id);
     else if (what == SQL_EVENT_DRAINED && db->phase == SQL_ENDS && db->log.clean != 0)
-        life_checkpointed(world, id);
+        sql_process_checkpointed(world, id);
     else if (what == SQL_EVENT_FAILS)
-        exits(world, id, 1, LOST_KILL);
+        exit_database_process(world, id, 1, LOST_KILL);
 }

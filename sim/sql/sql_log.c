@@ -10,12 +10,12 @@
 
 #include "sim/sql/sql_internal.h"
 
-#define WAL_PAGE_BYTES 8192u
-#define ROOM_EVERY_NS  (60 * SECOND_NS) /* MY_WAIT_FOR_USER_TO_FIX_PANIC */
+#define WAL_PAGE_BYTES     8192u
+#define DISK_FULL_RETRY_NS (60 * SECOND_NS) /* MY_WAIT_FOR_USER_TO_FIX_PANIC */
 
 enum { MARK_WRITTEN, MARK_SYNCING, MARK_SYNCED };
 
-uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t lsn)
+uint32_t sql_log_position_at(const struct world *world, const struct sql *db, uint64_t lsn)
 {
     uint32_t low = db->log.records.count, high = low;
     /* Most searches end near the tail. */
@@ -62,7 +62,7 @@ static void wal_failed(struct world *world, uint32_t id, enum file_error error)
          "PANIC:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device"}};
     struct sql *db = sql_of(world, id);
     db->log.lacked_room = error == FILE_FULL;
-    life_fail(world, id, lines[is_postgres(db)][error == FILE_FULL]);
+    sql_process_abort(world, id, lines[is_postgres(db)][error == FILE_FULL]);
 }
 
 static bool wal_write(struct world *world, uint32_t id)
@@ -91,9 +91,10 @@ static void binlog_failed(struct world *world, uint32_t id, enum file_error erro
 {
     struct sql *db = sql_of(world, id);
     if (error != FILE_FULL) {
-        life_fail(world, id,
-                  "[ERROR] Binary logging not possible. Message: An error occurred during flush "
-                  "stage of the commit. 'binlog_error_action' is set to 'ABORT_SERVER'.");
+        sql_process_abort(
+            world, id,
+            "[ERROR] Binary logging not possible. Message: An error occurred during flush "
+            "stage of the commit. 'binlog_error_action' is set to 'ABORT_SERVER'.");
         return;
     }
     db->log.stalled = 1;
@@ -106,11 +107,11 @@ static void binlog_failed(struct world *world, uint32_t id, enum file_error erro
               "60 secs."
             : "[Warning] mariadbd: Disk is full writing './binlog' (Errcode: 28 \"No "
               "space left on device\"). Waiting for someone to free space...");
-    sql_after(world, id, ROOM_EVERY_NS, SQL_EVENT_ROOM);
+    sql_after(world, id, DISK_FULL_RETRY_NS, SQL_EVENT_ROOM);
 }
 
 /* Advances the current commit group. Returns false if it has to wait. */
-static bool group_goes_on(struct world *world, uint32_t id)
+static bool advance_commit_group(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
@@ -140,7 +141,7 @@ static void binlog_turn(struct world *world, uint32_t id)
     while (log->decided < log->whole && log->stalled == 0) {
         if (log->group <= log->decided)
             log->group = log->whole;
-        if (!group_goes_on(world, id))
+        if (!advance_commit_group(world, id))
             return;
         log->decided = log->group;
     }
@@ -158,7 +159,7 @@ static void writer_arm(struct world *world, uint32_t id)
 
 /* While the binary log is not synced, only the redo log records that a prepared transaction has
  * committed. Returns whether such commit marks still need a sync. */
-static bool marks_wait(const struct sql *db)
+static bool commit_marks_need_sync(const struct sql *db)
 {
     return db->set.log_bin != 0 && db->set.sync_binlog != 1 &&
            db->log.marked[MARK_SYNCED] < db->log.whole;
@@ -176,7 +177,7 @@ void log_turn(struct world *world, uint32_t id)
         log->decided = log->whole;
     if (log->wal.wanted > log->wal.synced)
         wal_sync(world, id);
-    if (log->wal.wanted < log->whole || marks_wait(db))
+    if (log->wal.wanted < log->whole || commit_marks_need_sync(db))
         writer_arm(world, id);
     if (db->phase != SQL_RECOVERS)
         replication_logged(world, id);
@@ -214,7 +215,7 @@ uint32_t sql_log_safe(const struct world *world, uint32_t id)
     const struct sql_log *log = &db->log;
     if (is_postgres(db))
         return log->wal.synced;
-    const uint32_t fits = sql_log_place(world, db, log->checkpoint + db->set.log_bytes);
+    const uint32_t fits = sql_log_position_at(world, db, log->checkpoint + db->set.log_bytes);
     const uint32_t safe = db->set.log_bin != 0           ? log->decided
                           : db->set.flush_at_commit == 1 ? log->wal.synced
                                                          : log->whole;
@@ -226,9 +227,10 @@ void log_synced(struct world *world, uint32_t id, const struct payload *payload)
     struct sql *db = sql_of(world, id);
     const bool binlog = payload->u64[3] != 0;
     if (payload->u64[2] != FILE_OK) {
-        life_fail(world, id,
-                  is_postgres(db) ? "PANIC:  could not fdatasync file in pg_wal: Input/output error"
-                                  : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
+        sql_process_abort(world, id,
+                          is_postgres(db)
+                              ? "PANIC:  could not fdatasync file in pg_wal: Input/output error"
+                              : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
         return;
     }
     files_synced(world, id, binlog ? &db->log.bin : &db->log.wal);
@@ -243,7 +245,7 @@ void log_writer(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->log.writer = 0;
-    if (db->log.stalled == 0 && marks_wait(db))
+    if (db->log.stalled == 0 && commit_marks_need_sync(db))
         wal_sync(world, id);
     sql_log_flush(world, id);
 }
@@ -255,7 +257,7 @@ static uint32_t binlog_kept(const struct world *world, const struct sql *db, boo
     return power ? files_durable(world, db, &db->log.bin) : db->log.bin.written;
 }
 
-uint32_t log_kept(const struct world *world, const struct sql *db, bool power)
+uint32_t log_surviving_records(const struct world *world, const struct sql *db, bool power)
 {
     const uint32_t kept = power ? files_durable(world, db, &db->log.wal) : db->log.wal.written;
     if (db->set.log_bin == 0)
@@ -268,12 +270,12 @@ uint32_t log_kept(const struct world *world, const struct sql *db, bool power)
 
 uint32_t sql_log_durable(const struct world *world, uint32_t id)
 {
-    return log_kept(world, sql_of(world, id), true);
+    return log_surviving_records(world, sql_of(world, id), true);
 }
 
-static void lower(uint32_t *place, uint32_t most)
+static void clamp_position(uint32_t *position, uint32_t limit)
 {
-    *place = *place < most ? *place : most;
+    *position = *position < limit ? *position : limit;
 }
 
 /* The tables keep `in_tables` records. Those from there to `count` stay only in the binary log. */
@@ -282,9 +284,9 @@ static void log_cut(struct world *world, uint32_t id, uint32_t count, uint32_t i
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    lower(&count, log->records.count);
-    lower(&in_tables, count);
-    const uint64_t lost = books_acked_behind(world, db, in_tables);
+    clamp_position(&count, log->records.count);
+    clamp_position(&in_tables, count);
+    const uint64_t lost = books_acked_after(world, db, in_tables);
     if (lost != 0)
         trace(world, id, TRACE_LOG_CUT, lost, trace_lost(0, cause, db->member));
     errant_cut(world, db, count);
@@ -297,20 +299,20 @@ static void log_cut(struct world *world, uint32_t id, uint32_t count, uint32_t i
         books_lose(world, db, log->records.count, cause);
         memset(sql_record(world, db, log->records.count), 0, sizeof(struct sql_record));
     }
-    for (uint32_t place = count; place > in_tables; place--) {
-        tables_hide(world, id, place);
-        books_lose(world, db, place, cause);
-        sql_record(world, db, place)->flags |= RECORD_BINLOG_ONLY;
+    for (uint32_t position = count; position > in_tables; position--) {
+        tables_hide(world, id, position);
+        books_lose(world, db, position, cause);
+        sql_record(world, db, position)->flags |= RECORD_BINLOG_ONLY;
     }
     log->end = sql_lsn(world, db, count);
     log->checkpoint = log->checkpoint < log->end ? log->checkpoint : log->end;
     log->checkpointing = log->checkpointing < log->end ? log->checkpointing : log->end;
-    lower(&log->whole, count);
-    lower(&log->decided, count);
-    lower(&log->replayed, count);
-    lower(&log->group, count);
+    clamp_position(&log->whole, count);
+    clamp_position(&log->decided, count);
+    clamp_position(&log->replayed, count);
+    clamp_position(&log->group, count);
     for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
-        lower(&log->marked[i], count);
+        clamp_position(&log->marked[i], count);
     if (db->data_file != 0 && count == 0)
         file_truncate(world, db->data_file, 0);
     replication_cut(world, id, cause);
@@ -325,14 +327,14 @@ void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    const uint32_t kept = log_kept(world, db, cause == LOST_POWER);
+    const uint32_t kept = log_surviving_records(world, db, cause == LOST_POWER);
     const uint32_t in_binlog = binlog_kept(world, db, cause == LOST_POWER);
     /* Recovery never replays the binary log. A replica applies what it lost from its relay log. */
     const bool binlog_ahead = in_binlog > kept && db->set.log_bin != 0 && !db->replication.standby;
     log_cut(world, id, binlog_ahead ? in_binlog : kept, kept, cause);
-    for (uint32_t place = in_binlog + 1; db->set.log_bin != 0 && place <= kept; place++) {
-        log->binlog_lacks += (sql_record(world, db, place)->flags & RECORD_NO_BINLOG) == 0;
-        sql_record(world, db, place)->flags |= RECORD_NO_BINLOG;
+    for (uint32_t position = in_binlog + 1; db->set.log_bin != 0 && position <= kept; position++) {
+        log->binlog_lacks += (sql_record(world, db, position)->flags & RECORD_NO_BINLOG) == 0;
+        sql_record(world, db, position)->flags |= RECORD_NO_BINLOG;
     }
     if (in_binlog < kept)
         files_cut(world, id, &log->bin, in_binlog);
@@ -355,7 +357,7 @@ uint32_t sql_log_oldest(const struct world *world, uint32_t id)
     const struct sql *db = sql_of(world, id);
     const struct sql_files *files = db->set.log_bin != 0 ? &db->log.bin : &db->log.wal;
     const uint64_t begin = files->written_lsn - files_bytes(world, files);
-    const uint32_t before = sql_log_place(world, db, begin);
+    const uint32_t before = sql_log_position_at(world, db, begin);
     return before + 1 + (sql_lsn(world, db, before) < begin);
 }
 
@@ -372,11 +374,11 @@ void sql_log_flush(struct world *world, uint32_t id)
         log_turn(world, id);
 }
 
-void sql_log_replay(struct world *world, uint32_t id, uint32_t place)
+void sql_log_replay(struct world *world, uint32_t id, uint32_t position)
 {
     struct sql_log *log = &sql_of(world, id)->log;
-    lower(&place, log->records.count);
-    while (log->replayed < place)
+    clamp_position(&position, log->records.count);
+    while (log->replayed < position)
         tables_show(world, id, ++log->replayed);
     tables_grow(world, id, 0);
 }
@@ -384,7 +386,7 @@ void sql_log_replay(struct world *world, uint32_t id, uint32_t place)
 void log_begin_binlog(struct world *world, uint32_t id)
 {
     struct sql_log *log = &sql_of(world, id)->log;
-    files_begin_anew(world, id, &log->bin);
+    files_start_new_segment(world, id, &log->bin);
     log->decided = log->group = log->records.count;
     for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
         log->marked[i] = log->decided;
@@ -394,16 +396,16 @@ void sql_log_settle(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    life_make_files(world, id);
+    sql_process_create_files(world, id);
     if (db->data_file == 0)
         return;
     errant_cut(world, db, 0); /* The source of the copy has every record that is left. */
     log->whole = log->records.count;
     sql_log_replay(world, id, log->records.count);
     file_settle(world, db->data_file);
-    files_forget_before(world, db, &log->wal, UINT64_MAX);
-    files_forget_before(world, db, &log->bin, UINT64_MAX);
-    files_begin_anew(world, id, &log->wal);
+    files_remove_before(world, db, &log->wal, UINT64_MAX);
+    files_remove_before(world, db, &log->bin, UINT64_MAX);
+    files_start_new_segment(world, id, &log->wal);
     log_begin_binlog(world, id);
     log->checkpoint = log->checkpointing = log->end;
     files_reserve(world, id, 0);

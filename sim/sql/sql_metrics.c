@@ -28,15 +28,17 @@ static bool read_throughput(struct world *world, uint32_t id, struct value *valu
 /* --- Commits at risk -------------------------------------------------------------------------- */
 
 static bool is_same(const struct world *world, const struct sql *a, const struct sql *b,
-                    uint32_t place)
+                    uint32_t position)
 {
-    const struct sql_record *one = sql_record(world, a, place), *two = sql_record(world, b, place);
+    const struct sql_record *one = sql_record(world, a, position),
+                            *two = sql_record(world, b, position);
     return one->origin == two->origin && one->time_ns == two->time_ns && one->end == two->end;
 }
 
 /* Returns the length of the common prefix of two logs. Logs that have diverged never match
  * again. */
-static uint32_t common_part(const struct world *world, const struct sql *a, const struct sql *b)
+static uint32_t log_common_prefix(const struct world *world, const struct sql *a,
+                                  const struct sql *b)
 {
     uint32_t low = 0, high = a->log.whole < b->log.whole ? a->log.whole : b->log.whole;
     if (high == 0 || is_same(world, a, b, high))
@@ -63,22 +65,22 @@ static bool at_risk(struct world *world, uint32_t id, uint32_t kept, bool whole_
             (whole_machine &&
              component_at(world, other)->machine == component_at(world, id)->machine))
             continue;
-        const uint32_t common = common_part(world, db, sql_of(world, other));
+        const uint32_t common = log_common_prefix(world, db, sql_of(world, other));
         const uint32_t received = replication_received(world, other, id);
         kept = common > kept ? common : kept;
         kept = received > kept ? received : kept;
     }
-    return metric_result(value, books_acked_behind(world, db, kept));
+    return metric_result(value, books_acked_after(world, db, kept));
 }
 
 static bool read_risk_kill(struct world *world, uint32_t id, struct value *value)
 {
-    return at_risk(world, id, log_kept(world, sql_of(world, id), false), false, value);
+    return at_risk(world, id, log_surviving_records(world, sql_of(world, id), false), false, value);
 }
 
 static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
 {
-    return at_risk(world, id, log_kept(world, sql_of(world, id), true), true, value);
+    return at_risk(world, id, log_surviving_records(world, sql_of(world, id), true), true, value);
 }
 
 static bool read_risk_disk(struct world *world, uint32_t id, struct value *value)

@@ -7,10 +7,10 @@
 #include "sim/net/sql_query.h"
 #include "sim/sql/sql_internal.h"
 
-#define YEAR_NS (365 * 86400 * SECOND_NS)
-#define MS_MOST 2147483647u
-#define MB      (1ull << 20)
-#define ON_OFF  "on=1|off=0|ON=1|OFF=0|1=1|0=0"
+#define YEAR_NS            (365 * 86400 * SECOND_NS)
+#define SQL_TIMEOUT_MAX_MS 2147483647u
+#define MB                 (1ull << 20)
+#define ON_OFF             "on=1|off=0|ON=1|OFF=0|1=1|0=0"
 
 enum {
     MAX_CONNECTIONS,
@@ -126,20 +126,20 @@ const struct parameter postgres_parameters[] = {
     [PG_STANDBY_NAMES] = {"synchronous_standby_names", UNIT_TEXT, 0, 0, "", NULL, true,
         "Synchronous standbys: names, *, FIRST 1 (a, b) or ANY 1 (a, b)",
         "동기 스탠바이 목록: 이름, *, FIRST 1 (a, b), ANY 1 (a, b)"},
-    [PG_DEADLOCK_TIMEOUT] = {"deadlock_timeout", UNIT_MS, 1, MS_MOST, "1s", NULL, true,
+    [PG_DEADLOCK_TIMEOUT] = {"deadlock_timeout", UNIT_MS, 1, SQL_TIMEOUT_MAX_MS, "1s", NULL, true,
         "Lock wait time after which a session runs one deadlock check",
         "데드락 검사를 실행하기까지의 락 대기 시간"},
-    [PG_LOCK_TIMEOUT] = {"lock_timeout", UNIT_MS, 0, MS_MOST, "0", NULL, true,
+    [PG_LOCK_TIMEOUT] = {"lock_timeout", UNIT_MS, 0, SQL_TIMEOUT_MAX_MS, "0", NULL, true,
         "Maximum time a statement waits for a lock. 0 disables the timeout",
         "쿼리의 락 대기 타임아웃. 0이면 제한이 없습니다"},
-    [PG_STATEMENT_TIMEOUT] = {"statement_timeout", UNIT_MS, 0, MS_MOST, "0", NULL, true,
+    [PG_STATEMENT_TIMEOUT] = {"statement_timeout", UNIT_MS, 0, SQL_TIMEOUT_MAX_MS, "0", NULL, true,
         "Cancels statements that run longer than this. 0 disables the timeout",
         "쿼리 실행 타임아웃. 0이면 제한이 없습니다"},
-    [PG_IDLE_IN_TRANSACTION] = {"idle_in_transaction_session_timeout", UNIT_MS, 0, MS_MOST, "0",
+    [PG_IDLE_IN_TRANSACTION] = {"idle_in_transaction_session_timeout", UNIT_MS, 0, SQL_TIMEOUT_MAX_MS, "0",
         NULL, true,
         "Terminates sessions idle in a transaction for this long. 0 disables the timeout",
         "트랜잭션을 연 채 유휴 상태인 세션의 타임아웃. 0이면 제한이 없습니다"},
-    [PG_IDLE_SESSION] = {"idle_session_timeout", UNIT_MS, 0, MS_MOST, "0", NULL, true,
+    [PG_IDLE_SESSION] = {"idle_session_timeout", UNIT_MS, 0, SQL_TIMEOUT_MAX_MS, "0", NULL, true,
         "Terminates sessions idle outside a transaction for this long. 0 disables the timeout",
         "트랜잭션 밖에서 유휴 상태인 세션의 타임아웃. 0이면 제한이 없습니다"},
     [PG_MAX_WAL_SIZE] = {"max_wal_size", UNIT_MEGABYTES, 2 * MB, MB * MB, "1GB", NULL, true,
@@ -147,7 +147,7 @@ const struct parameter postgres_parameters[] = {
         "체크포인트 사이에 쌓이는 WAL의 대략적인 최대 크기. 크래시 복구 때 재실행할 WAL의 상한이기도 합니다"},
     [PG_CHECKPOINT_TIMEOUT] = {"checkpoint_timeout", UNIT_SECONDS, SECOND_NS, 86400 * SECOND_NS,
         "5min", NULL, true, "Maximum time between checkpoints", "체크포인트 사이의 최대 간격"},
-    [PG_STANDBY_DELAY] = {"max_standby_streaming_delay", UNIT_MS, 0, MS_MOST, "30s", "-1=max", true,
+    [PG_STANDBY_DELAY] = {"max_standby_streaming_delay", UNIT_MS, 0, SQL_TIMEOUT_MAX_MS, "30s", "-1=max", true,
         "How long a standby delays replay before canceling a conflicting query. -1 waits "
         "indefinitely",
         "스탠바이가 WAL 반영을 미루는 최대 시간. 초과하면 충돌하는 쿼리를 취소합니다. -1이면 무한정 기다립니다"},
@@ -391,8 +391,8 @@ void sql_settings_read(struct world *world, uint32_t id)
 
 /* Returns the value if it is nonempty and has changed, or NULL. Only changed names are checked,
  * because their components may be removed later. */
-static const char *if_new(const struct world *world, uint32_t id, const uint64_t *values,
-                          unsigned row)
+static const char *changed_text_value(const struct world *world, uint32_t id,
+                                      const uint64_t *values, unsigned row)
 {
     const char *words = string_at(world, (ref)values[row]);
     return words[0] != 0 && strcmp(words, parameter_text(world, id, row)) != 0 ? words : NULL;
@@ -400,8 +400,8 @@ static const char *if_new(const struct world *world, uint32_t id, const uint64_t
 
 bool sql_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
-    const char *source = if_new(world, id, values, REPLICAOF);
-    const char *archive = if_new(world, id, values, ARCHIVE_TO);
+    const char *source = changed_text_value(world, id, values, REPLICAOF);
+    const char *archive = changed_text_value(world, id, values, ARCHIVE_TO);
     const uint32_t machine = archive != NULL ? component_find(world, archive) : 0;
     if (source != NULL && !replication_check_source(world, id, source, REPLICAOF, error))
         return false;

@@ -37,28 +37,28 @@ void session_set(struct world *world, struct sql *db, struct sql_session *s, enu
 
 /* Makes sure that a timer fires no later than the session's deadline. An earlier timer is kept
  * and rearmed when it fires, because most deadlines are never reached. */
-static void timer_follow(struct world *world, uint32_t id, uint32_t session)
+static void session_arm_timer(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = session_of(world, id, session);
-    const struct payload who = {.u32 = {session, s->pid}};
+    const struct payload session_ref = {.u32 = {session, s->pid}};
     if (s->deadline_ns == 0 || s->applier != 0 || (s->timer != 0 && s->timer_ns <= s->deadline_ns))
         return;
     world_cancel(world, s->timer);
     s->timer_ns = s->deadline_ns > world->now_ns ? s->deadline_ns : world->now_ns;
-    s->timer = world_at(world, s->timer_ns, id, SQL_EVENT_TIMER, &who);
+    s->timer = world_at(world, s->timer_ns, id, SQL_EVENT_TIMER, &session_ref);
 }
 
 void session_deadline(struct world *world, uint32_t id, uint32_t session, uint64_t after_ns)
 {
     session_of(world, id, session)->deadline_ns = after_ns == 0 ? 0 : world->now_ns + after_ns;
-    timer_follow(world, id, session);
+    session_arm_timer(world, id, session);
 }
 
 void session_work(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns)
 {
     struct sql_session *s = session_of(world, id, session);
-    const struct payload who = {.u32 = {session, s->pid}};
-    s->work = cpu_run(world, id, cost_ns, SQL_EVENT_WORKED, &who);
+    const struct payload session_ref = {.u32 = {session, s->pid}};
+    s->work = cpu_run(world, id, cost_ns, SQL_EVENT_WORKED, &session_ref);
 }
 
 static uint64_t idle_limit_ns(const struct sql *db, const struct sql_session *s)
@@ -67,7 +67,7 @@ static uint64_t idle_limit_ns(const struct sql *db, const struct sql_session *s)
                                                      : db->set.idle_ns;
 }
 
-static void idles(struct world *world, uint32_t id, uint32_t session)
+static void session_become_idle(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
@@ -83,7 +83,7 @@ void sessions_changed(struct world *world, uint32_t id)
         if (s->state != SESSION_IDLE)
             continue;
         s->deadline_ns = idle_limit_ns(db, s) == 0 ? 0 : s->state_ns + idle_limit_ns(db, s);
-        timer_follow(world, id, session);
+        session_arm_timer(world, id, session);
     }
 }
 
@@ -105,8 +105,8 @@ static void session_free(struct world *world, uint32_t id, uint32_t session)
 }
 
 /* MySQL closes an idle connection without an error, except after wait_timeout. */
-static void last_word(struct world *world, uint32_t id, const struct sql_session *s,
-                      const struct message *error)
+static void session_close_connection(struct world *world, uint32_t id, const struct sql_session *s,
+                                     const struct message *error)
 {
     const struct sql *db = sql_of(world, id);
     const enum sql_error why = (enum sql_error)error->sql.error;
@@ -122,7 +122,8 @@ static void last_word(struct world *world, uint32_t id, const struct sql_session
     component_log_often(world, id, line);
 }
 
-static void ends_now(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
+static void session_terminate_now(struct world *world, uint32_t id, uint32_t session,
+                                  enum sql_error why)
 {
     const struct sql *db = sql_of(world, id);
     const struct sql_session s = *sql_session(world, db, session);
@@ -134,28 +135,30 @@ static void ends_now(struct world *world, uint32_t id, uint32_t session, enum sq
         commit_leave(world, id, session);
     else if (s.in_transaction != 0 || (s.state > SESSION_IDLE && s.state < SESSION_COMMITS))
         transaction_undo(world, id, session);
-    last_word(world, id, &s, &error);
+    session_close_connection(world, id, &s, &error);
     session_free(world, id, session);
     if (s.applier != 0)
         replication_answered(world, id, session, &error);
     else if (s.peer == 0)
-        admin_session_answered(world, id, s.person, &error);
-    life_session_left(world, id);
+        admin_session_handle_response(world, id, s.person, &error);
+    sql_process_session_closed(world, id);
 }
 
 void sql_session_end(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
 {
     struct sql_session *s = session_of(world, id, session);
-    const bool waits_on = s->state == SESSION_WAITS_COPY && sql_of(world, id)->dialect == SQL_MYSQL;
-    if (s->state == SESSION_COMMITS || waits_on) { /* Nothing interrupts these steps of a commit. */
+    const bool keeps_waiting =
+        s->state == SESSION_WAITS_STANDBY && sql_of(world, id)->dialect == SQL_MYSQL;
+    if (s->state == SESSION_COMMITS ||
+        keeps_waiting) { /* Nothing interrupts these steps of a commit. */
         s->ends = SESSION_ENDS_LATER;
         s->fatal = (uint8_t)why;
-        if (waits_on && s->socket != 0) {
+        if (keeps_waiting && s->socket != 0) {
             tcp_close(world, s->socket, id);
             s->socket = 0;
         }
     } else if (s->state != SESSION_FREE) {
-        ends_now(world, id, session, why);
+        session_terminate_now(world, id, session, why);
     }
 }
 
@@ -164,7 +167,7 @@ void sessions_end(struct world *world, uint32_t id)
     const struct sql *db = sql_of(world, id);
     for (uint32_t session = 1; session <= db->sessions.used; session++)
         if (sql_session(world, db, session)->state != SESSION_FREE)
-            ends_now(world, id, session, SQL_TERMINATED);
+            session_terminate_now(world, id, session, SQL_TERMINATED);
 }
 
 void sessions_forget(struct world *world, uint32_t id)
@@ -183,41 +186,41 @@ void session_answer(struct world *world, uint32_t id, uint32_t session,
                     const struct message *answer)
 {
     struct sql_session *s = session_of(world, id, session);
-    const struct payload who = {.u32 = {session, s->pid}};
+    const struct payload session_ref = {.u32 = {session, s->pid}};
     if (s->ends != 0) {
         s->ends = SESSION_ENDS_NOW;
-        ends_now(world, id, session, (enum sql_error)s->fatal);
+        session_terminate_now(world, id, session, (enum sql_error)s->fatal);
         return;
     }
-    idles(world, id, session);
+    session_become_idle(world, id, session);
     if (s->applier != 0) {
         replication_answered(world, id, session, answer);
         return;
     }
     if (s->peer == 0) {
-        admin_session_answered(world, id, s->person, answer);
+        admin_session_handle_response(world, id, s->person, answer);
         return;
     }
     if (s->socket != 0)
         tcp_send(world, s->socket, id, answer);
     if (s->closing != 0 || tcp_waiting(world, s->socket, id) != 0)
-        world_after(world, 0, id, SQL_EVENT_NEXT, &who);
+        world_after(world, 0, id, SQL_EVENT_NEXT, &session_ref);
 }
 
 /* --- Opening a session ------------------------------------------------------------------------ */
 
-static enum sql_error refusal(const struct sql *db, bool administrator)
+static enum sql_error connection_refusal_reason(const struct sql *db, bool administrator)
 {
-    const uint64_t most = db->set.max_connections;
+    const uint64_t max = db->set.max_connections;
     if (db->phase == SQL_DRAINS || db->phase == SQL_ENDS)
         return SQL_SHUTTING_DOWN;
     if (db->phase == SQL_RECOVERS)
         return SQL_NOT_YET;
     if (db->phase != SQL_UP)
         return db->restarts != 0 ? SQL_IN_RECOVERY : SQL_STARTING_UP;
-    if (db->connections >= most + (administrator && !is_postgres(db)))
+    if (db->connections >= max + (administrator && !is_postgres(db)))
         return SQL_TOO_MANY;
-    if (!administrator && db->connections + db->set.reserved_connections >= most)
+    if (!administrator && db->connections + db->set.reserved_connections >= max)
         return SQL_RESERVED_SLOTS;
     return SQL_FINE;
 }
@@ -236,7 +239,7 @@ static uint32_t session_new(struct world *world, uint32_t id)
     return session;
 }
 
-static void counts(struct sql *db, struct sql_session *s)
+static void session_count_connection(struct sql *db, struct sql_session *s)
 {
     s->counted = 1;
     db->connections++;
@@ -247,14 +250,14 @@ static void counts(struct sql *db, struct sql_session *s)
 uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enum sql_error *why)
 {
     struct sql *db = sql_of(world, id);
-    *why = refusal(db, true);
+    *why = connection_refusal_reason(db, true);
     db->rejected += *why != SQL_FINE;
     const uint32_t session = *why == SQL_FINE ? session_new(world, id) : 0;
     if (session == 0)
         return 0;
     sql_session(world, db, session)->person = person;
-    counts(db, sql_session(world, db, session));
-    idles(world, id, session);
+    session_count_connection(db, sql_session(world, db, session));
+    session_become_idle(world, id, session);
     return session;
 }
 
@@ -266,16 +269,16 @@ uint32_t sql_applier_open(struct world *world, uint32_t id)
     return session;
 }
 
-static void admits(struct world *world, uint32_t id, uint32_t session)
+static void session_admit(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
-    const enum sql_error why = refusal(db, false);
+    const enum sql_error why = connection_refusal_reason(db, false);
     if (why != SQL_FINE) {
         db->rejected++;
-        ends_now(world, id, session, why);
+        session_terminate_now(world, id, session, why);
         return;
     }
-    counts(db, sql_session(world, db, session));
+    session_count_connection(db, sql_session(world, db, session));
     session_work(world, id, session, logins[db->dialect].cost_ns);
 }
 
@@ -289,10 +292,10 @@ static void challenges(struct world *world, uint32_t id, uint32_t session)
     message.sql.key = s->pid;
     tcp_send(world, s->socket, id, &message);
     if (ready)
-        idles(world, id, session);
+        session_become_idle(world, id, session);
 }
 
-static void accepts(struct world *world, uint32_t id, uint32_t socket)
+static void session_accept_socket(struct world *world, uint32_t id, uint32_t socket)
 {
     const struct sql *db = sql_of(world, id);
     const uint32_t session = session_new(world, id);
@@ -308,12 +311,12 @@ static void accepts(struct world *world, uint32_t id, uint32_t socket)
     tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
     session_deadline(world, id, session, logins[db->dialect].timeout_ns);
     if (!is_postgres(db) && !sql_is_database(component_at(world, s->peer)->kind))
-        admits(world, id, session);
+        session_admit(world, id, session);
 }
 
 /* --- Incoming messages and events ------------------------------------------------------------- */
 
-static void cancels(struct world *world, uint32_t id, uint64_t pid)
+static void session_cancel_by_pid(struct world *world, uint32_t id, uint64_t pid)
 {
     const struct sql *db = sql_of(world, id);
     for (uint32_t session = 1; session <= db->sessions.used; session++)
@@ -323,27 +326,28 @@ static void cancels(struct world *world, uint32_t id, uint64_t pid)
         }
 }
 
-static void hears(struct world *world, uint32_t id, uint32_t session, const struct message *message)
+static void session_handle_message(struct world *world, uint32_t id, uint32_t session,
+                                   const struct message *message)
 {
     const struct sql_session *s = session_of(world, id, session);
     const uint32_t socket = s->socket;
-    const bool logs_in = s->state == SESSION_LOGS_IN;
-    if (logs_in && message->type >> PROTOCOL_SHIFT == PROTOCOL_SQL_COPY) {
+    const bool is_logging_in = s->state == SESSION_LOGS_IN;
+    if (is_logging_in && message->type >> PROTOCOL_SHIFT == PROTOCOL_SQL_COPY) {
         session_free(world, id, session);
         tcp_set_cookie(world, socket, id, 0);
         replication_accept(world, id, socket, message);
     } else if (message->type == SQL_CANCEL) {
-        cancels(world, id, message->sql.key);
-    } else if (logs_in && message->type == SQL_HELLO && s->counted == 0) {
-        admits(world, id, session);
-    } else if (logs_in && message->type == SQL_PROOF && s->login_step != 0) {
+        session_cancel_by_pid(world, id, message->sql.key);
+    } else if (is_logging_in && message->type == SQL_HELLO && s->counted == 0) {
+        session_admit(world, id, session);
+    } else if (is_logging_in && message->type == SQL_PROOF && s->login_step != 0) {
         challenges(world, id, session);
-    } else if (!logs_in && sql_is_statement(message->type)) {
+    } else if (!is_logging_in && sql_is_statement(message->type)) {
         if (message->type != SQL_SELECT && message->sql.write != 0)
             trace(world, id, TRACE_WRITE_RECEIVED, message->sql.write, 0);
-        sql_session_ask(world, id, session, message);
+        sql_session_execute(world, id, session, message);
     } else {
-        ends_now(world, id, session, SQL_FINE);
+        session_terminate_now(world, id, session, SQL_FINE);
     }
 }
 
@@ -354,7 +358,7 @@ static bool is_abandoned(const struct sql *db, const struct sql_session *s)
     return s->state == SESSION_WAITS_TABLE && s->closing != 0 && db->dialect == SQL_MARIADB;
 }
 
-static void reads(struct world *world, uint32_t id, uint32_t session)
+static void session_read_messages(struct world *world, uint32_t id, uint32_t session)
 {
     const uint32_t pid = session_of(world, id, session)->pid;
     struct message message;
@@ -365,11 +369,11 @@ static void reads(struct world *world, uint32_t id, uint32_t session)
         if (s->pid != pid || s->state > SESSION_IDLE)
             return;
         if (s->socket != 0 && tcp_receive(world, s->socket, id, &message)) {
-            hears(world, id, session, &message);
+            session_handle_message(world, id, session, &message);
             continue;
         }
         if (s->closing != 0)
-            ends_now(world, id, session, SQL_FINE);
+            session_terminate_now(world, id, session, SQL_FINE);
         return;
     }
 }
@@ -378,7 +382,7 @@ void sessions_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
 {
     if (what == SOCKET_ACCEPTABLE) {
         while ((socket = tcp_accept(world, id)) != 0)
-            accepts(world, id, socket);
+            session_accept_socket(world, id, socket);
         return;
     }
     const uint32_t session = (uint32_t)tcp_cookie(world, socket, id);
@@ -390,27 +394,28 @@ void sessions_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
     s->closing |= what == SOCKET_CLOSED || what == SOCKET_RESET;
     if (what == SOCKET_RESET)
         s->socket = 0;
-    reads(world, id, session);
+    session_read_messages(world, id, session);
 }
 
-static void times_out(struct world *world, uint32_t id, uint32_t session)
+static void session_handle_timeout(struct world *world, uint32_t id, uint32_t session)
 {
     const struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
     world_cancel_timer(world, &s->timer);
     if (s->deadline_ns == 0 || s->deadline_ns > world->now_ns)
-        timer_follow(world, id, session);
+        session_arm_timer(world, id, session);
     else if (s->state == SESSION_LOGS_IN || is_abandoned(db, s))
-        ends_now(world, id, session, SQL_FINE);
+        session_terminate_now(world, id, session, SQL_FINE);
     else if (s->state > SESSION_IDLE && is_postgres(db))
         sql_session_cancel(world, id, session, SQL_STATEMENT_TIMEOUT);
     else if (s->state > SESSION_IDLE) /* The statement got its lock before MariaDB's check. */
         s->deadline_ns = 0;
     else if (!is_postgres(db))
-        ends_now(world, id, session, db->dialect == SQL_MYSQL ? SQL_INACTIVE : SQL_FINE);
+        session_terminate_now(world, id, session,
+                              db->dialect == SQL_MYSQL ? SQL_INACTIVE : SQL_FINE);
     else
-        ends_now(world, id, session,
-                 s->in_transaction != 0 ? SQL_IDLE_IN_TRANSACTION : SQL_IDLE_SESSION);
+        session_terminate_now(world, id, session,
+                              s->in_transaction != 0 ? SQL_IDLE_IN_TRANSACTION : SQL_IDLE_SESSION);
 }
 
 void sessions_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
@@ -428,8 +433,8 @@ void sessions_event(struct world *world, uint32_t id, unsigned what, const struc
         s->sleep = 0;
         statement_slept(world, id, session);
     } else if (what == SQL_EVENT_TIMER) {
-        times_out(world, id, session);
+        session_handle_timeout(world, id, session);
     } else if (what == SQL_EVENT_NEXT) {
-        reads(world, id, session);
+        session_read_messages(world, id, session);
     }
 }

@@ -32,7 +32,8 @@ static void implicit_row_read(const struct world *world, const struct sql *db,
                               const struct message *select, struct message *answer)
 {
     const uint32_t version = tables_version(world, db, select->sql.table, select->sql.key);
-    const uint32_t sought = select->sql.write == 0 ? 0 : books_place(world, db, select->sql.write);
+    const uint32_t sought =
+        select->sql.write == 0 ? 0 : books_position(world, db, select->sql.write);
     const struct sql_record *row = version == 0 ? NULL : sql_record(world, db, version);
     answer->sql.key = row == NULL ? 0 : row->write;
     answer->bytes += row == NULL ? ROW_BYTES : row->bytes - RECORD_BYTES;
@@ -45,21 +46,21 @@ void statement_answer(struct world *world, uint32_t id, uint32_t session, enum s
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
-    const struct message *question = &s->statement;
+    const struct message *request = &s->statement;
     struct message answer =
         sql_message((enum sql_dialect)db->dialect, error == SQL_FINE ? SQL_OK : SQL_ERROR);
     answer.flags |= (uint16_t)(flags | s->level | (s->in_transaction ? SQL_IN_TRANSACTION : 0));
     answer.sql.error = (uint16_t)error;
-    answer.sql.tag = question->sql.tag;
-    answer.sql.write = question->sql.write;
-    answer.sql.table = question->sql.table;
+    answer.sql.tag = request->sql.tag;
+    answer.sql.write = request->sql.write;
+    answer.sql.table = request->sql.table;
     if (error == SQL_FINE && s->state >= SESSION_COMMITS && s->first <= s->place)
         answer.sql.place = (uint64_t)db->member << 32 | s->place;
     if (error == SQL_FINE && s->querying != 0)
         query_result(world, s, &answer);
-    else if (error == SQL_FINE && question->type == SQL_SELECT)
-        implicit_row_read(world, db, question, &answer);
-    if (error == SQL_FINE && is_on_rows(question->type))
+    else if (error == SQL_FINE && request->type == SQL_SELECT)
+        implicit_row_read(world, db, request, &answer);
+    if (error == SQL_FINE && is_on_rows(request->type))
         throughput_count(world, db);
     if (s->in_transaction == 0)
         s->transaction_level = 0;
@@ -75,7 +76,7 @@ void statement_stop(struct world *world, uint32_t id, uint32_t session)
     s->work = 0;
     s->sleep = 0;
     if (s->state == SESSION_WAITS_TABLE || s->state == SESSION_WAITS_ROW)
-        locks_give_up(world, id, session);
+        locks_cancel_wait(world, id, session);
 }
 
 static void error_log(struct world *world, uint32_t id, enum sql_error error, uint32_t table)
@@ -85,17 +86,17 @@ static void error_log(struct world *world, uint32_t id, enum sql_error error, ui
     component_log_often(world, id, line);
 }
 
-static void fails(struct world *world, uint32_t id, uint32_t session, enum sql_error error)
+static void statement_fail(struct world *world, uint32_t id, uint32_t session, enum sql_error error)
 {
     const struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
-    const bool all = is_postgres(db) || s->in_transaction == 0 || error == SQL_DEADLOCK ||
-                     s->statement.type == SQL_COMMIT ||
-                     (error == SQL_LOCK_TIMEOUT && db->set.rollback_on_timeout != 0);
+    const bool rolls_back_all = is_postgres(db) || s->in_transaction == 0 ||
+                                error == SQL_DEADLOCK || s->statement.type == SQL_COMMIT ||
+                                (error == SQL_LOCK_TIMEOUT && db->set.rollback_on_timeout != 0);
     statement_stop(world, id, session);
     if (s->dumps != 0)
         s->fatal = (uint8_t)error;
-    if (all) {
+    if (rolls_back_all) {
         transaction_undo(world, id, session);
         s->in_transaction = s->aborted = is_postgres(db) && s->in_transaction != 0;
     } else if (s->querying != 0) {
@@ -103,7 +104,7 @@ static void fails(struct world *world, uint32_t id, uint32_t session, enum sql_e
     }
     if (is_postgres(db)) /* MySQL does not log statement errors. */
         error_log(world, id, error, s->statement.sql.table);
-    statement_answer(world, id, session, error, all ? SQL_UNDONE : 0);
+    statement_answer(world, id, session, error, rolls_back_all ? SQL_UNDONE : 0);
 }
 
 bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum sql_error why)
@@ -113,42 +114,46 @@ bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum
         return commit_cancel(world, id, session);
     if (s->state <= SESSION_IDLE || !is_on_table(s->statement.type))
         return false;
-    fails(world, id, session, why);
+    statement_fail(world, id, session, why);
     return true;
 }
 
 /* --- Execution -------------------------------------------------------------------------------- */
 
 /* Grows the data file for a new row. Returns false if that failed and ended the statement. */
-static bool row_fits(struct world *world, uint32_t id, uint32_t session, uint64_t bytes)
+static bool statement_reserve_row_space(struct world *world, uint32_t id, uint32_t session,
+                                        uint64_t bytes)
 {
     const struct sql *db = sql_of(world, id);
     const enum file_error error = tables_grow(world, id, bytes);
     if (error == FILE_OK || (db->dialect == SQL_MYSQL && db->set.log_bin != 0))
         return true; /* MySQL's binary log will hit the same disk error. */
     if (db->dialect == SQL_MARIADB && error == FILE_FULL)
-        life_fail(world, id, "[ERROR] [FATAL] InnoDB: Error (Out of disk space) in rollback.");
+        sql_process_abort(world, id,
+                          "[ERROR] [FATAL] InnoDB: Error (Out of disk space) in rollback.");
     else
-        fails(world, id, session, error == FILE_FULL ? SQL_DISK_FULL : SQL_DISK_FAILED);
+        statement_fail(world, id, session, error == FILE_FULL ? SQL_DISK_FULL : SQL_DISK_FAILED);
     return false;
 }
 
-static void change_keep(struct world *world, struct sql_session *s, enum sql_change change)
+static void statement_record_change(struct world *world, struct sql_session *s,
+                                    enum sql_change change)
 {
-    const struct message *question = &s->statement;
+    const struct message *request = &s->statement;
     struct sql_record *record = vector_push(&world->region, &s->changes, sizeof *record);
     if (record == NULL)
         return;
-    const bool again = s->changes.count > 1 && record[-1].write == question->sql.write;
-    const uint64_t takes = change == CHANGE_ALTER ? question->sql.time_ns << ALTER_LOCK_BITS : 0;
-    *record = (struct sql_record){.key = takes | question->sql.key,
-                                  .bytes = RECORD_BYTES + question->sql.value_bytes,
-                                  .write = again ? 0 : question->sql.write,
-                                  .table = question->sql.table,
+    const bool same_write = s->changes.count > 1 && record[-1].write == request->sql.write;
+    const uint64_t duration_bits =
+        change == CHANGE_ALTER ? request->sql.time_ns << ALTER_LOCK_BITS : 0;
+    *record = (struct sql_record){.key = duration_bits | request->sql.key,
+                                  .bytes = RECORD_BYTES + request->sql.value_bytes,
+                                  .write = same_write ? 0 : request->sql.write,
+                                  .table = request->sql.table,
                                   .change = (uint8_t)change};
 }
 
-static void commits(struct world *world, uint32_t id, uint32_t session)
+static void statement_begin_commit(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = session_of(world, id, session);
     if (s->transaction == 0 || transaction_prepare(world, id, session)) {
@@ -156,10 +161,10 @@ static void commits(struct world *world, uint32_t id, uint32_t session)
         return;
     }
     s->in_transaction = 0; /* A failed COMMIT ends the transaction. */
-    fails(world, id, session, SQL_SERIALIZATION_FAILURE);
+    statement_fail(world, id, session, SQL_SERIALIZATION_FAILURE);
 }
 
-static void has_table(struct world *world, uint32_t id, uint32_t session);
+static void statement_continue_after_table_lock(struct world *world, uint32_t id, uint32_t session);
 
 void statement_slept(struct world *world, uint32_t id, uint32_t session)
 {
@@ -167,31 +172,32 @@ void statement_slept(struct world *world, uint32_t id, uint32_t session)
     const unsigned type = s->statement.type;
     if (type == SQL_ALTER && s->statement.sql.key != 0 && s->altered == 0) {
         s->altered = 1;
-        has_table(world, id, session);
+        statement_continue_after_table_lock(world, id, session);
         return;
     }
     if (type == SQL_INSERT &&
-        !row_fits(world, id, session, RECORD_BYTES + (uint64_t)s->statement.sql.value_bytes))
+        !statement_reserve_row_space(world, id, session,
+                                     RECORD_BYTES + (uint64_t)s->statement.sql.value_bytes))
         return;
     if (type != SQL_SELECT && type != SQL_LOCK && s->querying == 0)
-        change_keep(world, s,
-                    type == SQL_INSERT   ? CHANGE_INSERT
-                    : type == SQL_UPDATE ? CHANGE_UPDATE
-                    : type == SQL_ALTER  ? CHANGE_ALTER
-                                         : CHANGE_DROP);
+        statement_record_change(world, s,
+                                type == SQL_INSERT   ? CHANGE_INSERT
+                                : type == SQL_UPDATE ? CHANGE_UPDATE
+                                : type == SQL_ALTER  ? CHANGE_ALTER
+                                                     : CHANGE_DROP);
     if (s->in_transaction != 0)
         statement_answer(world, id, session, SQL_FINE, 0);
     else
-        commits(world, id, session);
+        statement_begin_commit(world, id, session);
 }
 
-static void control(struct world *world, uint32_t id, uint32_t session)
+static void statement_run_control(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = session_of(world, id, session);
     const unsigned type = s->statement.type;
     const bool undoes = s->in_transaction != 0 && (type == SQL_COMMIT || type == SQL_ROLLBACK);
     if (type == SQL_COMMIT && s->aborted == 0) {
-        commits(world, id, session);
+        statement_begin_commit(world, id, session);
         return;
     }
     if (undoes) {
@@ -210,22 +216,23 @@ static void control(struct world *world, uint32_t id, uint32_t session)
 void statement_worked(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = session_of(world, id, session);
-    const struct payload who = {.u32 = {session, s->pid}};
+    const struct payload session_ref = {.u32 = {session, s->pid}};
     if (s->statement.type == SQL_ALTER && s->statement.sql.key == LOCK_UPGRADABLE)
         locks_downgrade(world, id, session);
     if (!is_on_table(s->statement.type)) {
-        control(world, id, session);
+        statement_run_control(world, id, session);
     } else if (s->statement.sql.time_ns == 0) {
         statement_slept(world, id, session);
     } else {
         session_set(world, sql_of(world, id), s, SESSION_SLEEPS);
-        s->sleep = world_after(world, s->statement.sql.time_ns, id, SQL_EVENT_SLEPT, &who);
+        s->sleep = world_after(world, s->statement.sql.time_ns, id, SQL_EVENT_SLEPT, &session_ref);
     }
 }
 
 /* --- Locking and scheduling ------------------------------------------------------------------- */
 
-static void runs(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns)
+static void statement_run_on_cpu(struct world *world, uint32_t id, uint32_t session,
+                                 uint64_t cost_ns)
 {
     session_set(world, sql_of(world, id), session_of(world, id, session), SESSION_RUNS);
     session_work(world, id, session, cost_ns);
@@ -238,9 +245,9 @@ static void query_resume(struct world *world, uint32_t id, uint32_t session)
     if (error == QUERY_WAITS)
         session_set(world, sql_of(world, id), session_of(world, id, session), SESSION_WAITS_ROW);
     else if (error != SQL_FINE)
-        fails(world, id, session, error);
+        statement_fail(world, id, session, error);
     else
-        runs(world, id, session, cost_ns);
+        statement_run_on_cpu(world, id, session, cost_ns);
 }
 
 /* A replica's applier needs only the lock, and passes the `row` of its record as the tag. */
@@ -258,42 +265,42 @@ static bool row_lock(struct world *world, uint32_t id, uint32_t session)
 
 /* MySQL's ALTER starts with a lock that it can upgrade. It needs the exclusive lock to finish and,
  * unless it copies the table, also to prepare. */
-static enum lock_mode first_lock(const struct sql *db, const struct message *question)
+static enum lock_mode first_lock(const struct sql *db, const struct message *request)
 {
-    if (is_on_rows(question->type))
-        return question->type == SQL_SELECT ? LOCK_READ : LOCK_WRITE;
-    if (question->type != SQL_ALTER || is_postgres(db))
+    if (is_on_rows(request->type))
+        return request->type == SQL_SELECT ? LOCK_READ : LOCK_WRITE;
+    if (request->type != SQL_ALTER || is_postgres(db))
         return LOCK_EXCLUSIVE;
-    return question->sql.key == LOCK_NO_WRITE ? LOCK_NO_WRITE : LOCK_UPGRADABLE;
+    return request->sql.key == LOCK_NO_WRITE ? LOCK_NO_WRITE : LOCK_UPGRADABLE;
 }
 
-static void has_table(struct world *world, uint32_t id, uint32_t session)
+static void statement_continue_after_table_lock(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
-    const struct message *question = &s->statement;
-    if (!is_on_rows(question->type) && sql_table_of(world, id, question->sql.table).dropped == 0)
+    const struct message *request = &s->statement;
+    if (!is_on_rows(request->type) && sql_table_of(world, id, request->sql.table).dropped == 0)
         replication_locked(world, id, session);
-    if (sql_table_of(world, id, question->sql.table).dropped != 0)
-        fails(world, id, session, SQL_NO_TABLE);
-    else if (question->type == SQL_ALTER && (question->sql.key != LOCK_NO_WRITE || s->altered) &&
-             !lock_table(world, id, session, question->sql.table, LOCK_EXCLUSIVE))
+    if (sql_table_of(world, id, request->sql.table).dropped != 0)
+        statement_fail(world, id, session, SQL_NO_TABLE);
+    else if (request->type == SQL_ALTER && (request->sql.key != LOCK_NO_WRITE || s->altered) &&
+             !lock_table(world, id, session, request->sql.table, LOCK_EXCLUSIVE))
         session_set(world, db, s, SESSION_WAITS_TABLE);
     else if (s->altered != 0)
         statement_slept(world, id, session);
     else if (s->querying != 0)
         query_resume(world, id, session);
-    else if (question->type == SQL_UPDATE && !row_lock(world, id, session))
+    else if (request->type == SQL_UPDATE && !row_lock(world, id, session))
         session_set(world, db, s, SESSION_WAITS_ROW);
     else
-        runs(world, id, session, db->set.statement_ns);
+        statement_run_on_cpu(world, id, session, db->set.statement_ns);
 }
 
 static void named_lock_start(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql *db = sql_of(world, id);
     if (named_lock_run(world, id, session))
-        runs(world, id, session, db->set.statement_ns);
+        statement_run_on_cpu(world, id, session, db->set.statement_ns);
     else
         session_set(world, db, sql_session(world, db, session), SESSION_WAITS_TABLE);
 }
@@ -302,9 +309,9 @@ static void named_lock_resume(struct world *world, uint32_t id, uint32_t session
 {
     const enum sql_error error = named_lock_end_wait(world, id, session, end);
     if (error != SQL_FINE)
-        fails(world, id, session, error);
+        statement_fail(world, id, session, error);
     else
-        runs(world, id, session, sql_of(world, id)->set.statement_ns);
+        statement_run_on_cpu(world, id, session, sql_of(world, id)->set.statement_ns);
 }
 
 void statement_locked(struct world *world, uint32_t id, uint32_t session, enum lock_end end)
@@ -315,13 +322,13 @@ void statement_locked(struct world *world, uint32_t id, uint32_t session, enum l
     if (named_lock_is_statement(s))
         named_lock_resume(world, id, session, end);
     else if (end != LOCK_GRANTED)
-        fails(world, id, session, end == LOCK_DEADLOCK ? SQL_DEADLOCK : SQL_LOCK_TIMEOUT);
+        statement_fail(world, id, session, end == LOCK_DEADLOCK ? SQL_DEADLOCK : SQL_LOCK_TIMEOUT);
     else if (s->dumps != 0)
         session_set(world, sql_of(world, id), session_of(world, id, session), SESSION_SLEEPS);
     else if (s->state == SESSION_WAITS_TABLE || s->querying != 0)
-        has_table(world, id, session);
+        statement_continue_after_table_lock(world, id, session);
     else
-        runs(world, id, session, sql_of(world, id)->set.statement_ns);
+        statement_run_on_cpu(world, id, session, sql_of(world, id)->set.statement_ns);
 }
 
 /* MySQL exempts administrators from read_only, and checks it again when a transaction commits. */
@@ -342,8 +349,8 @@ static enum sql_error read_only_error(const struct world *world, const struct sq
     return s->peer != 0 ? SQL_READ_ONLY : db->set.super_read_only ? SQL_SUPER_READ_ONLY : SQL_FINE;
 }
 
-static enum sql_error objection(const struct world *world, const struct sql *db,
-                                const struct sql_session *s)
+static enum sql_error statement_precondition_error(const struct world *world, const struct sql *db,
+                                                   const struct sql_session *s)
 {
     const unsigned type = s->statement.type;
     if (s->aborted != 0 && type != SQL_COMMIT && type != SQL_ROLLBACK && type != SQL_PING)
@@ -355,37 +362,37 @@ static enum sql_error objection(const struct world *world, const struct sql *db,
     return read_only_error(world, db, s);
 }
 
-void sql_session_ask(struct world *world, uint32_t id, uint32_t session,
-                     const struct message *question)
+void sql_session_execute(struct world *world, uint32_t id, uint32_t session,
+                         const struct message *request)
 {
     struct sql *db = sql_of(world, id);
     struct sql_session *s = sql_session(world, db, session);
-    const unsigned type = question->type, level = question->flags & SQL_LEVEL_BITS;
+    const unsigned type = request->type, level = request->flags & SQL_LEVEL_BITS;
     session_set(world, db, s, SESSION_RUNS);
-    s->statement = *question;
+    s->statement = *request;
     s->altered = s->canceled = 0;
     s->querying = 0;
-    if (question->payload != 0 ||
-        (question->sql.table != 0 && (type == SQL_INSERT || type == SQL_UPDATE) &&
-         s->applier == 0 && sql_table_component(world, question->sql.table) != 0))
+    if (request->payload != 0 ||
+        (request->sql.table != 0 && (type == SQL_INSERT || type == SQL_UPDATE) && s->applier == 0 &&
+         sql_table_component(world, request->sql.table) != 0))
         query_begin(world, id, session);
     s->statement_ns = world->now_ns;
     s->transaction_ns = s->in_transaction != 0 ? s->transaction_ns : world->now_ns;
     s->read_only = s->in_transaction != 0 ? s->read_only : db->set.read_only != 0;
-    s->in_transaction |= type == SQL_BEGIN || (question->flags & SQL_BEGINS) != 0;
+    s->in_transaction |= type == SQL_BEGIN || (request->flags & SQL_BEGINS) != 0;
     if (level != 0 && level < SQL_LEVELS && type != SQL_SET)
         s->transaction_level = (uint8_t)level;
     session_deadline(world, id, session, is_on_table(type) ? db->set.statement_timeout_ns : 0);
-    const enum sql_error error = objection(world, db, s);
+    const enum sql_error error = statement_precondition_error(world, db, s);
     if (error != SQL_FINE)
-        fails(world, id, session, error);
+        statement_fail(world, id, session, error);
     else if (!is_on_table(type))
-        runs(world, id, session,
-             db->set.statement_ns < CONTROL_NS ? db->set.statement_ns : CONTROL_NS);
+        statement_run_on_cpu(world, id, session,
+                             db->set.statement_ns < CONTROL_NS ? db->set.statement_ns : CONTROL_NS);
     else if (named_lock_is_statement(s))
         named_lock_start(world, id, session);
-    else if (lock_table(world, id, session, question->sql.table, first_lock(db, question)))
-        has_table(world, id, session);
+    else if (lock_table(world, id, session, request->sql.table, first_lock(db, request)))
+        statement_continue_after_table_lock(world, id, session);
     else
         session_set(world, db, s, SESSION_WAITS_TABLE);
 }

@@ -38,9 +38,9 @@ static bool slots_double(struct world *world, struct sql_tables *tables)
     tables->versions = at;
     tables->slots = slots;
     for (uint32_t i = 0; i < old.slots; i++) {
-        const struct version *one = (struct version *)arena_at(&world->region, old.versions) + i;
-        if (one->table != 0)
-            *slot_of(world, tables, one->table - 1, one->key) = *one;
+        const struct version *entry = (struct version *)arena_at(&world->region, old.versions) + i;
+        if (entry->table != 0)
+            *slot_of(world, tables, entry->table - 1, entry->key) = *entry;
     }
     if (old.slots != 0)
         arena_give(&world->region, old.versions, (uint64_t)old.slots * sizeof(struct version));
@@ -57,7 +57,7 @@ uint32_t tables_version(const struct world *world, const struct sql *db, uint32_
                         uint64_t key)
 {
     return table != 0 && sql_table_component(world, table) != 0
-               ? row_latest_place(world, db, table, (int64_t)(key + 1), 0)
+               ? row_latest_position(world, db, table, (int64_t)(key + 1), 0)
                : tables_get(world, db, table, key);
 }
 
@@ -84,15 +84,16 @@ struct sql_table *tables_need(struct world *world, struct sql *db, uint32_t tabl
 struct sql_table sql_table_of(const struct world *world, uint32_t id, uint32_t table)
 {
     const struct vector *tables = &sql_of(world, id)->tables.tables;
-    struct sql_table one = {0};
+    struct sql_table entry = {0};
     if (table < tables->count)
-        one = *(struct sql_table *)vector_at_sized(&world->region, tables, table, sizeof one);
-    one.rows = one.dropped != 0 ? 0 : one.rows;
-    return one;
+        entry = *(struct sql_table *)vector_at_sized(&world->region, tables, table, sizeof entry);
+    entry.rows = entry.dropped != 0 ? 0 : entry.rows;
+    return entry;
 }
 
 /* Marks a dropped table's writes as lost, or restores them if the DROP itself is lost. */
-static void rows_follow(struct world *world, struct sql *db, uint32_t drop, bool gone)
+static void update_dropped_writes(struct world *world, struct sql *db, uint32_t drop,
+                                  bool is_dropped)
 {
     const uint16_t table = sql_record(world, db, drop)->table;
     db->tables.losses++;
@@ -100,7 +101,7 @@ static void rows_follow(struct world *world, struct sql *db, uint32_t drop, bool
         if (sql_record(world, db, place)->table != table ||
             (sql_record(world, db, place)->flags & RECORD_BINLOG_ONLY) != 0)
             continue;
-        if (gone)
+        if (is_dropped)
             books_lose(world, db, place, LOST_DROPPED);
         else
             books_regain(world, db, place);
@@ -136,7 +137,7 @@ void tables_show(struct world *world, uint32_t id, uint32_t place)
             sql_record(world, db, record->before)->after = place;
     } else if (record->change == CHANGE_DROP && table->dropped == 0) {
         table->dropped = place;
-        rows_follow(world, db, place, true);
+        update_dropped_writes(world, db, place, true);
     }
 }
 
@@ -158,7 +159,7 @@ void tables_hide(struct world *world, uint32_t id, uint32_t place)
         table->rows -= record->before == 0;
     } else if (table->dropped == place) {
         table->dropped = 0;
-        rows_follow(world, db, place, false);
+        update_dropped_writes(world, db, place, false);
     }
 }
 

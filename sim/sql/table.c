@@ -157,7 +157,7 @@ bool sql_write_replaced(const struct world *world, uint32_t database, uint32_t n
 {
     const struct sql *db = sql_of(world, database);
     const uint32_t last = tables_version(world, db, number, key);
-    const uint32_t own = write != 0 ? books_place(world, db, write) : 0;
+    const uint32_t own = write != 0 ? books_position(world, db, write) : 0;
     if (last <= own)
         return false;
     const struct sql_record *record = sql_record(world, db, last);
@@ -367,7 +367,7 @@ static bool table_check(struct world *world, uint32_t id, const uint64_t *values
     const struct table *table = table_of(world, id);
     const char *name = component_at(world, id)->name;
     struct value duplicates = {0};
-    if (table->number == 0 && world->tables.count + 1 >= SQL_TABLES_MOST)
+    if (table->number == 0 && world->tables.count + 1 >= SQL_TABLES_MAX)
         return error_set(error, &too_many_tables, 0, NULL);
     for (unsigned row = TABLE_ROWS; row <= TABLE_VALUE; row++)
         if (table->used && values[row] != parameter_get(world, id, row))

@@ -60,8 +60,8 @@ void unique_index_lock_entry(const struct statement *st, const struct lock_targe
     if (st->query->counts && st->query->scope != SQL_BY_KEY &&
         st->query->where.op != SQL_NO_OPERATOR)
         return;
-    const uint32_t thing = thing_find(&set, row->table, target_key(row), row->row);
-    for (uint32_t c = thing != 0 ? thing_at(&set, thing)->holders.first : 0; c != 0;
+    const uint32_t thing = lock_object_find(&set, row->table, target_key(row), row->row);
+    for (uint32_t c = thing != 0 ? lock_object_at(&set, thing)->holders.first : 0; c != 0;
          c = claim_at(&set, c)->next)
         claim_at(&set, c)->has_unique_entry |= claim_at(&set, c)->session == st->session;
 }
@@ -69,9 +69,9 @@ void unique_index_lock_entry(const struct statement *st, const struct lock_targe
 bool unique_index_is_only_row_locked(const struct statement *st, const struct lock_target *row)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
-    const uint32_t thing = thing_find(&set, row->table, target_key(row), row->row);
-    if (thing == 0 || thing_at(&set, thing)->waiters.count != 0)
+    const uint32_t thing = lock_object_find(&set, row->table, target_key(row), row->row);
+    if (thing == 0 || lock_object_at(&set, thing)->waiters.count != 0)
         return false;
-    const struct claim *holder = claim_at(&set, thing_at(&set, thing)->holders.first);
+    const struct claim *holder = claim_at(&set, lock_object_at(&set, thing)->holders.first);
     return holder->mode == LOCK_ROW && holder->session != st->session && !holder->has_unique_entry;
 }

@@ -59,7 +59,7 @@ static bool setting_is_on(const struct subject *subject, unsigned parameter)
     return value[0] != 0 && !is_zero && !pattern_matches("no none off", value);
 }
 
-bool setting_asks_nothing(const struct subject *subject, unsigned parameter)
+bool setting_is_off_by_default(const struct subject *subject, unsigned parameter)
 {
     const struct parameter *row =
         &component_kind(subject->world, subject->id)->parameters[parameter];
@@ -90,7 +90,7 @@ static bool leads_to_kind(const struct world *world, const char *names, const ch
                    (sql_is_spoken(kind) && pattern_matches(kinds, "sql")) ||
                    (kind == KIND_SERVER && pattern_matches(kinds, "http-only") &&
                     !parameter_get(world, id, SERVER_WEBSOCKET)) ||
-                   (slots_are_asked(world, name) && pattern_matches(kinds, "cluster"))))
+                   (slots_via_is_cluster(world, name) && pattern_matches(kinds, "cluster"))))
             return true;
     }
     return false;

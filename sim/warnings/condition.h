@@ -10,7 +10,7 @@ bool condition_is_met(const struct subject *subject, const char *condition, bool
 void operand_append(struct text *text, const struct subject *subject, const char *operand);
 /* Returns true if a parameter is turned off, which is its default. For example, `retry=no` needs
  * no other setting. */
-bool setting_asks_nothing(const struct subject *subject, unsigned parameter);
+bool setting_is_off_by_default(const struct subject *subject, unsigned parameter);
 /* Whether the list contains the name.  An item that ends with `*` matches any ending. */
 bool pattern_matches(const char *list, const char *name);
 

@@ -50,7 +50,7 @@ static unsigned list_settings(const struct subject *subject, const struct rule *
         if (rule->type >= RULE_WARNS && subject->later[i] && pattern_matches(rule->settings, name))
             return 0; /* The last command that contributes to a failure gets the warning. */
         if (!subject->given[i] || !pattern_matches(rule->settings, name) ||
-            (rule->type <= RULE_UNUSED && setting_asks_nothing(subject, i)))
+            (rule->type <= RULE_UNUSED && setting_is_off_by_default(subject, i)))
             continue;
         if (count == 0 || (strstr(rule->settings, name) == rule->settings))
             *first = i;

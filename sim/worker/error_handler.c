@@ -135,7 +135,7 @@ static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task, n
 void error_retry(struct world *world, uint32_t id, uint32_t task)
 {
     if (worker_of(world, id)->reader.listeners.count == 0) {
-        tasks_again(world, id, task);
+        tasks_retry(world, id, task);
         return;
     }
     listener_seek(world, id, task, true);
@@ -158,7 +158,7 @@ void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error
     const struct task *t = tasks_at(world, id, task);
     uint64_t max = parameter_get(world, id, WORKER_MAX_FAILURES);
     if (repeats_in_place(world, id)) {
-        tasks_again(world, id, task);
+        tasks_retry(world, id, task);
     } else if (failure_count(world, id, task, error) < max) {
         uint64_t backoff_ns = parameter_get(world, id, WORKER_FAILURE_BACKOFF);
         /* Spring commits before its error handler runs.  Without a back-off, the poll after the

@@ -24,15 +24,15 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
             continue;
         backlog += worker_of(world, member)->waiting_count;
         for (uint32_t i = 0; i < r->parts.count; i++) {
-            uint32_t place = r->fetcher.first + i,
-                     leader = kafka_broker_best_of(world, broker, place);
-            if (leader == 0 || partition_set_has(&polled, place) ||
-                fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN)
+            uint32_t partition = r->fetcher.first + i,
+                     leader = kafka_broker_best_replica_of(world, broker, partition);
+            if (leader == 0 || partition_set_has(&polled, partition) ||
+                fetcher_part(world, &r->fetcher, partition)->position != POSITION_KNOWN)
                 continue;
             const struct reader_part *part = vector_at(&world->region, &r->parts, i);
-            uint64_t high = replica_at(world, kafka_broker_of(world, leader), place)->high;
+            uint64_t high = replica_at(world, kafka_broker_of(world, leader), partition)->high;
             backlog += high > part->polled ? high - part->polled : 0;
-            partition_set_add(&polled, place);
+            partition_set_add(&polled, partition);
         }
     }
     bool earliest = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST;
@@ -44,7 +44,7 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
 /* A record that a running worker still holds in memory is not skipped yet. */
 uint64_t group_skipped(const struct world *world, uint32_t group)
 {
-    const struct skipped_writes *skipped = log_group_skipped(world, group);
+    const struct skipped_writes *skipped = kafka_group_skipped(world, group);
     uint64_t count = skipped->count;
     for (uint32_t member = 0; count != 0 && (member = member_next(world, group, member)) != 0;) {
         const struct vector *tasks = &worker_of(world, member)->tasks;
@@ -57,7 +57,7 @@ uint64_t group_skipped(const struct world *world, uint32_t group)
 }
 
 static void find_skipped(struct world *world, uint32_t id, const struct replica *log,
-                         uint32_t place, uint64_t offset)
+                         uint32_t partition, uint64_t offset)
 {
     uint32_t group = worker_of(world, id)->reader.group;
     uint64_t before = group_skipped(world, group);
@@ -71,18 +71,18 @@ static void find_skipped(struct world *world, uint32_t id, const struct replica 
         return;
     struct text line = TEXT((char[128]){0});
     text_printf(&line, "Seeking to offset %llu for partition topic-%u (skipped records: %s)",
-                (unsigned long long)offset, place - 1, GROUPED(after - before));
+                (unsigned long long)offset, partition - 1, GROUPED(after - before));
     component_log(world, id, line.at);
 }
 
-void group_check_position(struct world *world, uint32_t id, uint32_t broker, uint32_t place,
+void group_check_position(struct world *world, uint32_t id, uint32_t broker, uint32_t partition,
                           uint64_t offset, uint32_t previous)
 {
     if (broker == 0 || component_at(world, broker)->kind != KIND_KAFKA ||
-        place >= kafka_broker_of(world, broker)->replicas.count)
+        partition >= kafka_broker_of(world, broker)->replicas.count)
         return;
-    const struct replica *log = replica_at(world, kafka_broker_of(world, broker), place);
+    const struct replica *log = replica_at(world, kafka_broker_of(world, broker), partition);
     offset = offset < replica_end(log) ? offset : replica_end(log);
     if (offset > log->start && replica_record(world, log, offset - 1) != previous)
-        find_skipped(world, id, log, place, offset);
+        find_skipped(world, id, log, partition, offset);
 }

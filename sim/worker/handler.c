@@ -35,7 +35,7 @@ static void target_configure(struct world *world, uint32_t id)
     bool same = strcmp(call_target_names(world, target), name) == 0;
     uint32_t to = component_find(world, name);
     /* A database that was removed keeps its pool. */
-    bool sql = to == 0 ? same && target->settings.sql : pools_can_ask(world, to);
+    bool sql = to == 0 ? same && target->settings.sql : pools_accepts_sql(world, to);
     struct call_settings settings = {.keys = parameter_get(world, id, WORKER_CALLS_KEYS),
                                      .value_bytes = sql ? 0 : VALUE_BYTES,
                                      .timeout_ns = sql ? runs_of(world, id)->sql_timeout_ns
@@ -80,7 +80,7 @@ void handler_configure(struct world *world, uint32_t id)
     target_configure(world, id);
     if (w->state != WORKER_DOWN)
         runs_configure(world, id,
-                       w->state == WORKER_ENDS ? 0 : worker_route(world, id, WORKER_SCHEDULED),
+                       w->state == WORKER_STOPPING ? 0 : worker_route(world, id, WORKER_SCHEDULED),
                        parameter_get(world, id, WORKER_FIXED_DELAY));
 }
 
@@ -155,5 +155,5 @@ void handler_settle(struct world *world, uint32_t id)
     }
     if (w->awaits_schedule != 0 && w->runs.scheduled_run == 0 &&
         component_at(world, id)->paused == 0)
-        worker_leaves(world, id);
+        worker_try_exit(world, id);
 }

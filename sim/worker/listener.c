@@ -109,7 +109,7 @@ static void listener_commit(struct world *world, struct reader *r, uint32_t thre
     listener_at(world, r, thread)->commit_ns = world->now_ns;
     for (uint32_t i = thread; r->undone.count != 0 && i < r->parts.count; i += r->listeners.count)
         if (partition_set_has(&r->undone, r->fetcher.first + i))
-            poll_part_done(world, r, r->fetcher.first + i);
+            poll_partition_done(world, r, r->fetcher.first + i);
 }
 
 void listener_commit_processed(struct world *world, uint32_t id, uint32_t task)

@@ -24,7 +24,7 @@ void poll_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &r->parts);
     vector_clear(&world->region, &r->records);
     vector_clear(&world->region, &r->listeners);
-    fetcher_forget(world, &r->fetcher);
+    fetcher_reset(world, &r->fetcher);
     partition_set_clear(&r->undone);
     partition_set_clear(&r->uncommitted);
     r->first = r->committing = r->holds = 0;
@@ -32,7 +32,7 @@ void poll_forget(struct world *world, uint32_t id)
 
 /* Records the takeover time if another member of the group has stopped since this worker's last
  * assignment. */
-static void takeover_note(struct world *world, uint32_t id)
+static void record_takeover_time(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const char *group = parameter_text(world, id, WORKER_GROUP);
@@ -50,7 +50,7 @@ void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t coun
 {
     struct reader *r = reader_of(world, id);
     poll_forget(world, id);
-    takeover_note(world, id);
+    record_takeover_time(world, id);
     fetcher_assign(world, &r->fetcher, first, count);
     while (r->parts.count < r->fetcher.parts.count)
         if (vector_push(&world->region, &r->parts, sizeof(struct reader_part)) == NULL)
@@ -58,8 +58,8 @@ void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t coun
     listeners_create(world, id);
 }
 
-static void part_begin(struct world *world, struct reader *r, uint32_t place, uint64_t offset,
-                       uint32_t epoch, uint64_t committed)
+static void partition_set_start_offset(struct world *world, struct reader *r, uint32_t place,
+                                       uint64_t offset, uint32_t epoch, uint64_t committed)
 {
     struct fetcher_part *fetched = fetcher_part(world, &r->fetcher, place);
     fetched->position = POSITION_KNOWN;
@@ -80,37 +80,38 @@ static void check_seek(struct world *world, uint32_t id, uint32_t place, uint64_
     group_check_position(world, id, leader, place, offset, 0);
 }
 
-void poll_positions(struct world *world, uint32_t id, const struct message *what)
+void poll_positions(struct world *world, uint32_t id, const struct message *response)
 {
     struct reader *r = reader_of(world, id);
-    for (uint32_t i = 0; i < what->kafka.count && i < r->parts.count; i++) {
+    for (uint32_t i = 0; i < response->kafka.count && i < r->parts.count; i++) {
         const struct kafka_position *row =
-            (const struct kafka_position *)payload_of(world, what) + i;
+            (const struct kafka_position *)payload_of(world, response) + i;
         uint64_t offset = row->offset;
         if (offset == KAFKA_NO_OFFSET)
             continue;
-        part_begin(world, r, r->fetcher.first + i, offset, row->epoch, offset);
+        partition_set_start_offset(world, r, r->fetcher.first + i, offset, row->epoch, offset);
         check_seek(world, id, r->fetcher.first + i, offset);
     }
-    r->stage = READER_READS;
+    r->stage = READER_CONSUMING;
 }
 
-void poll_placed(struct world *world, uint32_t id, const struct message *what)
+void poll_on_offset_reset(struct world *world, uint32_t id, const struct message *response)
 {
     struct reader *r = reader_of(world, id);
-    uint32_t place = what->kafka.place;
+    uint32_t place = response->kafka.place;
     struct fetcher_part *part = fetcher_part(world, &r->fetcher, place);
     if (reader_part(world, r, place) == NULL || part->position != POSITION_ASKED)
         return;
-    if (what->kafka.error != KAFKA_OK) {
+    if (response->kafka.error != KAFKA_OK) {
         part->position = POSITION_UNKNOWN;
         fetcher_changed(world, &r->fetcher, &r->view, place);
-        view_doubt(world, &r->view);
+        view_mark_stale(world, &r->view);
         return;
     }
-    part_begin(world, r, place, what->kafka.offset, what->kafka.epoch, KAFKA_NO_OFFSET);
-    trace(world, id, TRACE_OFFSET_RESET, place - 1, what->kafka.offset);
-    check_seek(world, id, place, what->kafka.offset);
+    partition_set_start_offset(world, r, place, response->kafka.offset, response->kafka.epoch,
+                               KAFKA_NO_OFFSET);
+    trace(world, id, TRACE_OFFSET_RESET, place - 1, response->kafka.offset);
+    check_seek(world, id, place, response->kafka.offset);
 }
 
 /* --- fetching --------------------------------------------------------------------------------- */
@@ -119,72 +120,76 @@ void poll_fetch(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
     bool latest = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_LATEST;
-    if (r->stage == READER_READS)
-        fetcher_look(world, id, &r->fetcher, &r->view,
-                     FETCHER_FETCHES | (latest ? FETCHER_LATEST : 0));
+    if (r->stage == READER_CONSUMING)
+        fetcher_send_requests(world, id, &r->fetcher, &r->view,
+                              FETCHER_FETCHES | (latest ? FETCHER_LATEST : 0));
 }
 
 /* The broker has lost records that the worker had read, so the worker continues at the offset
  * where the logs diverge. */
-static void part_truncated(struct world *world, uint32_t id, const struct kafka_part *got)
+static void partition_handle_truncation(struct world *world, uint32_t id,
+                                        const struct kafka_part *fetched_part)
 {
     struct reader *r = reader_of(world, id);
-    struct reader_part *part = reader_part(world, r, got->place);
+    struct reader_part *part = reader_part(world, r, fetched_part->place);
     struct text line = TEXT((char[192]){0});
     text_printf(&line,
                 "Truncation detected for partition topic-%u at offset %llu, resetting offset to "
                 "the first offset known to diverge %llu",
-                got->place - 1, (unsigned long long)part->polled, (unsigned long long)got->offset);
+                fetched_part->place - 1, (unsigned long long)part->polled,
+                (unsigned long long)fetched_part->offset);
     component_log(world, id, line.at);
-    part->polled = got->offset;
-    part->polled_epoch = got->epoch;
-    partition_set_add(&r->undone, got->place);
+    part->polled = fetched_part->offset;
+    part->polled_epoch = fetched_part->epoch;
+    partition_set_add(&r->undone, fetched_part->place);
 }
 
-static void part_fetched(struct world *world, uint32_t id, const struct kafka_part *got,
-                         const uint32_t *records)
+static void partition_buffer_records(struct world *world, uint32_t id,
+                                     const struct kafka_part *fetched_part, const uint32_t *records)
 {
     struct reader *r = reader_of(world, id);
-    struct fetcher_part *part = fetcher_part(world, &r->fetcher, got->place);
+    struct fetcher_part *part = fetcher_part(world, &r->fetcher, fetched_part->place);
     uint64_t position = part->next;
     if (part->buffered == 0)
-        reader_part(world, r, got->place)->first = r->records.count;
-    if (fetcher_accept(world, part, &r->view, got))
-        for (uint32_t i = 0; i < got->count; i++) {
+        reader_part(world, r, fetched_part->place)->first = r->records.count;
+    if (fetcher_accept(world, part, &r->view, fetched_part))
+        for (uint32_t i = 0; i < fetched_part->count; i++) {
             struct reader_record *row = vector_push(&world->region, &r->records, sizeof *row);
             if (row == NULL)
                 return;
-            *row = (struct reader_record){records[i], got->place, part->next++, got->epoch, 0};
+            *row = (struct reader_record){records[i], fetched_part->place, part->next++,
+                                          fetched_part->epoch, 0};
             part->buffered++;
         }
     if (part->next < position)
-        part_truncated(world, id, got);
-    fetcher_changed(world, &r->fetcher, &r->view, got->place);
+        partition_handle_truncation(world, id, fetched_part);
+    fetcher_changed(world, &r->fetcher, &r->view, fetched_part->place);
 }
 
-void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what)
+void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *response)
 {
     struct reader *r = reader_of(world, id);
-    const struct partition_set *asked = fetcher_asked(world, &r->fetcher, from);
+    const struct partition_set *asked = fetcher_in_flight_partitions(world, &r->fetcher, from);
     if (asked == NULL)
         return;
-    for (uint32_t at = 0; r->stage == READER_READS && at < what->payload_bytes;) {
-        const struct kafka_part *got =
-            (const void *)((const unsigned char *)payload_of(world, what) + at);
-        at += kafka_part_bytes(got->count);
-        if (!partition_set_has(asked, got->place))
+    for (uint32_t at = 0; r->stage == READER_CONSUMING && at < response->payload_bytes;) {
+        const struct kafka_part *fetched_part =
+            (const void *)((const unsigned char *)payload_of(world, response) + at);
+        at += kafka_part_bytes(fetched_part->count);
+        if (!partition_set_has(asked, fetched_part->place))
             continue;
-        const uint32_t *records = (const uint32_t *)(const void *)(got + 1);
-        struct reader_part *part = reader_part(world, r, got->place);
+        const uint32_t *records = (const uint32_t *)(const void *)(fetched_part + 1);
+        struct reader_part *part = reader_part(world, r, fetched_part->place);
         /* The partition keeps its source broker, so `asked` stays valid. */
-        part_fetched(world, id, got, records);
-        if (got->count == 0 || fetcher_part(world, &r->fetcher, got->place)->buffered == 0)
+        partition_buffer_records(world, id, fetched_part, records);
+        if (fetched_part->count == 0 ||
+            fetcher_part(world, &r->fetcher, fetched_part->place)->buffered == 0)
             continue;
         if (part->rewound == 0)
-            group_check_position(world, id, from, got->place, got->offset,
+            group_check_position(world, id, from, fetched_part->place, fetched_part->offset,
                                  (uint32_t)part->last_record);
         part->rewound = 0;
-        part->last_record = records[got->count - 1];
+        part->last_record = records[fetched_part->count - 1];
     }
     fetcher_answered(world, &r->fetcher, from);
 }
@@ -225,7 +230,7 @@ void poll_commit(struct world *world, uint32_t id)
     }
     partition_set_clear(&r->uncommitted);
     commit.bytes += 30 * count;
-    if (reader_say(world, id, &commit, true))
+    if (reader_send_to_coordinator(world, id, &commit, true))
         r->committing = view_leader(world, &r->view, 0);
     else
         poll_uncommitted(world, id);
@@ -250,10 +255,10 @@ void poll_committed(struct world *world, uint32_t id, enum kafka_error error)
                         "CommitFailedException: Offset commit cannot be completed since the "
                         "consumer is not part of an active group");
     tasks_forget(world, id);
-    reader_anew(world, id);
+    reader_rejoin(world, id);
 }
 
-static void part_advance(struct reader_part *part, uint64_t offset, uint32_t epoch)
+static void partition_advance_done(struct reader_part *part, uint64_t offset, uint32_t epoch)
 {
     if (epoch != part->done_epoch && offset == part->committed)
         part->committed = KAFKA_NO_OFFSET; /* The same offset now follows another record. */
@@ -267,16 +272,16 @@ void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset
     struct reader_part *part = reader_part(world, r, place);
     if (part == NULL || parameter_get(world, id, WORKER_COMMIT) != COMMIT_AFTER)
         return;
-    part_advance(part, offset + 1, epoch);
+    partition_advance_done(part, offset + 1, epoch);
     partition_set_add(&r->undone, place);
     partition_set_add(&r->uncommitted, place);
     poll_commit(world, id);
 }
 
-void poll_part_done(const struct world *world, struct reader *r, uint32_t place)
+void poll_partition_done(const struct world *world, struct reader *r, uint32_t place)
 {
     struct reader_part *part = reader_part(world, r, place);
-    part_advance(part, part->polled, part->polled_epoch);
+    partition_advance_done(part, part->polled, part->polled_epoch);
     partition_set_add(&r->uncommitted, place);
     partition_set_drop(&r->undone, place);
 }
@@ -291,10 +296,10 @@ void poll_keep_undone(const struct world *world, struct reader *r, const struct 
     partition_set_add(&r->undone, task->connection);
 }
 
-static void all_polled_is_done(const struct world *world, struct reader *r)
+static void mark_polled_records_done(const struct world *world, struct reader *r)
 {
     PARTITION_SET_EACH(place, &r->undone)
-    poll_part_done(world, r, place);
+    poll_partition_done(world, r, place);
 }
 
 /* --- polling ---------------------------------------------------------------------------------- */
@@ -310,7 +315,7 @@ uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record 
     return tasks_read(world, id, record);
 }
 
-static void takes(struct world *world, uint32_t id)
+static void poll_take_batch(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
     uint64_t max = parameter_get(world, id, WORKER_MAX_POLL_RECORDS);
@@ -334,17 +339,17 @@ static void recommit_if_due(struct world *world, uint32_t id)
     }
 }
 
-void poll_look(struct world *world, uint32_t id)
+void poll_next_batch(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     struct reader *r = &w->reader;
     uint64_t commit = parameter_get(world, id, WORKER_COMMIT);
     bool idle = w->waiting.first == 0 && w->busy == 0 && r->holds == 0;
     bool shared = r->listeners.count == 0;
-    if (r->stage == READER_READS)
+    if (r->stage == READER_CONSUMING)
         /* Send uncommitted offsets, including those whose commit got no response. */
         poll_commit(world, id);
-    if (w->state == WORKER_ENDS || (shared && !idle))
+    if (w->state == WORKER_STOPPING || (shared && !idle))
         return;
     r->polled_ns = world->now_ns;
     bool due = commit == COMMIT_AUTO &&
@@ -353,7 +358,7 @@ void poll_look(struct world *world, uint32_t id)
         listeners_poll(world, id,
                        r->must_join == 0 && r->holds == 0 && (idle || commit != COMMIT_BEFORE));
     else if (due || commit == COMMIT_BATCH)
-        all_polled_is_done(world, r);
+        mark_polled_records_done(world, r);
     if (due)
         recommit_if_due(world, id);
     if (due || commit == COMMIT_BATCH || !shared)
@@ -361,13 +366,13 @@ void poll_look(struct world *world, uint32_t id)
     if (r->must_join != 0 && idle) {
         r->committing = 0;
         poll_commit(world, id);
-        reader_anew(world, id);
+        reader_rejoin(world, id);
         return;
     }
     if (shared)
-        takes(world, id);
+        poll_take_batch(world, id);
     if (commit == COMMIT_BEFORE && idle && w->waiting.first != 0) {
-        all_polled_is_done(world, r);
+        mark_polled_records_done(world, r);
         r->holds = 1;
         poll_commit(world, id);
     }
@@ -381,7 +386,7 @@ void poll_close(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     uint64_t commit = parameter_get(world, id, WORKER_COMMIT);
     if (commit == COMMIT_AUTO || commit == COMMIT_BATCH)
-        all_polled_is_done(world, r);
+        mark_polled_records_done(world, r);
     r->committing = 0;
     poll_commit(world, id);
     r->closing = reader_leave(world, id) ? 1 : 2;

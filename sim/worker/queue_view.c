@@ -27,42 +27,42 @@ uint32_t queue_worker_next(const struct world *world, uint32_t queue, uint32_t w
     return 0;
 }
 
-static bool answers(const struct world *world, uint32_t broker)
+static bool broker_is_responsive(const struct world *world, uint32_t broker)
 {
     return broker_serves(broker_of(world, broker)) && component_at(world, broker)->paused == 0;
 }
 
-bool queue_is_shared(const struct world *world, uint32_t queue)
+bool queue_is_quorum(const struct world *world, uint32_t queue)
 {
-    return raft_is(world, queue);
+    return raft_is_quorum_node(world, queue);
 }
 
 uint32_t queue_home(const struct world *world, uint32_t queue)
 {
-    uint32_t root = raft_root(world, queue), home = 0, well = 0;
-    if (!queue_is_shared(world, queue))
-        return answers(world, root) ? root : 0;
+    uint32_t root = raft_root(world, queue), home = 0, responsive = 0;
+    if (!queue_is_quorum(world, queue))
+        return broker_is_responsive(world, root) ? root : 0;
     for (uint32_t i = 0; (i = queue_broker_next(world, queue, i)) != 0;) {
-        well += answers(world, i);
+        responsive += broker_is_responsive(world, i);
         const struct raft *r = &broker_of(world, i)->raft;
         bool newer = home == 0 || r->term > broker_of(world, home)->raft.term;
-        if (answers(world, i) && r->role == RAFT_LEADER && newer)
+        if (broker_is_responsive(world, i) && r->role == RAFT_LEADER && newer)
             home = i;
     }
-    return well < raft_majority(world, queue) ? 0 : home;
+    return responsive < raft_majority(world, queue) ? 0 : home;
 }
 
 /* --- messages --------------------------------------------------------------------------------- */
 
-uint32_t queue_line_read(const struct world *world, uint32_t home, uint32_t each,
-                         struct queue_message *rows, uint32_t most)
+uint32_t queue_read_ready_messages(const struct world *world, uint32_t home, uint32_t each,
+                                   struct queue_message *rows, uint32_t max)
 {
     const struct broker *b = broker_of(world, home);
     uint32_t count = 0;
     uint64_t seen = 0;
     for (uint32_t i = b->ready.first; i != 0; i = entry_at(world, b, i)->after, seen++) {
         const struct entry *e = entry_at(world, b, i);
-        if (seen % each == 0 && count == most)
+        if (seen % each == 0 && count == max)
             break;
         if (seen % each == 0)
             rows[count++] = (struct queue_message){.write = e->write};
@@ -71,8 +71,8 @@ uint32_t queue_line_read(const struct world *world, uint32_t home, uint32_t each
     return count;
 }
 
-uint32_t queue_hands_read(const struct world *world, uint32_t worker, struct queue_message *rows,
-                          uint32_t most)
+uint32_t queue_read_worker_messages(const struct world *world, uint32_t worker,
+                                    struct queue_message *rows, uint32_t max)
 {
     const struct worker *w = worker_of(world, worker);
     const uint32_t firsts[] = {w->running.first, w->waiting.first};
@@ -81,7 +81,7 @@ uint32_t queue_hands_read(const struct world *world, uint32_t worker, struct que
         for (uint32_t i = firsts[list], next; i != 0; i = next, count++) {
             const struct task *t = vector_at(&world->region, &w->tasks, i - 1);
             next = t->after;
-            if (count < most)
+            if (count < max)
                 rows[count] = (struct queue_message){.write = t->write,
                                                      .again = (t->flags & AMQP_REDELIVERED) != 0,
                                                      .works = t->state == TASK_RUNS,
@@ -93,7 +93,8 @@ uint32_t queue_hands_read(const struct world *world, uint32_t worker, struct que
 /* --- Stopped workers -------------------------------------------------------------------------- */
 
 /* A quorum queue identifies a consumer by its channel on the node that it is connected to. */
-static uint32_t held_in_quorum(const struct world *world, const struct broker *b, uint32_t worker)
+static uint32_t quorum_unacked_count(const struct world *world, const struct broker *b,
+                                     uint32_t worker)
 {
     uint32_t held = 0;
     for (uint32_t i = 1; i <= b->raft.consumers.count; i++) {
@@ -116,7 +117,7 @@ struct queue_left queue_left_by(const struct world *world, uint32_t home, uint32
         if (channel_at(world, b, i)->consumer == worker)
             left.held += channel_at(world, b, i)->in_hand;
     if (b->quorum != 0)
-        left.held = held_in_quorum(world, b, worker);
+        left.held = quorum_unacked_count(world, b, worker);
     for (uint32_t i = 0; i < b->returns.count; i++) {
         const struct queue_return *row = vector_at(&world->region, &b->returns, i);
         if (row->consumer != worker)
@@ -131,14 +132,14 @@ uint64_t queue_waits_since(const struct world *world, uint32_t home, uint32_t wo
 {
     const struct broker *b = broker_of(world, home);
     const struct worker *w = worker_of(world, worker);
-    uint64_t line_ns = TIME_NEVER, hands_ns = TIME_NEVER;
-    for (uint32_t i = b->ready.first; i != 0 && line_ns == TIME_NEVER;
+    uint64_t queue_ns = TIME_NEVER, worker_ns = TIME_NEVER;
+    for (uint32_t i = b->ready.first; i != 0 && queue_ns == TIME_NEVER;
          i = entry_at(world, b, i)->after)
-        line_ns = message_tracking_waits_since(world, entry_at(world, b, i)->write);
-    for (uint32_t i = w->waiting.first; i != 0 && hands_ns == TIME_NEVER;) {
+        queue_ns = message_tracking_waits_since(world, entry_at(world, b, i)->write);
+    for (uint32_t i = w->waiting.first; i != 0 && worker_ns == TIME_NEVER;) {
         const struct task *task = vector_at(&world->region, &w->tasks, i - 1);
-        hands_ns = message_tracking_waits_since(world, task->write);
+        worker_ns = message_tracking_waits_since(world, task->write);
         i = task->after;
     }
-    return line_ns < hands_ns ? line_ns : hands_ns;
+    return queue_ns < worker_ns ? queue_ns : worker_ns;
 }

@@ -11,7 +11,7 @@
 #include "sim/engine/world.h"
 
 /* Returns true for a replicated (quorum) queue. */
-bool queue_is_shared(const struct world *world, uint32_t queue);
+bool queue_is_quorum(const struct world *world, uint32_t queue);
 /* Returns the broker that hosts the queue, or the leader of a quorum queue. Returns 0 if the
  * queue is unavailable. */
 uint32_t queue_home(const struct world *world, uint32_t queue);
@@ -28,12 +28,12 @@ struct queue_message {
 /* Lists the first ready messages in queue order, and returns the number of rows. Each row covers
  * `each` messages: it has the first one's write, and `again` is set if any of them was
  * redelivered. */
-uint32_t queue_line_read(const struct world *world, uint32_t home, uint32_t each,
-                         struct queue_message *rows, uint32_t most);
+uint32_t queue_read_ready_messages(const struct world *world, uint32_t home, uint32_t each,
+                                   struct queue_message *rows, uint32_t max);
 /* Lists a worker's messages in processing order. Returns their total number, which may exceed
  * `max`. */
-uint32_t queue_hands_read(const struct world *world, uint32_t worker, struct queue_message *rows,
-                          uint32_t most);
+uint32_t queue_read_worker_messages(const struct world *world, uint32_t worker,
+                                    struct queue_message *rows, uint32_t max);
 
 /* Returns the time since which the first unprocessed message has waited, in the queue or in the
  * worker's memory. Returns TIME_NEVER if there is none. */

@@ -7,10 +7,10 @@
 #define AUTO_COMMIT_NS (5 * SECOND_NS) /* auto.commit.interval.ms */
 
 enum reader_stage {
-    READER_OUT,   /* It has to join the group. */
-    READER_JOINS, /* It waits for the join response, which comes when all members have joined. */
-    READER_ASKS,  /* It waits for the committed offsets of its partitions. */
-    READER_READS
+    READER_UNJOINED, /* It has to join the group. */
+    READER_JOINING,  /* It waits for the join response, which comes when all members have joined. */
+    READER_FETCHING_OFFSETS, /* It waits for the committed offsets of its partitions. */
+    READER_CONSUMING
 };
 
 /* The offsets of an assigned partition that trail its fetch position. */
@@ -48,7 +48,7 @@ struct reader_record {
 };
 
 struct reader {
-    struct log_view view;
+    struct kafka_view view;
     uint32_t stage; /* enum reader_stage */
     uint32_t group, generation;
     uint32_t must_join;  /* 1 if it must rejoin on its next poll. */

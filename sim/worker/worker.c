@@ -15,19 +15,19 @@
 #include "sim/route/process_routes.h"
 
 /* Half intervals without received data, which equals 2 heartbeat intervals. */
-#define SILENT_BEATS 4u
-#define HANDSHAKE_NS (10 * SECOND_NS) /* DEFAULT_HANDSHAKE_TIMEOUT of the Java client */
+#define MAX_MISSED_HEARTBEATS 4u
+#define HANDSHAKE_NS          (10 * SECOND_NS) /* DEFAULT_HANDSHAKE_TIMEOUT of the Java client */
 
 /* --- Connection ------------------------------------------------------------------------------- */
 
-static void later(struct world *world, uint32_t id, uint64_t delay_ns, enum worker_event what,
-                  uint32_t number)
+static void worker_schedule_event(struct world *world, uint32_t id, uint64_t delay_ns,
+                                  enum worker_event what, uint32_t number)
 {
     const struct payload payload = {.u32 = {(uint32_t)what, number, component_at(world, id)->life}};
     world_after(world, delay_ns, id, (uint8_t)what, &payload);
 }
 
-COLD static void connects(struct world *world, uint32_t id)
+COLD static void worker_connect(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct connecting by = {.component = id,
@@ -35,55 +35,56 @@ COLD static void connects(struct world *world, uint32_t id)
                                   .via = "",
                                   .route = &w->discovery,
                                   .open = connector_connect};
-    w->state = by.to[0] != 0 ? WORKER_CONNECTS : WORKER_AWAY;
+    w->state = by.to[0] != 0 ? WORKER_CONNECTING : WORKER_DISCONNECTED;
     w->connections++;
-    if (w->state == WORKER_AWAY)
+    if (w->state == WORKER_DISCONNECTED)
         return; /* It only runs a schedule. */
     w->beats = 0;
     connector_open(world, &by, &w->on);
     if (w->on.socket != 0) {
         message_tracking_open(world, w->on.socket);
-        later(world, id, HANDSHAKE_NS, WORKER_EVENT_HANDSHAKE, w->connections);
+        worker_schedule_event(world, id, HANDSHAKE_NS, WORKER_EVENT_HANDSHAKE, w->connections);
     } else {
-        later(world, id, parameter_get(world, id, WORKER_RECOVERY), WORKER_EVENT_CONNECT,
-              w->connections);
+        worker_schedule_event(world, id, parameter_get(world, id, WORKER_RECOVERY),
+                              WORKER_EVENT_CONNECT, w->connections);
     }
 }
 
-COLD static void leaves(struct world *world, uint32_t id);
+COLD static void worker_continue_shutdown(struct world *world, uint32_t id);
 
 /* Handles a closed or lost socket. If connecting failed, the worker tries the next broker at
  * once; otherwise, or after trying every broker, it waits for recovery_interval. */
-COLD static void cut_off(struct world *world, uint32_t id)
+COLD static void worker_handle_disconnect(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const char *from = parameter_text(world, id, WORKER_FROM);
     w->discovery.turn++;
-    bool more = w->state == WORKER_CONNECTS && component_named(world, from, ++w->tried) != 0;
-    if (w->state == WORKER_CONSUMES)
+    bool more = w->state == WORKER_CONNECTING && component_named(world, from, ++w->tried) != 0;
+    if (w->state == WORKER_CONSUMING)
         trace(world, id, TRACE_CONNECTION_LOST, w->on.to, 0);
-    message_tracking_over(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
+    message_tracking_reader_closed(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
     w->on.socket = 0;
-    tasks_cut_off(world, id);
-    if (w->state == WORKER_ENDS) {
-        leaves(world, id);
+    tasks_on_disconnect(world, id);
+    if (w->state == WORKER_STOPPING) {
+        worker_continue_shutdown(world, id);
         return;
     }
-    w->state = WORKER_AWAY;
+    w->state = WORKER_DISCONNECTED;
     w->tried = more ? w->tried : 0;
-    later(world, id, more ? 0 : parameter_get(world, id, WORKER_RECOVERY), WORKER_EVENT_CONNECT,
-          w->connections);
+    worker_schedule_event(world, id, more ? 0 : parameter_get(world, id, WORKER_RECOVERY),
+                          WORKER_EVENT_CONNECT, w->connections);
 }
 
-COLD static void closes(struct world *world, uint32_t id)
+COLD static void worker_close_connection(struct world *world, uint32_t id)
 {
     uint32_t socket = worker_of(world, id)->on.socket;
     tcp_close(world, socket, id);
-    cut_off(world, id);
+    worker_handle_disconnect(world, id);
 }
 
 /* Starts consuming once the channel is open. */
-COLD static void consumes(struct world *world, uint32_t id, const struct message *opened)
+COLD static void worker_start_consuming(struct world *world, uint32_t id,
+                                        const struct message *opened)
 {
     struct worker *w = worker_of(world, id);
     struct message consume = amqp_message(AMQP_CONSUME);
@@ -93,29 +94,32 @@ COLD static void consumes(struct world *world, uint32_t id, const struct message
     consume.bytes *= w->consumers.count != 0 ? w->consumers.count : 1;
     consume.flags = parameter_get(world, id, WORKER_ACK) == ACK_NONE ? AMQP_NO_ACK : 0;
     w->heartbeat_ns = opened->amqp.tag;
-    w->state = WORKER_CONSUMES;
+    w->state = WORKER_CONSUMING;
     w->last_opened = w->connections;
     w->tried = 0;
     trace(world, id, TRACE_CONNECTED, w->on.to, 0);
     tcp_send(world, w->on.socket, id, &consume);
     if (w->heartbeat_ns != 0)
-        later(world, id, w->heartbeat_ns / 2, WORKER_EVENT_BEAT, w->connections);
+        worker_schedule_event(world, id, w->heartbeat_ns / 2, WORKER_EVENT_HEARTBEAT,
+                              w->connections);
 }
 
-static void hears(struct world *world, uint32_t id)
+static void worker_receive_messages(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    struct message what, answer;
+    struct message what, reply;
     while (w->on.socket != 0 && tcp_receive(world, w->on.socket, id, &what)) {
         w->beats = 0;
         if (what.type == AMQP_DELIVER)
             tasks_take(world, id, &what);
         else if (what.type == AMQP_CLOSE)
-            closes(world, id);
-        else if (what.type < AMQP_CHANNEL_OPEN_OK && amqp_next((enum amqp_type)what.type, &answer))
-            tcp_send(world, w->on.socket, id, &answer);
-        else if (what.type == AMQP_CHANNEL_OPEN_OK && w->state != WORKER_ENDS)
-            consumes(world, id, &what); /* After SIGTERM, this would undo the shutdown. */
+            worker_close_connection(world, id);
+        else if (what.type < AMQP_CHANNEL_OPEN_OK &&
+                 amqp_handshake_reply((enum amqp_type)what.type, &reply))
+            tcp_send(world, w->on.socket, id, &reply);
+        else if (what.type == AMQP_CHANNEL_OPEN_OK && w->state != WORKER_STOPPING)
+            worker_start_consuming(world, id,
+                                   &what); /* After SIGTERM, this would undo the shutdown. */
     }
     tasks_begin(world, id);
 }
@@ -150,19 +154,19 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
         break;
     }
     case SOCKET_READABLE:
-        hears(world, id);
+        worker_receive_messages(world, id);
         break;
     case SOCKET_WRITABLE:
         tasks_flush_acks(world, id);
         break;
     case SOCKET_CLOSED:
-        hears(world, id);
+        worker_receive_messages(world, id);
         if (w->on.socket == connection)
-            closes(world, id);
+            worker_close_connection(world, id);
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        cut_off(world, id);
+        worker_handle_disconnect(world, id);
         break;
     default:
         break;
@@ -175,12 +179,12 @@ COLD static void beats(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct message beat = amqp_message(AMQP_HEARTBEAT);
-    if (++w->beats > SILENT_BEATS) {
-        closes(world, id);
+    if (++w->beats > MAX_MISSED_HEARTBEATS) {
+        worker_close_connection(world, id);
         return;
     }
     tcp_send(world, w->on.socket, id, &beat);
-    later(world, id, w->heartbeat_ns / 2, WORKER_EVENT_BEAT, w->connections);
+    worker_schedule_event(world, id, w->heartbeat_ns / 2, WORKER_EVENT_HEARTBEAT, w->connections);
 }
 
 /* --- Process lifecycle ------------------------------------------------------------------------ */
@@ -189,11 +193,11 @@ static void gone(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     if (w->on.socket != 0)
-        message_tracking_over(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
+        message_tracking_reader_closed(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
     w->on = (struct connector){0};
     w->state = WORKER_DOWN;
     if (w->reads != 0)
-        reader_gone(world, id);
+        reader_on_exit(world, id);
     tasks_forget(world, id);
     publishers_gone(world, &w->dead_letters);
     w->dead_letters = (struct publishers){0};
@@ -205,7 +209,7 @@ static void gone(struct world *world, uint32_t id)
 
 /* Continues a graceful shutdown after SIGTERM. The worker takes no new messages, finishes those
  * in progress, and closes its channel, so that the broker receives all of its acks. */
-COLD static void leaves(struct world *world, uint32_t id)
+COLD static void worker_continue_shutdown(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct message close = amqp_message(AMQP_CLOSE);
@@ -225,33 +229,34 @@ COLD static void leaves(struct world *world, uint32_t id)
     gone(world, id);
 }
 
-void worker_leaves(struct world *world, uint32_t id)
+void worker_try_exit(struct world *world, uint32_t id)
 {
-    if (worker_of(world, id)->state == WORKER_ENDS)
-        leaves(world, id);
+    if (worker_of(world, id)->state == WORKER_STOPPING)
+        worker_continue_shutdown(world, id);
 }
 
-static void ends(struct world *world, uint32_t id)
+static void worker_begin_shutdown(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    if (!component_at(world, id)->up || w->state == WORKER_ENDS)
+    if (!component_at(world, id)->up || w->state == WORKER_STOPPING)
         return;
-    w->state = WORKER_ENDS;
-    leaves(world, id);
+    w->state = WORKER_STOPPING;
+    worker_continue_shutdown(world, id);
 }
 
 void worker_proceed(struct world *world, uint32_t id)
 {
     tasks_begin(world, id);
     if (worker_of(world, id)->reads != 0) {
-        poll_look(world, id);
+        poll_next_batch(world, id);
         poll_fetch(world, id);
     }
-    if (worker_of(world, id)->state == WORKER_ENDS)
-        leaves(world, id);
+    if (worker_of(world, id)->state == WORKER_STOPPING)
+        worker_continue_shutdown(world, id);
 }
 
-static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+static void worker_dispatch_event(struct world *world, uint32_t id, unsigned what,
+                                  const struct payload *payload)
 {
     struct worker *w = worker_of(world, id);
     uint32_t number = payload->u32[1];
@@ -272,14 +277,14 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
         handler_begin(world, id, number);
         break;
     case WORKER_EVENT_CONNECT:
-        if (number == w->connections && w->on.socket == 0 && w->state != WORKER_ENDS)
-            connects(world, id);
+        if (number == w->connections && w->on.socket == 0 && w->state != WORKER_STOPPING)
+            worker_connect(world, id);
         break;
     case WORKER_EVENT_HANDSHAKE:
         if (number == w->connections && number != w->last_opened && w->on.socket != 0)
-            closes(world, id);
+            worker_close_connection(world, id);
         break;
-    case WORKER_EVENT_BEAT:
+    case WORKER_EVENT_HEARTBEAT:
         if (number == w->connections && w->on.socket != 0)
             beats(world, id);
         break;
@@ -298,38 +303,38 @@ static void worker_event(struct world *world, uint32_t id, const struct event *e
         runs_event(world, id, event);
     else if (event_what(event) == WORKER_EVENT_POOL)
         pools_event(world, id, event);
-    else if (event_what(event) == WORKER_EVENT_CURE)
+    else if (event_what(event) == WORKER_EVENT_MITIGATION)
         mitigations_event(world, id, event);
     else if (component_at(world, id)->paused != 0)
         late_keep(world, &worker_of(world, id)->missed, event);
     else
-        happens(world, id, event_what(event), &event->payload);
+        worker_dispatch_event(world, id, event_what(event), &event->payload);
     handler_settle(world, id);
 }
 
 /* Handles the events that came due while the worker was paused. */
-static void thaws(struct world *world, uint32_t id)
+static void worker_resume_after_pause(struct world *world, uint32_t id)
 {
-    late_happen(world, id, &worker_of(world, id)->missed, happens);
+    late_happen(world, id, &worker_of(world, id)->missed, worker_dispatch_event);
 }
 
-static void starts(struct world *world, uint32_t id)
+static void worker_start_process(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     mitigations_start(world, id);
     w->reads = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
     if (w->reads == 0) {
-        connects(world, id);
+        worker_connect(world, id);
         return;
     }
-    w->state = WORKER_CONSUMES;
+    w->state = WORKER_CONSUMING;
     reader_start(world, id);
 }
 
 static void worker_init(struct world *world, uint32_t id)
 {
     pools_init(world, id, WORKER_POOL, WORKER_CONNECT_TIMEOUT, WORKER_EVENT_POOL);
-    mitigations_init(world, id, WORKER_CURES, WORKER_RETRY, WORKER_EVENT_CURE);
+    mitigations_init(world, id, WORKER_MITIGATIONS, WORKER_RETRY, WORKER_EVENT_MITIGATION);
     handler_init(world, id);
 }
 
@@ -344,9 +349,10 @@ static void worker_settled(struct world *world, uint32_t id)
 
 static void worker_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = starts, .gone = gone, .thaw = thaws};
+    static const struct process process = {
+        .start = worker_start_process, .gone = gone, .thaw = worker_resume_after_pause};
     if (signal == SIGNAL_TERM)
-        ends(world, id);
+        worker_begin_shutdown(world, id);
     else
         process_signal(world, id, signal, &process);
     worker_settled(world, id);
@@ -359,17 +365,18 @@ static void worker_signal(struct world *world, uint32_t id, enum signal signal)
 static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct worker *w = worker_of(world, id);
-    bool log = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
+    bool uses_kafka = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
     mitigations_changed(world, id, parameter);
     if (w->state == WORKER_DOWN || component_at(world, id)->paused != 0)
         return;
-    if (log || w->reads != 0) {
+    if (uses_kafka || w->reads != 0) {
         if (parameter == WORKER_FROM || parameter == WORKER_GROUP) { /* This acts like a restart. */
             tcp_process_ended(world, id);
             gone(world, id);
             component_at(world, id)->life++; /* This invalidates its pending events. */
-            starts(world, id);
-        } else if (parameter == WORKER_SESSION_TIMEOUT && w->reader.stage >= READER_ASKS) {
+            worker_start_process(world, id);
+        } else if (parameter == WORKER_SESSION_TIMEOUT &&
+                   w->reader.stage >= READER_FETCHING_OFFSETS) {
             w->reader.must_join = 1; /* The group must learn the new timeout. */
         }
         tasks_begin(world, id);
@@ -378,9 +385,9 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
     if (parameter == WORKER_FROM || parameter == WORKER_PREFETCH || parameter == WORKER_ACK ||
         parameter == WORKER_CONCURRENCY) {
         if (w->on.socket != 0)
-            closes(world, id);
-        if (w->state == WORKER_AWAY)
-            connects(world, id);
+            worker_close_connection(world, id);
+        if (w->state == WORKER_DISCONNECTED)
+            worker_connect(world, id);
     }
     tasks_begin(world, id);
 }

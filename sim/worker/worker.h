@@ -37,8 +37,8 @@ enum worker_parameter {
     WORKER_FALLBACK,
     WORKER_CONNECT_TIMEOUT,
     WORKER_POOL, /* enum pool_parameter */
-    WORKER_CURES = WORKER_POOL + POOL_PARAMETERS,
-    WORKER_RETRY = WORKER_CURES + MITIGATION_PARAMETERS,
+    WORKER_MITIGATIONS = WORKER_POOL + POOL_PARAMETERS,
+    WORKER_RETRY = WORKER_MITIGATIONS + MITIGATION_PARAMETERS,
     WORKER_CALLS_TIMEOUT = WORKER_RETRY + MITIGATION_RETRY_PARAMETERS,
     WORKER_ROUTE,
     WORKER_SCHEDULED,
@@ -83,7 +83,13 @@ struct task {
     uint32_t next_buffered; /* The next waiting task of that consumer, or 0. */
 };
 
-enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
+enum worker_state {
+    WORKER_DOWN,
+    WORKER_DISCONNECTED,
+    WORKER_CONNECTING,
+    WORKER_CONSUMING,
+    WORKER_STOPPING
+};
 
 struct worker {
     struct pools pools; /* These four members must come first. */
@@ -127,11 +133,11 @@ enum worker_event {
     WORKER_EVENT_DONE = 1,
     WORKER_EVENT_CONNECT,
     WORKER_EVENT_HANDSHAKE, /* The handshake's timeout. */
-    WORKER_EVENT_BEAT,
+    WORKER_EVENT_HEARTBEAT,
     WORKER_EVENT_TICK, /* The periodic tick of a Kafka consumer. */
     WORKER_EVENT_CALL, /* This event and the next three have payloads of their own. */
     WORKER_EVENT_POOL,
-    WORKER_EVENT_CURE,
+    WORKER_EVENT_MITIGATION,
     WORKER_EVENT_RUN,
     WORKER_EVENT_RETRY /* It has the common payload.  A failed task has waited for its backoff. */
 };
@@ -142,7 +148,7 @@ static inline struct worker *worker_of(const struct world *world, uint32_t id)
 }
 
 /* If the worker is shutting down, exits as soon as it can. */
-void worker_leaves(struct world *world, uint32_t id);
+void worker_try_exit(struct world *world, uint32_t id);
 
 /* --- worker_tasks.c: the messages that the worker holds --------------------------------------- */
 
@@ -150,7 +156,8 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what);
 void tasks_begin(struct world *world, uint32_t id); /* Starts a waiting task on each free thread. */
 void tasks_start(struct world *world, uint32_t id, uint32_t task); /* Runs the task on a thread. */
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
-void tasks_cut_off(struct world *world, uint32_t id); /* Called when the connection is lost. */
+void tasks_on_disconnect(struct world *world,
+                         uint32_t id); /* Called when the connection is lost. */
 /* Drops all tasks, as when the process ends. */
 void tasks_forget(struct world *world, uint32_t id);
 /* Called when the send buffer has room again. */
@@ -165,20 +172,21 @@ uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record
 /* --- reader.c: consumer group membership; poll.c: records ------------------------------------- */
 
 void reader_start(struct world *world, uint32_t id);
-void reader_gone(struct world *world, uint32_t id);
+void reader_on_exit(struct world *world, uint32_t id);
 void reader_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void reader_tick(struct world *world, uint32_t id);
 /* Sends a leave request. Returns false if none was sent. */
 bool reader_leave(struct world *world, uint32_t id);
-void reader_anew(struct world *world, uint32_t id); /* Drops the assignment and rejoins. */
-bool reader_say(struct world *world, uint32_t id, struct message *what, bool answered);
+void reader_rejoin(struct world *world, uint32_t id); /* Drops the assignment and rejoins. */
+bool reader_send_to_coordinator(struct world *world, uint32_t id, struct message *what,
+                                bool answered);
 
-void poll_look(struct world *world, uint32_t id); /* Polls for the next records if it can. */
+void poll_next_batch(struct world *world, uint32_t id); /* Polls for the next records if it can. */
 /* Fetches more records from the partition leaders. */
 void poll_fetch(struct world *world, uint32_t id);
 void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 /* Handles the response to an offset reset. */
-void poll_placed(struct world *world, uint32_t id, const struct message *what);
+void poll_on_offset_reset(struct world *world, uint32_t id, const struct message *what);
 void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset, uint32_t epoch);
 /* Marks all offsets as uncommitted, so that the next commit sends them again. */
 void poll_uncommitted(struct world *world, uint32_t id);
@@ -190,14 +198,14 @@ void poll_close(struct world *world, uint32_t id); /* Closes the consumer gracef
 
 /* Makes a task of a buffered record, and returns the task. */
 uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
-void poll_part_done(const struct world *world, struct reader *r, uint32_t place);
+void poll_partition_done(const struct world *world, struct reader *r, uint32_t place);
 /* Keeps the next commit from going past an unprocessed task. */
 void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task);
 /* Commits the offsets that have changed, or does so when the pending commit has been answered. */
 void poll_commit(struct world *world, uint32_t id);
 
 /* Repeats a failed task on the same thread. */
-void tasks_again(struct world *world, uint32_t id, uint32_t task);
+void tasks_retry(struct world *world, uint32_t id, uint32_t task);
 struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
 
 /* --- listener.c ------------------------------------------------------------------------------- */
@@ -264,7 +272,7 @@ void worker_proceed(struct world *world, uint32_t id);
 extern const unsigned worker_metric_count;
 /* Returns true if the metric is hidden from monitors: either no real exporter has it, or it
  * concerns calls and the worker has no resilience policy or fallback for them. */
-bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row);
+bool worker_hides_metric(const struct world *world, uint32_t id, const struct metric *row);
 extern const struct parameter worker_parameters[];
 extern const struct metric worker_metrics[];
 

@@ -19,7 +19,7 @@ static bool calls_check(const struct world *world, const char *name, struct erro
         return name[0] == 0 || error_set(error, ERROR_NOTHING_NAMED, WORKER_CALLS, name);
     uint16_t kind = component_at(world, to)->kind;
     return kind == KIND_STORE || kind == KIND_SERVER || kind == KIND_BALANCER ||
-           pools_can_ask(world, to) ||
+           pools_accepts_sql(world, to) ||
            error_set(error, ERROR_WORKER_CALLS, WORKER_CALLS, name,
                      component_kind(world, to)->name);
 }
@@ -49,7 +49,7 @@ bool worker_check(struct world *world, uint32_t id, const uint64_t *values, stru
     if (!dead_letter_check(world, id, values, error) ||
         !route_parameter_check(world, values, WORKER_ROUTE, error) ||
         !route_parameter_check(world, values, WORKER_SCHEDULED, error) ||
-        !mitigations_check(world, values, WORKER_CURES, error) ||
+        !mitigations_check(world, values, WORKER_MITIGATIONS, error) ||
         !pools_check(world, id, values, WORKER_POOL, error) ||
         !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
         return false;

@@ -68,7 +68,7 @@ const struct parameter worker_parameters[] = {
                       "If the call fails, the message is processed again",
                       "메시지 처리 후 호출하는 스토어, DB, 서버, 로드 밸런서. 호출이 실패하면 "
                       "메시지를 다시 처리합니다"},
-    [WORKER_CALLS_OP] = {"calls_op", UNIT_CHOICE, 0, 0, "insert", POOL_OP_WORDS, true,
+    [WORKER_CALLS_OP] = {"calls_op", UNIT_CHOICE, 0, 0, "insert", POOL_OP_NAMES, true,
                          "Transaction to run per message when calls= is a database. If calls= is a "
                          "store, the worker sends GET for select and SET for any other value",
                          "calls=가 DB일 때 메시지마다 실행하는 트랜잭션. 스토어에는 select이면 "
@@ -83,7 +83,7 @@ const struct parameter worker_parameters[] = {
                          "호출이 거절되거나 실패해도 메시지를 처리 완료로 간주합니다"},
     [WORKER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(WORKER_POOL),
-    MITIGATION_PARAMETER_ROWS(WORKER_CURES),
+    MITIGATION_PARAMETER_ROWS(WORKER_MITIGATIONS),
     MITIGATION_RETRY_ROWS(WORKER_RETRY),
     [WORKER_CALLS_TIMEOUT] =
         {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
@@ -194,7 +194,7 @@ static bool read_partitions(struct world *world, uint32_t id, struct value *valu
     return true;
 }
 
-static uint64_t log_waits_since(const struct world *world, uint32_t log, uint32_t group)
+static uint64_t kafka_oldest_waiting_ns(const struct world *world, uint32_t log, uint32_t group)
 {
     uint64_t since_ns = TIME_NEVER;
     for (uint32_t i = 0, count = partitions_count(world, log); i < count; i++) {
@@ -214,8 +214,8 @@ static bool read_oldest(struct world *world, uint32_t id, struct value *value)
     uint32_t group = kind == KIND_KAFKA ? worker_of(world, id)->reader.group : 0;
     if (home == 0 && group == 0)
         return false;
-    uint64_t since_ns =
-        home != 0 ? queue_waits_since(world, home, id) : log_waits_since(world, from, group);
+    uint64_t since_ns = home != 0 ? queue_waits_since(world, home, id)
+                                  : kafka_oldest_waiting_ns(world, from, group);
     value->number = since_ns < world->now_ns ? (int64_t)(world->now_ns - since_ns) : 0;
     return true;
 }
@@ -228,7 +228,7 @@ static bool read_takeover(struct world *world, uint32_t id, struct value *value)
 
 #define COUNTED(member) METRIC_COUNTER, offsetof(struct worker, member), NULL
 
-bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row)
+bool worker_hides_metric(const struct world *world, uint32_t id, const struct metric *row)
 {
     if (row->read == read_backlog || row->read == read_skipped ||
         row->offset == offsetof(struct worker, given_up) ||

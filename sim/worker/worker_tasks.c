@@ -24,7 +24,8 @@ static void task_free(struct world *world, struct worker *w, uint32_t task)
     w->free = task;
 }
 
-static void respond(struct world *world, uint32_t id, struct task *t, enum amqp_outcome outcome)
+static void task_send_ack_or_reject(struct world *world, uint32_t id, struct task *t,
+                                    enum amqp_outcome outcome)
 {
     struct worker *w = worker_of(world, id);
     struct message ack = amqp_message(outcome == OUTCOME_ACKED ? AMQP_ACK : AMQP_REJECT);
@@ -71,7 +72,7 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what)
     uint32_t task = task_new(world, w);
     if (task == 0)
         return; /* The region is full, so the world stops. */
-    message_tracking_take(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER, what->amqp.write);
+    message_tracking_received(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER, what->amqp.write);
     *task_at(world, w, task) =
         (struct task){.write = (uint32_t)what->amqp.write,
                       .state = TASK_WAITS,
@@ -122,14 +123,14 @@ void tasks_start(struct world *world, uint32_t id, uint32_t task)
     t->state = TASK_RUNS;
     trace(world, id, TRACE_WORK_BEGAN, t->write, 0);
     if (parameter_get(world, id, WORKER_ACK) == ACK_BEFORE && t->acked == 0)
-        respond(world, id, t, OUTCOME_ACKED);
+        task_send_ack_or_reject(world, id, t, OUTCOME_ACKED);
     world_after(world, parameter_get(world, id, WORKER_WORK), id, WORKER_EVENT_DONE, &payload);
 }
 
 void tasks_begin(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    if (w->reads != 0 ? w->reader.holds != 0 : w->state == WORKER_ENDS)
+    if (w->reads != 0 ? w->reader.holds != 0 : w->state == WORKER_STOPPING)
         return;
     if (w->consumers.count != 0) {
         consumers_start_tasks(world, id);
@@ -168,12 +169,12 @@ void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue)
 {
     struct task *t = tasks_at(world, id, task);
     if (t->acked == 0)
-        respond(world, id, t, requeue ? OUTCOME_REQUEUED : OUTCOME_REJECTED);
+        task_send_ack_or_reject(world, id, t, requeue ? OUTCOME_REQUEUED : OUTCOME_REJECTED);
     message_tracking_drop(world, t->write, LOST_REJECTED);
     tasks_remove(world, id, task);
 }
 
-void tasks_again(struct world *world, uint32_t id, uint32_t task)
+void tasks_retry(struct world *world, uint32_t id, uint32_t task)
 {
     const struct payload payload = {
         .u32 = {WORKER_EVENT_DONE, task, component_at(world, id)->life}};
@@ -204,7 +205,7 @@ void tasks_done(struct world *world, uint32_t id, uint32_t task)
     w->done_twice += !first;
     trace(world, id, first ? TRACE_WORK_DONE : TRACE_WORK_DONE_AGAIN, t->write, 0);
     if (t->acked == 0)
-        respond(world, id, t, OUTCOME_ACKED);
+        task_send_ack_or_reject(world, id, t, OUTCOME_ACKED);
     if (w->reads == 0)
         message_tracking_drop(world, t->write, LOST_WORKER);
     tasks_remove(world, id, task);
@@ -212,7 +213,7 @@ void tasks_done(struct world *world, uint32_t id, uint32_t task)
         poll_done(world, id, what.connection, what.tag, what.epoch);
 }
 
-void tasks_cut_off(struct world *world, uint32_t id)
+void tasks_on_disconnect(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     for (uint32_t task = w->waiting.first, next; task != 0; task = next) {

@@ -60,7 +60,7 @@ static double runs_a_second(unsigned jobs)
                               .columns = &columns};
     uint64_t digests = 0;
     double start = clock_seconds();
-    if (!sweep_crew(&plan, outcome_drop, &digests))
+    if (!sweep_run_all(&plan, outcome_drop, &digests))
         exit(1);
     return (double)plan.end / (clock_seconds() - start);
 }

@@ -62,7 +62,7 @@ static bool import_one(const char *file, const void *data, size_t size)
     struct import import = {
         .file = file, .text = text, .bytes = size, .project = &project, .with_client = true};
     char *world =
-        import_text_good(&import, text, size) ? import_text_to_world(&import, NULL) : NULL;
+        import_validate_text(&import, text, size) ? import_text_to_world(&import, NULL) : NULL;
     bool is_imported = world != NULL;
     if (is_imported == (import.wrong > 0))
         abort();

@@ -13,13 +13,13 @@
 #include "lab/session/link.h"
 
 /* Returns the script in the URL, or NULL. */
-static char *opened(const char *word)
+static char *decode_link_script(const char *word)
 {
     struct address address;
-    enum link_verdict verdict = LINK_CUT;
+    enum link_verdict verdict = LINK_TRUNCATED;
     address_read(word, &address);
     char *script = address.run ? link_unpack(address.run, address.run_bytes, &verdict) : NULL;
-    if (!script != (verdict != LINK_WHOLE) || (script && strchr(script, '\033')))
+    if (!script != (verdict != LINK_VALID) || (script && strchr(script, '\033')))
         abort();
     return script;
 }
@@ -32,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (asprintf(&word, "#%.*s", (int)size, size ? (const char *)data : "") < 0 ||
         asprintf(&lines, "made-with 0.1.0\n%s", word + 1) < 0)
         abort();
-    free(opened(word));
+    free(decode_link_script(word));
     char *letters = link_pack(lines, strlen(lines));
     char *back = link_unpack(letters, strlen(letters), &verdict);
     if (verdict != link_check(lines) || (back && strcmp(back, lines) != 0))
@@ -64,7 +64,7 @@ int main(int argc, char **argv)
         size_t bytes = (size_t)snprintf(word, sizeof word, "#run=%s&lang=ko", letters);
         for (size_t left = draw(4); left > 0; left--)
             word[1 + draw(bytes - 1)] = signs[draw(sizeof signs)];
-        char *script = opened(word);
+        char *script = decode_link_script(word);
         if (script && strcmp(script, run) != 0) /* Corruption must not yield a different run. */
             abort();
         free(script);

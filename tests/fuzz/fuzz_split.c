@@ -20,7 +20,7 @@ static uint64_t mix(uint64_t sum, const char *at, size_t bytes)
     return sum;
 }
 
-static uint64_t found_in(const uint8_t *data, size_t size, size_t step)
+static uint64_t hash_parser_results(const uint8_t *data, size_t size, size_t step)
 {
     struct resp_parser split = {0};
     enum resp_parser_found found = RESP_PARSER_MORE;
@@ -57,9 +57,9 @@ static uint64_t found_in(const uint8_t *data, size_t size, size_t step)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    uint64_t whole = found_in(data, size, size + 1);
+    uint64_t whole = hash_parser_results(data, size, size + 1);
     for (size_t step = 1; step < 8; step += 3)
-        if (found_in(data, size, step) != whole)
+        if (hash_parser_results(data, size, step) != whole)
             abort();
     return 0;
 }

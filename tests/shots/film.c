@@ -8,7 +8,7 @@
 
 #include "lab/tui/term/palette.h"
 
-enum { SIZES = 4, TAKES = SIZES * LANGUAGES, KEPT_MOST = 12, MAX_CHANGES = 16 };
+enum { SIZES = 4, TAKES = SIZES * LANGUAGES, KEPT_FRAMES_MAX = 12, MAX_CHANGES = 16 };
 
 static const int sizes[SIZES][2] = {{24, 80}, {40, 120}, {60, 200}, {33, 40}};
 
@@ -18,7 +18,7 @@ struct frame {
 
 static const char *folder;
 static struct frame asked[QUESTIONS_MAX + 1], result;
-static struct frame kept[KEPT_MOST]; /* Every `stride`th frame of the run is kept. */
+static struct frame kept[KEPT_FRAMES_MAX]; /* Every `stride`th frame of the run is kept. */
 static unsigned count, frames, stride = 1;
 
 /* Returns the canvas as colored text, in which truncated or overwritten cells get a violet
@@ -41,7 +41,7 @@ static char *text_of(const struct canvas *canvas)
     return text;
 }
 
-static void take(struct lab *lab, struct frame *frame)
+static void capture_frame(struct lab *lab, struct frame *frame)
 {
     for (int i = 0; i < TAKES; i++) {
         film_size(lab, sizes[i % SIZES][0], sizes[i % SIZES][1], (enum language)(i / SIZES));
@@ -54,10 +54,10 @@ static void keep(struct lab *lab)
 {
     if (frames++ % stride)
         return;
-    take(lab, &kept[count++]);
-    if (count < KEPT_MOST)
+    capture_frame(lab, &kept[count++]);
+    if (count < KEPT_FRAMES_MAX)
         return;
-    for (unsigned i = 1; i < KEPT_MOST / 2; i++) {
+    for (unsigned i = 1; i < KEPT_FRAMES_MAX / 2; i++) {
         struct frame dropped = kept[i];
         kept[i] = kept[2 * i];
         kept[2 * i] = dropped;
@@ -91,14 +91,14 @@ static void look(struct lab *lab, enum moment moment)
 {
     static struct frame why;
     if (moment == MOMENT_ASKED)
-        take(lab, &asked[flow_of(&lab->model)->question]);
+        capture_frame(lab, &asked[flow_of(&lab->model)->question]);
     else if (moment == MOMENT_RUNS)
         keep(lab);
     else if (moment == MOMENT_OVER)
-        take(lab, &result);
+        capture_frame(lab, &result);
     if (moment != MOMENT_PAGE || flow_of(&lab->model)->step != STEP_EXPLAIN)
         return;
-    take(lab, &why);
+    capture_frame(lab, &why);
     for (uint32_t i = 0; i < flow_question_count(&lab->model); i++)
         if (flow_asks(&lab->model, i))
             write_film(lab, i, &why);
@@ -110,16 +110,16 @@ static void look(struct lab *lab, enum moment moment)
 static void film_fix(struct lab *lab)
 {
     static struct frame work;
-    take(lab, &asked[QUESTIONS_MAX]);
+    capture_frame(lab, &asked[QUESTIONS_MAX]);
     for (int option = '1'; option <= '9'; option++) {
         type(lab, (char[]){(char)option, 0});
         lab->model.message[0] = 0;
         if (option == '1')
             keep(lab);
     }
-    take(lab, &result);
+    capture_frame(lab, &result);
     type(lab, "]");
-    take(lab, &work);
+    capture_frame(lab, &work);
     write_film(lab, QUESTIONS_MAX, &work);
     count = frames = 0;
 }
@@ -142,7 +142,7 @@ static void film_tour(uint32_t lesson)
     for (page_open_lesson(lab, lesson); explore_is_shown(&lab->model); advance_tour(lab)) {
         assert_true(stop_count < 2 * EXPERIMENT_STOPS);
         wait_for_result(lab);
-        take(lab, &stops[stop_count++]);
+        capture_frame(lab, &stops[stop_count++]);
     }
     write_frames(lesson, stops, stop_count);
     close_lab(lab);
@@ -163,13 +163,13 @@ static void film_experiment(char *words, struct frame *frame)
     if (!explore_open_from_request(&lab->model, &request))
         fail_msg("%s", lab->model.message);
     wait_for_result(lab);
-    take(lab, frame);
+    capture_frame(lab, frame);
     close_lab(lab);
 }
 
 int main(int count_of_words, char **words)
 {
-    static struct frame experiments[KEPT_MOST];
+    static struct frame experiments[KEPT_FRAMES_MAX];
     unsigned experiment_count = 0;
     setenv("OUTAGE_PROGRESS", "", 1); /* Leave the user's progress untouched. */
     setenv("OUTAGE_DATA", OUTAGE_SOURCE_DIR, 0);
@@ -177,7 +177,7 @@ int main(int count_of_words, char **words)
     for (int i = 2; i < count_of_words; i++) {
         uint32_t lesson = (uint32_t)strtoul(words[i], NULL, 10);
         if (!lesson) {
-            assert_true(experiment_count < KEPT_MOST);
+            assert_true(experiment_count < KEPT_FRAMES_MAX);
             film_experiment(words[i], &experiments[experiment_count++]);
             continue;
         }

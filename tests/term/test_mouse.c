@@ -45,7 +45,7 @@ static void no_click_types_into_the_prompt(void **state)
     leave(vt);
 }
 
-static void components_and_faults_are_clicked(void **state)
+static void components_and_faults_can_be_clicked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open_paused("en", "one-redis", NULL);
@@ -77,7 +77,7 @@ static void the_buttons_lead_through_a_lesson(void **state)
     leave(vt);
 }
 
-static void a_choice_is_clicked(void **state)
+static void a_choice_can_be_clicked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", LESSON("06-slots"), NULL);
@@ -99,7 +99,7 @@ static void click_row(const char *keys, const char *row, const char *then)
     leave(vt);
 }
 
-static void rows_of_the_lists_are_clicked(void **state)
+static void list_rows_can_be_clicked(void **state)
 {
     (void)state;
     click_row("s", "One web server", "latency p99");
@@ -124,7 +124,7 @@ static void the_clock_follows_a_drag_before_its_release(void **state)
     leave(vt);
 }
 
-static void without_the_mouse_the_terminal_keeps_it(void **state)
+static void mouse_reporting_can_be_disabled(void **state)
 {
     (void)state;
     const char *arguments[] = {"--lang", "en", "--no-mouse", NULL};
@@ -141,12 +141,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(at_home_the_wheel_selects_and_one_click_opens),
         cmocka_unit_test(no_click_types_into_the_prompt),
-        cmocka_unit_test(components_and_faults_are_clicked),
+        cmocka_unit_test(components_and_faults_can_be_clicked),
         cmocka_unit_test(the_buttons_lead_through_a_lesson),
-        cmocka_unit_test(a_choice_is_clicked),
-        cmocka_unit_test(rows_of_the_lists_are_clicked),
+        cmocka_unit_test(a_choice_can_be_clicked),
+        cmocka_unit_test(list_rows_can_be_clicked),
         cmocka_unit_test(the_clock_follows_a_drag_before_its_release),
-        cmocka_unit_test(without_the_mouse_the_terminal_keeps_it),
+        cmocka_unit_test(mouse_reporting_can_be_disabled),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

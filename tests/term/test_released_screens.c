@@ -3,7 +3,7 @@
 
 #define RELEASED_SPOF OUTAGE_SOURCE_DIR "/tests/released/data-0.7.0/lessons/12-spof"
 
-static void marks_meet_the_count(void **state)
+static void marks_are_compared_with_the_result(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("ko", RELEASED_SPOF, NULL);
@@ -16,7 +16,7 @@ static void marks_meet_the_count(void **state)
     quit_by(vt, "qq");
 }
 
-static void a_part_is_marked(void **state)
+static void a_component_can_be_marked(void **state)
 {
     (void)state;
     struct vt *vt = lab_open("en", RELEASED_SPOF, NULL);
@@ -31,8 +31,8 @@ static void a_part_is_marked(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(marks_meet_the_count),
-        cmocka_unit_test(a_part_is_marked),
+        cmocka_unit_test(marks_are_compared_with_the_result),
+        cmocka_unit_test(a_component_can_be_marked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

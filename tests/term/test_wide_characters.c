@@ -16,8 +16,8 @@ static struct vt *start_demo(const struct vt_options *options)
     return vt;
 }
 
-static void assert_signs(const char *locale, enum vt_answers answers, const char *option,
-                         const char *rule)
+static void assert_symbols(const char *locale, enum vt_answers answers, const char *option,
+                           const char *rule)
 {
     const char *arguments[] = {option, NULL};
     struct vt *vt = start_demo(
@@ -27,18 +27,18 @@ static void assert_signs(const char *locale, enum vt_answers answers, const char
     quit_by(vt, "q");
 }
 
-static void by_what_the_terminal_answers(void **state)
+static void symbols_follow_the_width_that_the_terminal_reports(void **state)
 {
     (void)state;
-    assert_signs("C.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
-    assert_signs("C.UTF-8", VT_ANSWERS_WIDE, NULL, "-");
-    assert_signs("C.UTF-8", VT_SILENT, NULL, "─");
-    assert_signs("C", VT_ANSWERS_RIGHT, NULL, "─");
-    assert_signs("C", VT_SILENT, NULL, "-");
+    assert_symbols("C.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
+    assert_symbols("C.UTF-8", VT_ANSWERS_WIDE, NULL, "-");
+    assert_symbols("C.UTF-8", VT_SILENT, NULL, "─");
+    assert_symbols("C", VT_ANSWERS_RIGHT, NULL, "─");
+    assert_symbols("C", VT_SILENT, NULL, "-");
     /* This locale is not installed everywhere. */
-    assert_signs("ko_KR.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
-    assert_signs("xx_YY", VT_ANSWERS_WIDE, NULL, "-");
-    assert_signs("C.UTF-8", VT_ANSWERS_RIGHT, "--ascii", "-");
+    assert_symbols("ko_KR.UTF-8", VT_ANSWERS_RIGHT, NULL, "─");
+    assert_symbols("xx_YY", VT_ANSWERS_WIDE, NULL, "-");
+    assert_symbols("C.UTF-8", VT_ANSWERS_RIGHT, "--ascii", "-");
 }
 
 static void assert_bar(const char *wide, const char *bar, const char *corner)
@@ -49,7 +49,7 @@ static void assert_bar(const char *wide, const char *bar, const char *corner)
     quit_by(vt, "q");
 }
 
-static void each_sign_by_itself(void **state)
+static void each_wide_symbol_is_replaced_individually(void **state)
 {
     (void)state;
     assert_bar("▒●▇", "███████████████░░░░░░░░░xxxxxx", "┌");
@@ -61,7 +61,7 @@ static void each_sign_by_itself(void **state)
 }
 
 /* In lesson 1, at-risk, lost and empty dots must remain distinguishable. */
-static void the_live_screen_in_ascii(void **state)
+static void the_live_screen_is_readable_in_ascii(void **state)
 {
     (void)state;
     struct vt *vt = lab_open(
@@ -75,9 +75,9 @@ static void the_live_screen_in_ascii(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(by_what_the_terminal_answers),
-        cmocka_unit_test(each_sign_by_itself),
-        cmocka_unit_test(the_live_screen_in_ascii),
+        cmocka_unit_test(symbols_follow_the_width_that_the_terminal_reports),
+        cmocka_unit_test(each_wide_symbol_is_replaced_individually),
+        cmocka_unit_test(the_live_screen_is_readable_in_ascii),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -82,8 +82,8 @@ static void hello_spell(struct spelling *to, const struct message *message, cons
 }
 
 static const struct message_row messages[] = {
-    {"CALL", MESSAGE_ASKS, NULL, hello_spell, "hello"},
-    {"ECHO", MESSAGE_ANSWERS, NULL, hello_spell, "hello"},
+    {"CALL", MESSAGE_IS_REQUEST, NULL, hello_spell, "hello"},
+    {"ECHO", MESSAGE_IS_RESPONSE, NULL, hello_spell, "hello"},
 };
 static const struct protocol protocol = {PROTOCOL_OF(KIND_ECHO), true,
                                          sizeof messages / sizeof *messages, messages};

@@ -27,7 +27,7 @@ static int64_t number_of(const struct lab *lab, const char *name)
     return figure->value.number;
 }
 
-static void a_client_calls_it(void **state)
+static void a_client_can_call_the_new_kind(void **state)
 {
     (void)state;
     struct lab *lab = open_hall(LANGUAGE_EN);
@@ -37,7 +37,7 @@ static void a_client_calls_it(void **state)
     close_lab(lab);
 }
 
-static void the_map_shows_its_figures(void **state)
+static void the_diagram_shows_the_new_kinds_metrics(void **state)
 {
     (void)state;
     struct lab *lab = open_hall(LANGUAGE_KO);
@@ -61,7 +61,7 @@ static void the_packet_view_shows_its_messages(void **state)
     close_lab(lab);
 }
 
-static void spof_takes_it_away(void **state)
+static void the_spof_search_covers_the_new_kind(void **state)
 {
     (void)state;
     struct lab *lab = open_hall(LANGUAGE_EN);
@@ -78,10 +78,10 @@ static void spof_takes_it_away(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_client_calls_it),
-        cmocka_unit_test(the_map_shows_its_figures),
+        cmocka_unit_test(a_client_can_call_the_new_kind),
+        cmocka_unit_test(the_diagram_shows_the_new_kinds_metrics),
         cmocka_unit_test(the_packet_view_shows_its_messages),
-        cmocka_unit_test(spof_takes_it_away),
+        cmocka_unit_test(the_spof_search_covers_the_new_kind),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

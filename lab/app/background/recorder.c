@@ -68,7 +68,8 @@ void recorder_sample(struct recorder *recorder, struct world *world)
     }
 }
 
-void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record)
+void recorder_on_trace_record(struct recorder *recorder, struct world *world,
+                              const struct record *record)
 {
     struct trial_snapshot *live = &recorder->live;
     unsigned roles = trace_roles(record->what);

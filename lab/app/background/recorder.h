@@ -32,7 +32,8 @@ struct recorder {
 struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records);
 void recorder_close(struct recorder *recorder); /* Accepts NULL. */
 void recorder_sample(struct recorder *recorder, struct world *world);
-void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record);
+void recorder_on_trace_record(struct recorder *recorder, struct world *world,
+                              const struct record *record);
 
 /* Replaces *snapshot, which may be NULL, with the present state of the variant. */
 void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,

@@ -81,7 +81,7 @@ static void forward_trace_record(void *user, int variant, struct world *world,
     struct trial_worker *worker = user;
     struct recorder *recorder = worker->recorders[variant < 0 ? 0 : variant];
     if (recorder)
-        recorder_hear(recorder, world, record);
+        recorder_on_trace_record(recorder, world, record);
     if (worker->on_record)
         worker->on_record(worker->owner, record);
 }

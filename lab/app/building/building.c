@@ -25,7 +25,7 @@ struct building *building_of(const struct model *model)
 /* --- Applying and undoing a plan -------------------------------------------------------------- */
 
 /* Undoes the last key's commands and removes their events from the event list. */
-static bool take_back(struct model *model, struct text *what)
+static bool undo_last_edit(struct model *model, struct text *what)
 {
     uint64_t before_ns = session_now(model->session);
     bool playing = model->drive.playing;
@@ -42,7 +42,7 @@ static bool take_back(struct model *model, struct text *what)
     model->news_count = kept;
     drive_moved(model, before_ns);
     if (done)
-        pre_fault_back(pre_fault_of(model), now_ns ? now_ns - 1 : 0);
+        pre_fault_rewind(pre_fault_of(model), now_ns ? now_ns - 1 : 0);
     drive_play(model, playing && component_next_in(model_world(model), 0, ROLE_GROUND));
     building_of(model)->moves = false;
     return done;
@@ -50,30 +50,30 @@ static bool take_back(struct model *model, struct text *what)
 
 /* Shows all of the plan's commands if they fit on one row. Otherwise, shows the command that
  * adds or removes the component, and the number of others, which are in the prompt's history. */
-static void commands_say(struct model *model, const struct plan *plan, const char *prefix)
+static void show_plan_commands(struct model *model, const struct plan *plan, const char *prefix)
 {
     enum { LABEL_COLUMNS = 18 };
-    char line[COMMAND_BYTES], chief[COMMAND_BYTES] = "";
-    struct text said = TEXT_CLEARED(model->last_command);
+    char line[COMMAND_BYTES], main_command[COMMAND_BYTES] = "";
+    struct text shown = TEXT_CLEARED(model->last_command);
     unsigned count = 0;
     for (size_t at = 0; plan_next(plan, &at, line); count++)
-        TEXT_TEMPLATE(&said, count ? "; {0}{1}" : "{0}{1}", prefix, line);
+        TEXT_TEMPLATE(&shown, count ? "; {0}{1}" : "{0}{1}", prefix, line);
     const struct plan_change *change = plan_main_addition(plan);
     change = change ? change : plan_find(plan, PLAN_REMOVE, NULL);
     if (change)
-        plan_next(plan, &(size_t){change->at}, chief);
+        plan_next(plan, &(size_t){change->at}, main_command);
     if (count > 1) /* --plain prints all of the commands. */
         snprintf(model->answer, sizeof model->answer, "%.*s",
                  (int)(plan->used < sizeof model->answer ? plan->used : sizeof model->answer) - 1,
                  plan->lines);
-    if (!*chief || (!said.cut && (int)said.used + LABEL_COLUMNS <= model->columns))
+    if (!*main_command || (!shown.cut && (int)shown.used + LABEL_COLUMNS <= model->columns))
         return;
-    text_clear(&said);
-    text_printf(&said, tr(model->language, "%s%s  (and %u more)", "%s%s  (외 %u개)"), prefix, chief,
-                count - 1);
+    text_clear(&shown);
+    text_printf(&shown, tr(model->language, "%s%s  (and %u more)", "%s%s  (외 %u개)"), prefix,
+                main_command, count - 1);
 }
 
-bool building_do(struct model *model, const struct plan *plan)
+bool building_apply_plan(struct model *model, const struct plan *plan)
 {
     char line[COMMAND_BYTES], typed[COMMAND_BYTES + 40], prefix[40];
     uint32_t first = typed_count(model->session), count = 0;
@@ -87,18 +87,18 @@ bool building_do(struct model *model, const struct plan *plan)
         snprintf(typed, sizeof typed, "%s%s", prefix, line);
         done = model_command(model, typed);
         if (done && strlen(typed) < LINE_BYTES)
-            prompt_keep(model, typed);
+            prompt_history_append(model, typed);
     }
     input_history_join(model->session, first);
     if (!done && count) {
         char why[sizeof model->message], nothing[1];
         memcpy(why, model->message, sizeof why);
-        take_back(model, &TEXT(nothing));
+        undo_last_edit(model, &TEXT(nothing));
         model_tell(model, "%s", why);
     }
     if (!done)
         return false;
-    commands_say(model, plan, prefix);
+    show_plan_commands(model, plan, prefix);
     if (look_part(&model->look, plan->chosen))
         memcpy(model->selected, plan->chosen, sizeof model->selected);
     if (was_empty) /* The world now has something to watch. */
@@ -111,7 +111,7 @@ void building_undo(struct model *model)
 {
     char what[LINE_BYTES / 3] = "", when[32] = "";
     struct text text = TEXT(what);
-    if (take_back(model, &text)) {
+    if (undo_last_edit(model, &text)) {
         text_add_fixed(&TEXT(when), (int64_t)(session_now(model->session) / (100 * MS_NS)), 1);
         model_tell(model,
                    tr(model->language, "Rewound to %s s and undid: %s%s",
@@ -130,7 +130,7 @@ void building_undo(struct model *model)
 /* --- Starting over ---------------------------------------------------------------------------- */
 
 /* Returns the script of the components as they are in the file, or as they were last saved. */
-static const char *kept_recipe(struct model *model)
+static const char *get_saved_script(struct model *model)
 {
     if (!building_of(model)->kept)
         building_of(model)->kept = world_writer_write(model->session, 0, false);
@@ -138,14 +138,14 @@ static const char *kept_recipe(struct model *model)
 }
 
 /* Opens a new session with these components, which discards the branches. */
-static void open_anew(struct model *model, const char *recipe)
+static void reopen_with_script(struct model *model, const char *recipe)
 {
     char file[sizeof model->file], head[2 * COMMAND_BYTES] = "";
     struct command title;
     command_of(&title, "world", model->look.title, (const char *)NULL);
     language_join(&TEXT(head), &title);
     size_t bytes = strlen(head) + strlen(recipe) + 2;
-    char *script = xmalloc(bytes), *kept = xstrdup(kept_recipe(model));
+    char *script = xmalloc(bytes), *kept = xstrdup(get_saved_script(model));
     snprintf(script, bytes, "%s\n%s", head, recipe);
     memcpy(file, model->file, sizeof file);
     model_open_script(model, file, script, bytes - 1);
@@ -154,7 +154,7 @@ static void open_anew(struct model *model, const char *recipe)
     free(script);
 }
 
-static bool has_built(const struct input_history *typed)
+static bool history_has_build_command(const struct input_history *typed)
 {
     for (uint32_t i = 0; i < typed->count; i++)
         if (!typed->lines[i].repeated && !typed->lines[i].of_guest &&
@@ -168,11 +168,11 @@ void building_start_over(struct model *model)
     struct input_history typed = {0};
     char variant[32], selected[NAME_BYTES];
     if (!model->guide)
-        input_history_take(&typed, model->session);
-    bool built = has_built(&typed);
+        input_history_collect(&typed, model->session);
+    bool built = history_has_build_command(&typed);
     char *recipe = built ? world_writer_write(model->session, twins_focus(model), true) : NULL;
     if (built)
-        kept_recipe(model); /* For a shared run, this covers the part that has been played. */
+        get_saved_script(model); /* For a shared run, this covers the part that has been played. */
     memcpy(variant, session_variant(model->session, twins_focus(model))->name, sizeof variant);
     memcpy(selected, model->selected, sizeof selected);
     building_of(model)->moves = true;
@@ -181,10 +181,10 @@ void building_start_over(struct model *model)
     /* A shared run would later add its own components again, in addition to these. */
     bool shared = session_next_action(model->session) != TIME_NEVER;
     model->drive.typing = true;
-    bool again = !built || (!shared && world_writer_again(model->session, &typed, variant));
+    bool again = !built || (!shared && world_writer_replay(model->session, &typed, variant));
     model->drive.typing = building_of(model)->moves = false;
     if (!again)
-        open_anew(model, recipe);
+        reopen_with_script(model, recipe);
     memcpy(model->selected, selected, sizeof selected);
     model_look(model);
     snprintf(model->last_command, sizeof model->last_command, "rewind 0s");
@@ -198,7 +198,7 @@ void building_start_over(struct model *model)
     free(recipe);
 }
 
-void building_find_parts(struct model *model)
+void building_advance_to_components(struct model *model)
 {
     struct session *session = model->session;
     if (building_of(model)->moves || model->guide || model->look.part_count || session_now(session))
@@ -219,29 +219,30 @@ bool building_is_unsaved(struct model *model)
     struct input_history typed;
     if (!model->session || model->guide)
         return false;
-    input_history_take(&typed, model->session);
-    bool may_differ = building_of(model)->kept || has_built(&typed);
+    input_history_collect(&typed, model->session);
+    bool may_differ = building_of(model)->kept || history_has_build_command(&typed);
     input_history_release(&typed);
     char *recipe = may_differ ? world_writer_write(model->session, twins_focus(model), true) : NULL;
-    bool unsaved =
-        recipe && script_runs(recipe, "machine", NULL) && strcmp(recipe, kept_recipe(model)) != 0;
+    bool unsaved = recipe && script_runs(recipe, "machine", NULL) &&
+                   strcmp(recipe, get_saved_script(model)) != 0;
     free(recipe);
     return unsaved;
 }
 
-void building_name(struct model *model, char name[KEEP_NAME_BYTES])
+void building_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES])
 {
-    keep_name(name, model->file, kept_recipe(model));
+    save_world_suggest_name(name, model->file, get_saved_script(model));
 }
 
 static bool save_recipe(struct model *model, const char *name, bool automatic)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     struct text why = TEXT(model->message);
     char *recipe = world_writer_write(model->session, twins_focus(model), true);
     text_clear(&why);
     model->redraw = true;
-    if (!keep_write(name, recipe, kept_recipe(model), automatic, path, &why, model->language)) {
+    if (!save_world_write(name, recipe, get_saved_script(model), automatic, path, &why,
+                          model->language)) {
         free(recipe);
         return false;
     }
@@ -268,12 +269,12 @@ bool building_save(struct model *model, const char *name)
     return save_recipe(model, name, false);
 }
 
-bool building_rescue(struct model *model)
+bool building_autosave(struct model *model)
 {
-    char name[KEEP_NAME_BYTES];
+    char name[SAVE_WORLD_NAME_BYTES];
     if (!building_is_unsaved(model))
         return false;
-    keep_name(name, "unsaved", ""); /* Never overwrite a file that the user saved. */
+    save_world_suggest_name(name, "unsaved", ""); /* Never overwrite a file that the user saved. */
     save_recipe(model, name, true);
     return true;
 }

@@ -25,22 +25,22 @@ struct building *building_of(const struct model *model);
 
 /* Runs all of the plan's commands or none of them, and shows them. On failure, returns false
  * with the reason in model->message. */
-bool building_do(struct model *model, const struct plan *plan);
+bool building_apply_plan(struct model *model, const struct plan *plan);
 void building_undo(struct model *model);
 /* Rewinds to 0 s. The user's components and settings are kept, except in a lesson. */
 void building_start_over(struct model *model);
 /* A shared or rewound run may have no components at 0 s. This advances it to its first ones. */
-void building_find_parts(struct model *model);
+void building_advance_to_components(struct model *model);
 
 /* Returns true if the components or settings differ from the file or from the last save. */
 bool building_is_unsaved(struct model *model);
 /* Suggests a name to save it under. */
-void building_name(struct model *model, char name[KEEP_NAME_BYTES]);
+void building_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES]);
 /* Saves the world, and puts its location or the error in model->message. */
 bool building_save(struct model *model, const char *name);
 /* Autosaves the world when the program exits without asking. Returns true if the world was
  * unsaved; model->message then has the details. */
-bool building_rescue(struct model *model);
+bool building_autosave(struct model *model);
 void building_release(struct model *model);
 
 #endif

@@ -136,6 +136,6 @@ bool panel_press(struct model *model, unsigned index)
     }
     if (index < FAULT_ROWS || !(model->screen->shows & SHOWS_WORLD))
         return false;
-    building_do(model, usual_addition(model, index, &name));
+    building_apply_plan(model, usual_addition(model, index, &name));
     return true;
 }

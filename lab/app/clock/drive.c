@@ -290,10 +290,10 @@ void drive_moved(struct model *model, uint64_t before_ns)
     past_follow(model);
     if (now_ns >= before_ns)
         return;
-    pre_fault_back(pre_fault_of(model), now_ns);
+    pre_fault_rewind(pre_fault_of(model), now_ns);
     ladders_went_back(model);
     rooms_went_back(model);
-    TELL_LISTENERS(model, went_back, model);
+    NOTIFY_LISTENERS(model, went_back, model);
 }
 
 static uint64_t goal_after(struct drive *drive, uint64_t now_ns, uint64_t elapsed_ns)
@@ -354,7 +354,7 @@ static void report_failure(struct model *model)
     language_error(&TEXT(model->message), model->file, session_failed_command(model->session),
                    session_error(model->session), model->language);
     model->redraw = true;
-    model->drive.failed = state == SESSION_FAILED || guided_run(model) == GUIDED_NOT;
+    model->drive.failed = state == SESSION_FAILED || guided_run(model) == GUIDED_NONE;
 }
 
 static bool advance(struct model *model, uint64_t until_ns, uint64_t budget)
@@ -423,7 +423,7 @@ bool drive_work(struct model *model)
     bool there = false, turned = false;
     if (drive->seeking)
         there = seek_slice(model, limit_ns);
-    else if (guided_run(model) == GUIDED_BEGUN)
+    else if (guided_run(model) == GUIDED_AFTER_FAULT)
         turned = careful_slice(model, until_ns, &there);
     else
         there = advance(model, until_ns, BUDGET_EVENTS);
@@ -449,7 +449,7 @@ bool drive_work(struct model *model)
         guide->halted(model);
         return false;
     }
-    bool run_over = drive->rushing && there && guided_run(model) == GUIDED_NOT &&
+    bool run_over = drive->rushing && there && guided_run(model) == GUIDED_NONE &&
                     session_run_end(model->session) == TIME_NEVER;
     if ((drive->seeking && drive->found) || run_over ||
         (drive->rushing && now_ns >= drive->goal_ns))

@@ -104,7 +104,7 @@ const char *code_editor_last_edit(const struct model *model)
 
 /* Converts the steps of shorthand parameters such as `calls=` to a real route, and adds the
  * tables that they assume. */
-static bool write_out(struct model *model)
+static bool expand_shorthand_to_route(struct model *model)
 {
     struct code_subject subject = code_subject(model);
     const struct world *world = subject.world;
@@ -141,7 +141,7 @@ static bool write_out(struct model *model)
 static void enter_mode(struct model *model, int mode)
 {
     code_editor_of(model)->written_out = !code_subject(model).definition->route;
-    if (!write_out(model))
+    if (!expand_shorthand_to_route(model))
         return;
     code_editor_of(model)->line = code_subject(model).line;
     code_editor_of(model)->mode = (enum code_mode)mode;
@@ -159,7 +159,7 @@ static void remove_line(struct model *model)
 {
     char selector[ROUTE_LINE_BYTES];
     struct plan plan;
-    if (!write_out(model))
+    if (!expand_shorthand_to_route(model))
         return;
     struct code_subject subject = code_subject(model);
     code_add_selector(&TEXT(selector), &subject, subject.line);

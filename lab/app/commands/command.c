@@ -11,7 +11,7 @@
 #include "lab/session/language/script.h"
 
 /* Variants that the file defines belong to the lesson, so a command that closes them is refused. */
-static bool twins_guards(struct model *model, const char *line)
+static bool refuse_closing_lesson_variants(struct model *model, const char *line)
 {
     bool closes = line_is_command(line, "keep") || line_is_command(line, "end") ||
                   line_is_command(line, "unfork");
@@ -23,7 +23,7 @@ static bool twins_guards(struct model *model, const char *line)
     return true;
 }
 
-static bool is_guarded(struct model *model, const char *line)
+static bool listener_refuses_command(struct model *model, const char *line)
 {
     const struct listener *to;
     for (unsigned at = 0; (to = listener_next(model, &at)) != NULL;)
@@ -32,7 +32,7 @@ static bool is_guarded(struct model *model, const char *line)
     return false;
 }
 
-static bool is_taken(struct model *model, const char *line)
+static bool listener_handles_command(struct model *model, const char *line)
 {
     const struct listener *to;
     for (unsigned at = 0; (to = listener_next(model, &at)) != NULL;)
@@ -47,10 +47,10 @@ bool model_command(struct model *model, const char *line)
     struct command command;
     model->message[0] = model->answer[0] = 0;
     model->wrong = 0;
-    if (twins_guards(model, line) || is_guarded(model, line))
+    if (refuse_closing_lesson_variants(model, line) || listener_refuses_command(model, line))
         return false;
     uint64_t before_ns = session_now(model->session);
-    if (is_taken(model, line)) {
+    if (listener_handles_command(model, line)) {
         snprintf(model->last_command, sizeof model->last_command, "%s", line);
         return true;
     }
@@ -60,7 +60,7 @@ bool model_command(struct model *model, const char *line)
     model->drive.typing = false;
     if (done) {
         snprintf(model->last_command, sizeof model->last_command, "%s", line);
-        TELL_LISTENERS(model, did, model, line);
+        NOTIFY_LISTENERS(model, did, model, line);
     }
     if (!done && error.id) {
         bool split = language_split(&command, line, 0, &(struct error){0});

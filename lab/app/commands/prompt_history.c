@@ -10,7 +10,7 @@ struct prompt *prompt_of(const struct model *model)
     return model_state(model, &type);
 }
 
-void prompt_keep(struct model *model, const char *line)
+void prompt_history_append(struct model *model, const char *line)
 {
     struct prompt *prompt = prompt_of(model);
     if (prompt->count && strcmp(prompt->lines[prompt->count - 1], line) == 0) {

@@ -14,6 +14,7 @@ struct prompt {
 };
 
 struct prompt *prompt_of(const struct model *model);
-void prompt_keep(struct model *model, const char *line); /* Appends a line to the history. */
+void prompt_history_append(struct model *model,
+                           const char *line); /* Appends a line to the history. */
 
 #endif

@@ -29,7 +29,7 @@ static const char *named_metric(const struct model *model)
 
 /* Returns true for a store's metric or a client's write counter, in which case the comparison
  * shows the writes. */
-static bool is_of_writes(const struct look *look, const struct metric_name *name)
+static bool is_write_metric(const struct look *look, const struct metric_name *name)
 {
     const struct part *part = look_part_of(look, name->path);
     if (!part || part_keeps(part))
@@ -45,7 +45,7 @@ static struct twins_number twins_number(const struct model *model)
     const struct look *look = twins_look_of(model, 0);
     bool store = writes_of_all(look).any;
     metric_name_parse(&number.metric, name ? name : "");
-    number.writes = store && (!name || is_of_writes(look, &number.metric));
+    number.writes = store && (!name || is_write_metric(look, &number.metric));
     const struct part *user = store || name ? NULL : look_user(look);
     if (user) { /* Fall back to the latency that users see. */
         char latency[sizeof number.metric.path];
@@ -156,14 +156,14 @@ static bool number_item(const struct model *model, struct twins_item *item)
 static unsigned twins_items(const struct model *model, struct twins_item items[TWINS_ITEMS])
 {
     unsigned count = number_item(model, &items[0]);
-    struct twins_item prices[TWINS_ITEMS];
+    struct twins_item costs[TWINS_ITEMS];
     const struct twins_number number = twins_number(model);
     bool shows_metric =
         !number.writes && number.metric.scope != OWNER_NONE && number.metric.form == METRIC_NOW;
-    for (unsigned i = 0, found = twins_costs(model, prices); i < found; i++)
-        if (strcmp(prices[i].metric, "latency_p50") != 0 &&
-            !(shows_metric && strcmp(number.metric.name, prices[i].metric) == 0))
-            items[count++] = prices[i];
+    for (unsigned i = 0, found = twins_costs(model, costs); i < found; i++)
+        if (strcmp(costs[i].metric, "latency_p50") != 0 &&
+            !(shows_metric && strcmp(number.metric.name, costs[i].metric) == 0))
+            items[count++] = costs[i];
     return count;
 }
 
@@ -174,11 +174,12 @@ void twins_add(struct text *to, const struct model *model)
     for (unsigned side = 0; side < 2; side++) {
         char number[80], label[160];
         struct text words = TEXT(number), of = TEXT(label);
-        bool told = twins_number_words(model, side, &words, &of);
+        bool is_shown = twins_number_words(model, side, &words, &of);
         text_printf(to, "%c  %s  %s %s\n", side ? 'B' : 'A',
                     session_variant(model->session, twins_variant(model, side))->name,
-                    told ? label : tr(model->language, "shown after your guess", "예측 후 공개"),
-                    told ? number : "");
+                    is_shown ? label
+                             : tr(model->language, "shown after your guess", "예측 후 공개"),
+                    is_shown ? number : "");
     }
     twins_change_add(to, model);
     text_add_char(to, '\n');

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define SLOW_TIMES 10
+#define SLOW_LATENCY_FACTOR 10
 
 /* A component is slow if it is saturated, or if its recent p99 latency is at least 10 times its
  * overall median. */
@@ -16,7 +16,7 @@ static bool is_slow(const struct look *look, const struct part *part)
         return false;
     int64_t now = look_number(look, part, "last_latency_p99");
     int64_t usual = look_number(look, part, "latency_p50");
-    return part->full || (usual > 0 && now >= SLOW_TIMES * usual);
+    return part->full || (usual > 0 && now >= SLOW_LATENCY_FACTOR * usual);
 }
 
 enum health health_of(const struct look *look, const struct part *part)
@@ -29,11 +29,12 @@ enum health health_of(const struct look *look, const struct part *part)
     if (part->paused)
         return HEALTH_PAUSED;
     if (part->dark && !part->hides)
-        return HEALTH_DARK;
-    return is_slow(look, part) ? HEALTH_SLOW : HEALTH_WELL;
+        return HEALTH_UNAVAILABLE;
+    return is_slow(look, part) ? HEALTH_SLOW : HEALTH_OK;
 }
 
-static bool is_about(const struct look *look, const struct news *news, const struct part *part)
+static bool event_involves_component(const struct look *look, const struct news *news,
+                                     const struct part *part)
 {
     const struct part *machine = look_part_id(look, part->machine);
     const char *names[] = {part->name, machine ? machine->name : part->name};
@@ -49,24 +50,25 @@ static uint64_t cut_since(const struct model *model, const struct part *a, const
     for (uint32_t i = model->news_count; i-- > 0;) {
         const struct news *news = &model->news[i];
         if (news->what == TRACE_CUT && news->time_ns <= model->look.now_ns &&
-            (is_about(&model->look, news, a) || is_about(&model->look, news, b)))
+            (event_involves_component(&model->look, news, a) ||
+             event_involves_component(&model->look, news, b)))
             return news->time_ns;
     }
     return 0;
 }
 
-static void add(struct illness *illnesses, unsigned *count, struct illness one)
+static void insert_health_problem(struct illness *problems, unsigned *count, struct illness problem)
 {
     unsigned at = *count;
-    if (at == ILLNESSES_MAX)
+    if (at == HEALTH_PROBLEMS_MAX)
         return;
-    for (; at > 0 && illnesses[at - 1].since_ns < one.since_ns; at--)
-        illnesses[at] = illnesses[at - 1];
-    illnesses[at] = one;
+    for (; at > 0 && problems[at - 1].since_ns < problem.since_ns; at--)
+        problems[at] = problems[at - 1];
+    problems[at] = problem;
     ++*count;
 }
 
-unsigned health_find(const struct model *model, struct illness illnesses[ILLNESSES_MAX])
+unsigned health_find(const struct model *model, struct illness problems[HEALTH_PROBLEMS_MAX])
 {
     const struct look *look = &model->look;
     unsigned count = 0;
@@ -75,8 +77,9 @@ unsigned health_find(const struct model *model, struct illness illnesses[ILLNESS
         if (catalog[part->kind]->role == ROLE_GROUND)
             continue;
         enum health health = health_of(look, part);
-        if (health != HEALTH_WELL)
-            add(illnesses, &count,
+        if (health != HEALTH_OK)
+            insert_health_problem(
+                problems, &count,
                 (struct illness){part, NULL, health, health < HEALTH_CUT ? 0 : part->stopped_ns});
     }
     for (uint32_t i = 0; i < look->call_count; i++) {
@@ -84,7 +87,8 @@ unsigned health_find(const struct model *model, struct illness illnesses[ILLNESS
         const struct part *to = look_part_id(look, look->calls[i].to);
         if (look->calls[i].cut && from && to && health_of(look, from) < HEALTH_DOWN &&
             health_of(look, to) < HEALTH_DOWN)
-            add(illnesses, &count,
+            insert_health_problem(
+                problems, &count,
                 (struct illness){from, to, HEALTH_CUT, cut_since(model, from, to)});
     }
     return count;

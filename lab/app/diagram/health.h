@@ -8,10 +8,10 @@
 #include "lab/app/model/model.h"
 
 enum health {
-    HEALTH_WELL,
+    HEALTH_OK,
     HEALTH_SLOW, /* A client at 10 times its usual latency, or a service at one of its limits. */
-    HEALTH_DARK, /* A client that gets no responses. */
-    HEALTH_CUT,  /* Partitioned from a component that it calls or replicates. */
+    HEALTH_UNAVAILABLE, /* A client that gets no responses. */
+    HEALTH_CUT,         /* Partitioned from a component that it calls or replicates. */
     HEALTH_PAUSED,
     HEALTH_DOWN,
     HEALTH_POWER /* Its machine has no power. */
@@ -23,9 +23,9 @@ struct illness {
     uint64_t since_ns; /* 0 if unknown. */
 };
 
-#define ILLNESSES_MAX 64
+#define HEALTH_PROBLEMS_MAX 64
 /* Lists all problems, newest first, and returns their number. */
-unsigned health_find(const struct model *model, struct illness illnesses[ILLNESSES_MAX]);
+unsigned health_find(const struct model *model, struct illness illnesses[HEALTH_PROBLEMS_MAX]);
 /* Returns the health of a component on its own, which is never HEALTH_CUT. */
 enum health health_of(const struct look *look, const struct part *part);
 

@@ -14,7 +14,8 @@ static bool is_ground(const struct part *part)
 
 /* Lists the components in the map's reading order, followed by machines and links, which are the
  * targets of power cuts and partitions. */
-static uint32_t order_take(const struct model *model, const struct part *order[LOOK_PARTS])
+static uint32_t list_selection_order(const struct model *model,
+                                     const struct part *order[LOOK_PARTS])
 {
     struct topology topology;
     uint32_t count = 0;
@@ -27,7 +28,8 @@ static uint32_t order_take(const struct model *model, const struct part *order[L
     return count;
 }
 
-static uint32_t place_of(const struct part *const *order, uint32_t count, const char *name)
+static uint32_t index_in_selection_order(const struct part *const *order, uint32_t count,
+                                         const char *name)
 {
     for (uint32_t i = 0; i < count; i++)
         if (strcmp(order[i]->name, name) == 0)
@@ -55,27 +57,29 @@ void system_begin(struct model *model)
 void system_step(struct model *model, int by)
 {
     const struct part *order[LOOK_PARTS];
-    uint32_t count = order_take(model, order);
+    uint32_t count = list_selection_order(model, order);
     if (!count)
         return;
-    int64_t at = (int64_t)place_of(order, count, model->selected) + by;
+    int64_t at = (int64_t)index_in_selection_order(order, count, model->selected) + by;
     system_choose(model, order[(at % count + count) % count]);
 }
 
 void system_next(struct model *model, int by)
 {
     const struct part *order[LOOK_PARTS];
-    struct illness illnesses[ILLNESSES_MAX];
-    uint32_t count = order_take(model, order), ill = health_find(model, illnesses), on_map = 0;
+    struct illness problems[HEALTH_PROBLEMS_MAX];
+    uint32_t count = list_selection_order(model, order),
+             problem_count = health_find(model, problems), on_map = 0;
     while (on_map < count && !is_ground(order[on_map]))
         on_map++;
     if (!on_map)
         return;
-    uint32_t at = place_of(order, on_map, model->selected), step = by < 0 ? on_map - 1 : 1;
+    uint32_t at = index_in_selection_order(order, on_map, model->selected),
+             step = by < 0 ? on_map - 1 : 1;
     for (uint32_t i = 1, next = at; i < on_map; i++) {
         next = (next + step) % on_map;
-        for (uint32_t k = 0; k < ill; k++)
-            if (illnesses[k].part == order[next]) {
+        for (uint32_t k = 0; k < problem_count; k++)
+            if (problems[k].part == order[next]) {
                 system_choose(model, order[next]);
                 return;
             }

@@ -135,7 +135,7 @@ static int compare_nodes(const void *left, const void *right)
     return 0;
 }
 
-static void sort(struct topology *topology)
+static void sort_topology_nodes(struct topology *topology)
 {
     qsort(topology->nodes, (size_t)topology->count, sizeof *topology->nodes, compare_nodes);
     topology->tiers = topology->lanes = 0;
@@ -185,7 +185,7 @@ void topology_take(struct topology *topology, const struct look *look, unsigned 
     if (folds & FOLD_CLIENT)
         client_fold(topology);
     unconnected_place(topology, lanes, lanes != 1 || folds & FOLD_UNCONNECTED);
-    sort(topology);
+    sort_topology_nodes(topology);
     if (!(folds & FOLD_ALL) || topology->count == 0)
         return;
     for (int i = 0; i < topology->count; i++)

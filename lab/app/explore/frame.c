@@ -24,7 +24,7 @@ bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model
     const struct player *player = &explore->player;
     const struct trial_snapshot *snapshot = player->snapshot;
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    stage_take(stage, model);
+    stage_init(stage, model);
     if (!snapshot)
         return false;
     trial_snapshot_show(snapshot, stage);

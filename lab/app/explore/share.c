@@ -86,7 +86,7 @@ static void append_explore_file_command(struct text *to, const struct explore *e
 
 bool explore_append_link(struct text *to, const struct explore *explore)
 {
-    char address[2 * PLACE_BYTES] = "";
+    char address[2 * CONTENT_PATH_BYTES] = "";
     if (append_plan_address(&TEXT(address), explore, explore_make_shown_plan(explore)))
         return share_text_append_link(to, address);
     append_explore_file_command(to, explore);
@@ -96,7 +96,7 @@ bool explore_append_link(struct text *to, const struct explore *explore)
 void explore_copy_link(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    char words[2 * PLACE_BYTES] = "";
+    char words[2 * CONTENT_PATH_BYTES] = "";
     struct text text = TEXT(words);
     if (explore->position.uses_edits) {
         share_text_line(
@@ -124,7 +124,7 @@ void explore_copy_link(struct model *model)
 
 void explore_append_markdown(struct text *to, const struct explore *explore, enum language language)
 {
-    char words[2 * PLACE_BYTES] = "";
+    char words[2 * CONTENT_PATH_BYTES] = "";
     if (tradeoffs_is_open(explore)) {
         struct tradeoffs_report report;
         tradeoffs_make_report(&report, explore, language);

@@ -24,7 +24,7 @@ void pre_fault_take(struct model *model, int variant, struct world *world)
     before->since_ns[side] = world->now_ns + 1;
 }
 
-void pre_fault_back(struct pre_fault *before, uint64_t now_ns)
+void pre_fault_rewind(struct pre_fault *before, uint64_t now_ns)
 {
     for (unsigned side = 0; side < PRE_FAULT_SIDES; side++)
         if (now_ns == 0 || before->since_ns[side] > now_ns + 1) /* A fault at `now_ns` stays. */
@@ -39,7 +39,7 @@ void pre_fault_release(struct pre_fault *before)
     }
 }
 
-const struct look *pre_fault_fault(const struct pre_fault *before, unsigned side)
+const struct look *pre_fault_get_snapshot(const struct pre_fault *before, unsigned side)
 {
     return before->since_ns[side] ? &before->looks[side] : NULL;
 }

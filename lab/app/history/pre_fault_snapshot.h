@@ -25,9 +25,9 @@ struct pre_fault *pre_fault_of(const struct model *model);
 /* Call this when a fault is about to affect the world. */
 void pre_fault_take(struct model *model, int variant, struct world *world);
 /* Forgets faults after `now_ns`, for a rewind. */
-void pre_fault_back(struct pre_fault *before, uint64_t now_ns);
+void pre_fault_rewind(struct pre_fault *before, uint64_t now_ns);
 void pre_fault_release(struct pre_fault *before);
 /* Returns the snapshot, or NULL if that side has had no fault. */
-const struct look *pre_fault_fault(const struct pre_fault *before, unsigned side);
+const struct look *pre_fault_get_snapshot(const struct pre_fault *before, unsigned side);
 
 #endif

@@ -4,23 +4,23 @@
 #include "lab/app/history/rooms.h"
 #include "sim/client/room_view.h"
 
-static uint32_t slot(const struct room *room, uint32_t i)
+static uint32_t room_ring_index(const struct room *room, uint32_t i)
 {
     return (room->first + i) % room->limit;
 }
 
 struct room_message *room_message_at(const struct room *room, uint32_t i)
 {
-    return &room->messages[slot(room, i)];
+    return &room->messages[room_ring_index(room, i)];
 }
 
 struct room_reader *room_readers(const struct room *room, uint32_t i)
 {
-    return &room->readers[(size_t)slot(room, i) * room->size];
+    return &room->readers[(size_t)room_ring_index(room, i) * room->size];
 }
 
 /* Returns the index of the newest message with this number, or room->count without one. */
-static uint32_t find(const struct room *room, uint64_t number)
+static uint32_t room_find_message(const struct room *room, uint64_t number)
 {
     for (uint32_t i = room->count; i-- > 0;)
         if (room_message_at(room, i)->number == number)
@@ -39,13 +39,14 @@ static struct room_server *server_of(struct room_message *message, uint32_t id)
     return &message->servers[message->server_count++];
 }
 
-static void take_buses(const struct world *world, struct room_message *message)
+static void room_update_bus_states(const struct world *world, struct room_message *message)
 {
     for (uint32_t i = 0; i < message->server_count; i++)
         message->servers[i].bus = server_bus_now(world, message->servers[i].id);
 }
 
-static void hear_sent(struct room *room, const struct world *world, const struct record *record)
+static void room_on_message_sent(struct room *room, const struct world *world,
+                                 const struct record *record)
 {
     uint64_t at = record->b - room->seats.first;
     if (record->b < room->seats.first || at >= room->seats.count)
@@ -54,42 +55,43 @@ static void hear_sent(struct room *room, const struct world *world, const struct
         room->first = (room->first + 1) % room->limit;
         room->count--;
     }
-    struct room_message *message = &room->messages[slot(room, room->count)];
+    struct room_message *message = &room->messages[room_ring_index(room, room->count)];
     struct room_reader *readers = room_readers(room, room->count++);
     *message = (struct room_message){
         .number = record->a, .sent_ns = record->time_ns, .sender = (uint32_t)at};
     memset(readers, 0, room->size * sizeof *readers);
     for (uint32_t i = 0; i < room->seats.count; i++) {
         readers[i].waits = true;
-        readers[i].server = heard_server(world, room->client, room->seats.first + i);
+        readers[i].server = room_view_server(world, room->client, room->seats.first + i);
         server_of(message, readers[i].server);
     }
-    take_buses(world, message);
+    room_update_bus_states(world, message);
 }
 
-static void hear_delivered(struct room *room, const struct world *world,
-                           const struct record *record)
+static void room_on_message_delivered(struct room *room, const struct world *world,
+                                      const struct record *record)
 {
     uint64_t at = record->b - room->seats.first;
-    uint32_t i = record->b < room->seats.first || at >= room->seats.count ? room->count
-                                                                          : find(room, record->a);
+    uint32_t i = record->b < room->seats.first || at >= room->seats.count
+                     ? room->count
+                     : room_find_message(room, record->a);
     struct room_reader *reader = i == room->count ? NULL : &room_readers(room, i)[at];
     if (!reader || reader->got_ns)
         return;
     reader->got_ns = record->time_ns;
-    reader->again = heard_again(world, room->client, (uint32_t)record->b);
-    room->messages[slot(room, i)].got++;
+    reader->again = room_view_was_retransmitted(world, room->client, (uint32_t)record->b);
+    room->messages[room_ring_index(room, i)].got++;
 }
 
 /* A message of another client, or another room, may have the same number. */
-static bool is_of(const struct room *room, const struct world *world, uint64_t client)
+static bool room_owns_client(const struct room *room, const struct world *world, uint64_t client)
 {
     return client && component_at(world, (uint32_t)client)->kind == KIND_CLIENT &&
-           heard_host(world, (uint32_t)client) == room->client;
+           room_view_host(world, (uint32_t)client) == room->client;
 }
 
 /* Returns true if this component has received the message and so can forward it. */
-static bool holds(const struct room_message *message, uint64_t id)
+static bool message_reached_component(const struct room_message *message, uint64_t id)
 {
     for (uint32_t i = 0; i < message->hop_count; i++)
         if (message->hops[i].to == id)
@@ -100,44 +102,46 @@ static bool holds(const struct room_message *message, uint64_t id)
 static void hop_add(struct room_message *message, const struct record *record, uint64_t from,
                     uint64_t to)
 {
-    if (message->hop_count < ROOM_HOPS && !holds(message, to))
+    if (message->hop_count < ROOM_HOPS && !message_reached_component(message, to))
         message->hops[message->hop_count++] = (struct room_hop){
             .from = (uint32_t)from, .to = (uint32_t)to, .time_ns = record->time_ns};
 }
 
 /* Records the message's hops from the first server to the message bus. */
-static void hear_way(struct room_message *message, const struct world *world,
-                     const struct record *record)
+static void room_on_message_hop(struct room_message *message, const struct world *world,
+                                const struct record *record)
 {
     switch (record->what) {
     case TRACE_CALLED:
-        if (message->passed_on && !message->ended && !message->bus && holds(message, record->who))
+        if (message->passed_on && !message->ended && !message->bus &&
+            message_reached_component(message, record->who))
             hop_add(message, record, record->who, record->b);
         break;
     case TRACE_REQUEST_GOT: /* The request came through a balancer. */
-        if (holds(message, record->b) && record->b != message->by && !message->bus)
+        if (message_reached_component(message, record->b) && record->b != message->by &&
+            !message->bus)
             hop_add(message, record, record->b, record->who);
         break;
     case TRACE_CALL_FAILED:
-        if (!holds(message, record->who) || message->failed)
+        if (!message_reached_component(message, record->who) || message->failed)
             break;
         message->failed = record->who;
         message->timed_out = record->b == REFUSED_TIMED_OUT;
         break;
     case TRACE_PUBLISHED:
-        if (message->bus || !holds(message, record->who))
+        if (message->bus || !message_reached_component(message, record->who))
             break;
         message->bus = record->who;
         message->published_ns = record->time_ns;
         message->subscribers = (uint32_t)record->b;
-        take_buses(world, message);
+        room_update_bus_states(world, message);
         break;
     default:
         break;
     }
 }
 
-static void hear_dropped(struct room *room, uint32_t i, const struct record *record)
+static void room_on_message_dropped(struct room *room, uint32_t i, const struct record *record)
 {
     uint64_t at = record->b - room->seats.first;
     struct room_reader *reader = at < room->seats.count ? &room_readers(room, i)[at] : NULL;
@@ -147,11 +151,11 @@ static void hear_dropped(struct room *room, uint32_t i, const struct record *rec
 
 /* A server has received the message. It either writes the message to the room, or forwards it
  * and waits for the message bus. */
-static void hear_got(struct room *room, const struct world *world, uint32_t i,
-                     const struct record *record)
+static void room_on_server_received(struct room *room, const struct world *world, uint32_t i,
+                                    const struct record *record)
 {
-    struct room_message *message = &room->messages[slot(room, i)];
-    if (!is_of(room, world, record->b))
+    struct room_message *message = &room->messages[room_ring_index(room, i)];
+    if (!room_owns_client(room, world, record->b))
         return;
     if (record->what == TRACE_MESSAGE_GOT) {
         message->by = record->who;
@@ -163,14 +167,14 @@ static void hear_got(struct room *room, const struct world *world, uint32_t i,
 }
 
 /* Readers that lack the message may have been waiting for this component to resume. */
-static void hear_resumed(struct room *room, const struct record *record)
+static void room_on_process_resumed(struct room *room, const struct record *record)
 {
     for (uint32_t i = 0; i < room->count; i++) {
-        struct room_message *message = &room->messages[slot(room, i)];
-        bool on_way = holds(message, record->who);
+        struct room_message *message = &room->messages[room_ring_index(room, i)];
+        bool is_on_path = message_reached_component(message, record->who);
         for (uint32_t k = 0; k < message->server_count; k++)
-            on_way = on_way || message->servers[k].id == record->who;
-        if (!on_way || message->got == room->seats.count)
+            is_on_path = is_on_path || message->servers[k].id == record->who;
+        if (!is_on_path || message->got == room->seats.count)
             continue;
         message->stood = record->who;
         message->stood_ns = record->time_ns;
@@ -181,16 +185,16 @@ void room_hear(struct room *room, const struct world *world, const struct record
 {
     switch (record->what) {
     case TRACE_RESUMED:
-        hear_resumed(room, record);
+        room_on_process_resumed(room, record);
         return;
     case TRACE_MESSAGE_SENT:
         if (record->who == room->client)
-            hear_sent(room, world, record);
+            room_on_message_sent(room, world, record);
         return;
     case TRACE_MESSAGE_DELIVERED:
     case TRACE_MESSAGE_RECOVERED:
         if (record->who == room->client)
-            hear_delivered(room, world, record);
+            room_on_message_delivered(room, world, record);
         return;
     case TRACE_MESSAGE_ENDED:
     case TRACE_MESSAGE_GOT:
@@ -204,15 +208,15 @@ void room_hear(struct room *room, const struct world *world, const struct record
     default:
         return;
     }
-    uint32_t i = find(room, record->a);
+    uint32_t i = room_find_message(room, record->a);
     if (i == room->count)
         return;
     if (record->what == TRACE_MESSAGE_ENDED)
-        room->messages[slot(room, i)].ended |= record->who == room->client;
+        room->messages[room_ring_index(room, i)].ended |= record->who == room->client;
     else if (record->what == TRACE_MESSAGE_GOT || record->what == TRACE_BUS_HEARD)
-        hear_got(room, world, i, record);
+        room_on_server_received(room, world, i, record);
     else if (record->what == TRACE_MESSAGE_DROPPED)
-        hear_dropped(room, i, record);
+        room_on_message_dropped(room, i, record);
     else
-        hear_way(&room->messages[slot(room, i)], world, record);
+        room_on_message_hop(&room->messages[room_ring_index(room, i)], world, record);
 }

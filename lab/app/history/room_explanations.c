@@ -2,9 +2,9 @@
 #include "lab/app/history/rooms.h"
 #include "sim/client/room_view.h"
 
-#define SEATS_NAMED 5u /* A larger group of users is shown as a count. */
-#define LATE_NS     (20 * MS_NS)
-#define LATE_TIMES  5
+#define MAX_LISTED_USERS    5u /* A larger group of users is shown as a count. */
+#define LATE_NS             (20 * MS_NS)
+#define LATE_LATENCY_FACTOR 5
 
 enum room_state room_state(const struct room_message *message, const struct room_reader *reader)
 {
@@ -23,7 +23,7 @@ uint64_t room_late_ns(const struct room_message *message, const struct room_read
             first_ns = readers[i].got_ns - message->sent_ns;
     if (first_ns == TIME_NEVER)
         return TIME_NEVER;
-    uint64_t late_ns = LATE_TIMES * first_ns;
+    uint64_t late_ns = LATE_LATENCY_FACTOR * first_ns;
     return message->sent_ns + (late_ns > LATE_NS ? late_ns : LATE_NS);
 }
 
@@ -53,19 +53,19 @@ enum reason {
     NO_BUS_AT,
     NOT_SUBSCRIBED,
     LOST_BUS,
-    BUS_SILENT,
+    BUS_TIMED_OUT,
     BUS_UNREACHABLE,
-    NO_WAY,
+    NO_PUBLISH_TARGET,
     CALL_FAILED,
-    BUS_BROKE,
+    BUS_DID_NOT_DELIVER,
     UNCONNECTED,
     DROPPED,
     CONNECTION_ENDED,
     PAUSED,
-    ON_ITS_WAY,
+    IN_TRANSIT,
     UNREAD,
     SENT_AGAIN,
-    STOOD,
+    WAS_FROZEN,
     NOT_STORED,
     NOT_PUBLISHED,
     FETCHED,
@@ -83,16 +83,16 @@ static const char *const sentences[][LANGUAGES] = {
                         "%s 서버에 메시지 버스(bus 설정)가 없어 채널을 구독하지 않습니다."},
     [LOST_BUS] = {"%s was disconnected from the message bus.",
                   "%s 서버와 메시지 버스의 연결이 끊겨 있었습니다."},
-    [BUS_SILENT] = {"%s timed out while publishing the message.",
-                    "%s 서버의 발행 요청이 타임아웃됐습니다."},
+    [BUS_TIMED_OUT] = {"%s timed out while publishing the message.",
+                       "%s 서버의 발행 요청이 타임아웃됐습니다."},
     [BUS_UNREACHABLE] = {"%s could not connect to the message bus.",
                          "%s 서버가 메시지 버스에 연결하지 못했습니다."},
-    [NO_WAY] = {"%s only subscribes because calls= is not set.",
-                "%s 서버는 calls= 설정이 없어 구독만 합니다."},
+    [NO_PUBLISH_TARGET] = {"%s only subscribes because calls= is not set.",
+                           "%s 서버는 calls= 설정이 없어 구독만 합니다."},
     [CALL_FAILED] = {"A downstream call from %s failed.",
                      "%s 서버의 다운스트림 호출이 실패했습니다."},
-    [BUS_BROKE] = {"The message bus did not deliver the message to %s.",
-                   "메시지 버스가 %s 서버에 메시지를 전달하지 못했습니다."},
+    [BUS_DID_NOT_DELIVER] = {"The message bus did not deliver the message to %s.",
+                             "메시지 버스가 %s 서버에 메시지를 전달하지 못했습니다."},
     [UNCONNECTED] = {"The client was not connected.", "접속해 있지 않았습니다."},
     [DROPPED] = {"%s dropped the message because its send buffer was full.",
                  "송신 버퍼가 가득 차서 %s 서버가 메시지를 버렸습니다."},
@@ -100,13 +100,13 @@ static const char *const sentences[][LANGUAGES] = {
                           "메시지가 도착하기 전에 연결이 끊겼습니다."},
     [PAUSED] = {"The message is pending because %s is frozen.",
                 "%s 프로세스가 멈춰 있어 아직 전달되지 않았습니다."},
-    [ON_ITS_WAY] = {"The message is still in transit.", "메시지가 아직 전송 중입니다."},
+    [IN_TRANSIT] = {"The message is still in transit.", "메시지가 아직 전송 중입니다."},
     [UNREAD] = {"The message arrived, but the app has not read it yet.",
                 "메시지는 도착했지만 앱이 아직 읽지 않았습니다."},
     [SENT_AGAIN] = {"The message was late because a packet was retransmitted.",
                     "패킷 재전송 때문에 늦게 도착했습니다."},
-    [STOOD] = {"The message was late because %s was frozen.",
-               "%s 프로세스가 멈춰 있어 늦게 도착했습니다."},
+    [WAS_FROZEN] = {"The message was late because %s was frozen.",
+                    "%s 프로세스가 멈춰 있어 늦게 도착했습니다."},
     [NOT_STORED] = {"Server %s did not store the message.",
                     "%s 서버가 메시지를 저장하지 못했습니다."},
     [NOT_PUBLISHED] = {"Server %s stored the message but did not send it on.",
@@ -124,27 +124,29 @@ struct cause {
     uint32_t part;
 };
 
-static struct cause never_had(const struct room_message *message, const struct room_server *server)
+static struct cause cause_server_never_received(const struct room_message *message,
+                                                const struct room_server *server)
 {
     if (!message->by)
         return (struct cause){NOT_READ, 0};
     if (!message->passed_on)
         return (struct cause){NO_BUS_AT, message->by};
     if (!message->bus && message->failed)
-        return (struct cause){message->timed_out ? BUS_SILENT : BUS_UNREACHABLE, message->failed};
+        return (struct cause){message->timed_out ? BUS_TIMED_OUT : BUS_UNREACHABLE,
+                              message->failed};
     if (!message->bus && message->is_stored)
         return (struct cause){NOT_PUBLISHED, message->by};
     if (!message->bus)
-        return (struct cause){NO_WAY, message->by};
+        return (struct cause){NO_PUBLISH_TARGET, message->by};
     if (server->bus == BUS_HEARS)
-        return (struct cause){BUS_BROKE, server->id};
+        return (struct cause){BUS_DID_NOT_DELIVER, server->id};
     return (struct cause){server->bus != BUS_NONE ? LOST_BUS : NOT_SUBSCRIBED, server->id};
 }
 
 /* Finds the cause for a reader that has not received the message yet. */
-static struct cause waits_for(const struct world *world, const struct room *room,
-                              const struct room_message *message, const struct room_reader *reader,
-                              uint32_t seat)
+static struct cause cause_still_pending(const struct world *world, const struct room *room,
+                                        const struct room_message *message,
+                                        const struct room_reader *reader, uint32_t seat)
 {
     uint32_t paused = is_paused(world, reader->server) ? reader->server
                       : is_paused(world, message->by)  ? message->by
@@ -153,8 +155,8 @@ static struct cause waits_for(const struct world *world, const struct room *room
         paused = is_paused(world, message->hops[i].to) ? message->hops[i].to : 0;
     if (paused)
         return (struct cause){PAUSED, paused};
-    bool unread = heard_unread(world, room->client, seat);
-    return (struct cause){unread ? UNREAD : ON_ITS_WAY, 0};
+    bool unread = room_view_has_unread(world, room->client, seat);
+    return (struct cause){unread ? UNREAD : IN_TRANSIT, 0};
 }
 
 static struct cause cause_of(const struct world *world, const struct room *room,
@@ -168,11 +170,11 @@ static struct cause cause_of(const struct world *world, const struct room *room,
     if (reader->source != HISTORY_LIVE)
         return (struct cause){reader->source == HISTORY_RESEND ? RESENT : FETCHED, 0};
     if (state == ROOM_GOT && message->stood && reader->got_ns >= message->stood_ns)
-        return (struct cause){STOOD, message->stood};
+        return (struct cause){WAS_FROZEN, message->stood};
     if (state == ROOM_GOT)
         return (struct cause){reader->again ? SENT_AGAIN : LATE, 0};
     if (state == ROOM_NOT_YET)
-        return waits_for(world, room, message, reader, seat);
+        return cause_still_pending(world, room, message, reader, seat);
     if (!server)
         return (struct cause){UNCONNECTED, 0};
     if (message->has_history && message->by && !message->is_stored && !message->bus &&
@@ -182,7 +184,8 @@ static struct cause cause_of(const struct world *world, const struct room *room,
         return (struct cause){CALL_FAILED, message->failed};
     if (reader->dropped)
         return (struct cause){DROPPED, server->id};
-    return server->got_ns ? (struct cause){CONNECTION_ENDED, 0} : never_had(message, server);
+    return server->got_ns ? (struct cause){CONNECTION_ENDED, 0}
+                          : cause_server_never_received(message, server);
 }
 
 /* --- sentences -------------------------------------------------------------------------------- */
@@ -191,14 +194,14 @@ static struct cause cause_of(const struct world *world, const struct room *room,
 struct group {
     struct cause cause;
     uint32_t count;
-    uint64_t seats[SEATS_NAMED];
+    uint64_t seats[MAX_LISTED_USERS];
 };
 
-static void tell(struct room_told *told, const struct world *world, const struct group *group,
-                 enum language language)
+static void room_describe_group(struct room_told *explanations, const struct world *world,
+                                const struct group *group, enum language language)
 {
-    struct text text = TEXT(told->words);
-    if (group->count > SEATS_NAMED) {
+    struct text text = TEXT(explanations->words);
+    if (group->count > MAX_LISTED_USERS) {
         text_printf(&text, tr(language, "%s users: ", "사용자 %s명: "), GROUPED(group->count));
     } else {
         text_add(&text, tr(language, group->count == 1 ? "User " : "Users ", "사용자 "));
@@ -211,7 +214,7 @@ static void tell(struct room_told *told, const struct world *world, const struct
 }
 
 uint32_t room_tell(const struct room *room, const struct world *world, uint32_t at,
-                   enum language language, struct room_told *told, uint32_t limit)
+                   enum language language, struct room_told *explanations, uint32_t limit)
 {
     const struct room_message *message = room_message_at(room, at);
     const struct room_reader *readers = room_readers(room, at);
@@ -231,11 +234,11 @@ uint32_t room_tell(const struct room *room, const struct world *world, uint32_t 
             continue;
         if (k == count)
             groups[count++] = (struct group){.cause = cause};
-        if (groups[k].count < SEATS_NAMED)
+        if (groups[k].count < MAX_LISTED_USERS)
             groups[k].seats[groups[k].count] = room->seats.first + i;
         groups[k].count++;
     }
     for (uint32_t k = 0; k < count; k++)
-        tell(&told[k], world, &groups[k], language);
+        room_describe_group(&explanations[k], world, &groups[k], language);
     return count;
 }

@@ -74,8 +74,8 @@ static void make(struct room *room)
 static void take_sizes(struct model *model, struct room *room)
 {
     struct world *world = model_world(model);
-    uint32_t all = heard_seats(world, room->client);
-    uint32_t size = heard_room(world, room->client, 1).count;
+    uint32_t all = room_view_seat_count(world, room->client);
+    uint32_t size = room_view_room_of_seat(world, room->client, 1).count;
     size = size ? size : 1;
     if (size != room->size)
         forget(room);
@@ -83,7 +83,7 @@ static void take_sizes(struct model *model, struct room *room)
     room->rooms = all ? (all + size - 1) / size : 1;
     if (room->number >= room->rooms)
         room->number = room->rooms - 1;
-    struct ws_room seats = heard_room(world, room->client, room->number * size + 1);
+    struct ws_room seats = room_view_room_of_seat(world, room->client, room->number * size + 1);
     room->stale =
         room->stale || seats.first != room->seats.first || seats.count != room->seats.count;
     room->seats = seats;
@@ -144,7 +144,8 @@ static void take_waits(struct model *model)
         return;
     const struct room_message *message = room_message_at(room, at);
     if (message->got < room->seats.count)
-        heard_waits(model_world(model), room->client, message->number, room->seats, waits);
+        room_view_mark_pending(model_world(model), room->client, message->number, room->seats,
+                               waits);
     for (uint32_t i = 0; i < room->seats.count; i++)
         room_readers(room, at)[i].waits = waits[i];
     free(waits);
@@ -187,9 +188,9 @@ void rooms_open(struct model *model)
     rooms_close(model);
     const struct world *world = model_world(model);
     uint32_t client = look_part(&model->look, model->selected)->id;
-    room_of(model)->client = heard_host(world, client);
-    uint32_t size = heard_room(world, room_of(model)->client, 1).count;
-    room_of(model)->number = size ? (heard_seat(world, client) - 1) / size : 0;
+    room_of(model)->client = room_view_host(world, client);
+    uint32_t size = room_view_room_of_seat(world, room_of(model)->client, 1).count;
+    room_of(model)->number = size ? (room_view_first_seat(world, client) - 1) / size : 0;
     room_of(model)->before_ns = BEFORE_NS;
     rooms_look(model);
 }

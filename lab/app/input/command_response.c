@@ -19,9 +19,9 @@
 
 enum meaning app_answer_word(struct model *model, const char *line)
 {
-    if (model->session && shell_leaves(session_shell(model->session), line))
+    if (model->session && shell_is_logout(session_shell(model->session), line))
         return MEANS_OTHER;
-    if (lab_word_leaves(line))
+    if (lab_is_quit_command(line))
         return MEANS_LEAVE;
     if (strcmp(line, "home") == 0 || strcmp(line, "홈") == 0 || strcmp(line, "처음 화면") == 0)
         return MEANS_HOME;
@@ -69,7 +69,7 @@ static bool press_digit(struct model *model, const char *line, struct app_answer
 }
 
 /* `&` alone shows how the variants differ, or how to create them. */
-static bool say_twins(struct model *model)
+static bool show_variant_differences(struct model *model)
 {
     if (!twins_exist(model)) {
         model_tell(model, "%s",
@@ -99,7 +99,7 @@ static bool fork_world(struct model *model, const char *command)
     return done;
 }
 
-static void answer_show(struct model *model)
+static void show_command_output(struct model *model)
 {
     size_t first = strcspn(model->answer, "\n");
     if (first + 1 < strlen(model->answer))
@@ -109,7 +109,7 @@ static void answer_show(struct model *model)
 }
 
 /* Wraps the command's output in the shell's own messages. */
-static void answer_frame(struct model *model, struct shell *shell)
+static void wrap_output_in_shell_text(struct model *model, struct shell *shell)
 {
     char words[sizeof model->answer];
     struct text text = TEXT(words);
@@ -120,11 +120,11 @@ static void answer_frame(struct model *model, struct shell *shell)
     text_add(&text, model->answer);
     shell_enter(shell, &text, model->language);
     memcpy(model->answer, words, text.used + 1);
-    answer_show(model);
+    show_command_output(model);
 }
 
 /* Runs one lab command or shell command. */
-static bool command_do(struct model *model, const char *line)
+static bool run_single_command(struct model *model, const char *line)
 {
     struct session *session = model->session;
     /* Copied, because the command may open another session. */
@@ -154,7 +154,7 @@ static bool command_do(struct model *model, const char *line)
     const struct text answer = {model->answer, sizeof model->answer, strlen(model->answer), false};
     if (shell.end == SHELL_RUNS)
         session_shell(session)->failed = shell_has_failed(&shell, &answer);
-    answer_frame(model, session_shell(session));
+    wrap_output_in_shell_text(model, session_shell(session));
     return true;
 }
 
@@ -165,7 +165,7 @@ static void line_add(struct text *text, const char *words)
 }
 
 /* Runs commands joined by `;`, `&&` or `||`, and shows their output together. */
-static bool chain_do(struct model *model, const char *line)
+static bool run_command_chain(struct model *model, const char *line)
 {
     static const char *const later[LANGUAGES] = {
         "The simulation is still running. Enter this command again when it stops: ",
@@ -175,7 +175,7 @@ static bool chain_do(struct model *model, const char *line)
     struct session *session = model->session;
     if (!session_host(session)[0]) /* A `cd` in a one-off ssh command lasts only for that line. */
         session_shell(session)->directory[0] = 0;
-    bool done = command_do(model, line);
+    bool done = run_single_command(model, line);
     if (model->session == session && !done)
         session_shell(session)->failed = true;
     if (!done || model->session != session || !session_shell(session)->rest[0])
@@ -188,7 +188,7 @@ static bool chain_do(struct model *model, const char *line)
             break;
         }
         model->message[0] = model->answer[0] = 0;
-        done = command_do(model, next);
+        done = run_single_command(model, next);
         if (model->session == session && !done)
             session_shell(session)->failed = true;
         line_add(&all, done && model->answer[0] ? model->answer : model->message);
@@ -196,11 +196,11 @@ static bool chain_do(struct model *model, const char *line)
     model->wrong = 0;
     model->message[0] = 0;
     memcpy(model->answer, words, all.used + 1);
-    answer_show(model);
+    show_command_output(model);
     return true;
 }
 
-static bool carry_out(struct model *model, const char *line, struct app_answer *answer)
+static bool run_typed_line(struct model *model, const char *line, struct app_answer *answer)
 {
     if (!model->session) {
         model_tell(model, "%s",
@@ -215,9 +215,9 @@ static bool carry_out(struct model *model, const char *line, struct app_answer *
         return press_digit(model, line, answer);
     if (line[0] == '&') {
         const char *command = line + 1 + strspn(line + 1, " ");
-        return *command ? fork_world(model, command) : say_twins(model);
+        return *command ? fork_world(model, command) : show_variant_differences(model);
     }
-    return chain_do(model, line);
+    return run_command_chain(model, line);
 }
 
 void app_answer(struct model *model, const char *line, struct app_answer *answer)
@@ -227,5 +227,5 @@ void app_answer(struct model *model, const char *line, struct app_answer *answer
     snprintf(answer->command, sizeof answer->command, "%s", line);
     answer->meaning = app_answer_word(model, line);
     if (answer->meaning == MEANS_OTHER)
-        answer->meaning = carry_out(model, line, answer) ? MEANS_DONE : MEANS_REFUSED;
+        answer->meaning = run_typed_line(model, line, answer) ? MEANS_DONE : MEANS_REFUSED;
 }

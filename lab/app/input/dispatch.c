@@ -59,7 +59,7 @@ void actions_listed(struct actions *actions, const struct model *model, uint32_t
     actions->count = kept;
 }
 
-static bool action_do(struct model *model, const struct action *action, const struct key *key)
+static bool run_key_action(struct model *model, const struct action *action, const struct key *key)
 {
     if (action->act)
         return action->act(model, key);
@@ -75,7 +75,7 @@ bool actions_press(struct model *model, const struct key *key)
     struct actions actions;
     actions_take(&actions, model);
     for (unsigned i = 0; i < actions.count; i++)
-        if (action_takes(&actions.rows[i], key) && action_do(model, &actions.rows[i], key))
+        if (action_takes(&actions.rows[i], key) && run_key_action(model, &actions.rows[i], key))
             return true;
     return false;
 }

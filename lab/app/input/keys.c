@@ -225,7 +225,7 @@ const struct action tab_keys[] = {{"Tab",
                                   {0}};
 
 /* The first screen of the table that is made for this part. */
-void keys_inside(struct model *model)
+void keys_open_selected(struct model *model)
 {
     const struct part *part = look_part(&model->look, model->selected);
     model->row = 0;

@@ -27,7 +27,7 @@ extern const struct action keys_of_any_field[];
 void keys_play(struct model *model);
 void keys_restart(struct model *model);
 void keys_slow(struct model *model);
-void keys_inside(struct model *model); /* Opens the screen of the selected component. */
+void keys_open_selected(struct model *model); /* Opens the screen of the selected component. */
 void keys_help(struct model *model);
 void keys_language(struct model *model); /* Switches to the other language and remembers it. */
 void keys_home(struct model *model); /* Goes home, unless a screen has to ask something first. */

@@ -12,13 +12,14 @@
 #include "lab/app/clock/task.h"
 #include "lab/tui/term/host.h"
 
-static void press(struct model *model, struct key key)
+static void press_clicked_key(struct model *model, struct key key)
 {
     key.clicked = true;
     update_key(model, &key);
 }
 
-static const struct action *taker_of(const struct actions *actions, const struct key *key)
+static const struct action *find_action_for_key(const struct actions *actions,
+                                                const struct key *key)
 {
     for (unsigned i = 0; i < actions->count; i++)
         if (action_takes(&actions->rows[i], key))
@@ -48,15 +49,15 @@ static void click_key(struct model *model, const struct actions *actions, struct
 {
     for (unsigned i = 0; i < actions->count; i++)
         if (spot_is(spot, spot_key(actions->rows[i].label))) {
-            press(model, action_key(&actions->rows[i]));
+            press_clicked_key(model, action_key(&actions->rows[i]));
             return;
         }
     struct key key;
     if (!key_of_spot(spot, &key))
         return;
     /* A button that is drawn under the prompt must not type into it. */
-    if (taker_of(actions, &key) || !model_asks_line(model))
-        press(model, key);
+    if (find_action_for_key(actions, &key) || !model_asks_line(model))
+        press_clicked_key(model, key);
 }
 
 /* A click beside the buttons closes an overlay, unless it holds a paste that would be lost. */
@@ -70,10 +71,11 @@ static void click_overlay(struct model *model, const struct actions *actions, st
     else if (spot.kind == SPOT_KEY)
         click_key(model, actions, spot);
     else if (model->overlay != OVERLAY_CHAT)
-        press(model, (struct key){.code = KEY_CODE_ESCAPE});
+        press_clicked_key(model, (struct key){.code = KEY_CODE_ESCAPE});
     else if (spot.kind == SPOT_ROW)
         for (int i = 0; i < abs(spot.value); i++)
-            press(model, (struct key){.code = spot.value < 0 ? KEY_CODE_UP : KEY_CODE_DOWN});
+            press_clicked_key(model,
+                              (struct key){.code = spot.value < 0 ? KEY_CODE_UP : KEY_CODE_DOWN});
 }
 
 static void open_row(struct model *model, int steps)
@@ -86,7 +88,7 @@ static void open_row(struct model *model, int steps)
     if (place->row_clicked)
         place->row_clicked(model);
     else
-        press(model, (struct key){.code = KEY_CODE_ENTER});
+        press_clicked_key(model, (struct key){.code = KEY_CODE_ENTER});
 }
 
 /* Finds the clicked component, first by the name under the pointer, which also finds a machine's
@@ -108,23 +110,23 @@ static const struct part *part_at(const struct model *model, const struct canvas
  * presses the key that opens it. */
 static void click_part(struct model *model, const struct actions *actions, const struct part *part)
 {
-    const struct action *opens = NULL;
-    bool chooses = false;
+    const struct action *open_action = NULL;
+    bool can_select = false;
     if (part && model_place(model)->clicks) {
         model_place(model)->clicks(model, part);
         return;
     }
     for (unsigned i = 0; i < actions->count; i++) {
-        chooses = chooses || actions->rows[i].step == system_next;
-        opens = actions->rows[i].call == keys_inside ? &actions->rows[i] : opens;
+        can_select = can_select || actions->rows[i].step == system_next;
+        open_action = actions->rows[i].call == keys_open_selected ? &actions->rows[i] : open_action;
     }
-    if (!part || !chooses)
+    if (!part || !can_select)
         return;
     model->message[0] = 0;
     if (strcmp(part->name, model->selected) != 0)
         system_choose(model, part);
-    else if (opens)
-        press(model, action_key(opens));
+    else if (open_action)
+        press_clicked_key(model, action_key(open_action));
 }
 
 static void click_page(struct model *model, const struct actions *actions, struct spot spot,
@@ -143,8 +145,8 @@ static void click_page(struct model *model, const struct actions *actions, struc
         click_part(model, actions, part);
 }
 
-static void click(struct model *model, const struct actions *actions, const struct canvas *seen,
-                  const struct key *key)
+static void handle_mouse_click(struct model *model, const struct actions *actions,
+                               const struct canvas *seen, const struct key *key)
 {
     struct spot spot = canvas_spot_at(seen, key->row, key->column);
     if (model->overlay != OVERLAY_NONE)
@@ -156,17 +158,17 @@ static void click(struct model *model, const struct actions *actions, const stru
 /* The wheel acts like Up and Down, but shows no message at the end of a list. While a line is
  * being typed, those keys would recall the history, so the wheel uses the bindings of the page
  * keys. */
-static void wheel(struct model *model, const struct actions *actions, bool up)
+static void handle_mouse_wheel(struct model *model, const struct actions *actions, bool up)
 {
     const struct key arrow = {.code = up ? KEY_CODE_UP : KEY_CODE_DOWN};
     const struct key page = {.code = up ? KEY_CODE_PAGE_UP : KEY_CODE_PAGE_DOWN};
     bool typing = model_asks_line(model) || (model->asking && model->asking->shows & SHOWS_SHELL);
-    const struct action *action = taker_of(actions, typing ? &page : &arrow);
-    bool over = model->overlay != OVERLAY_NONE;
-    if (!over && action && action->step)
+    const struct action *action = find_action_for_key(actions, typing ? &page : &arrow);
+    bool has_overlay = model->overlay != OVERLAY_NONE;
+    if (!has_overlay && action && action->step)
         action->step(model, action->by < 0 ? -1 : 1);
-    else if (over || (action && !typing))
-        press(model, arrow);
+    else if (has_overlay || (action && !typing))
+        press_clicked_key(model, arrow);
     else if (model->screen->step == scroll_step)
         scroll_step(model, up ? -1 : 1);
 }
@@ -183,21 +185,21 @@ void mouse_or_key(struct model *model, const struct canvas *seen, const struct k
     if (update_is_too_small(model)) {
         if (key->code == KEY_CODE_CLICK &&
             canvas_spot_at(seen, key->row, key->column).kind == SPOT_KEY)
-            press(model, (struct key){.code = KEY_CODE_ESCAPE});
+            press_clicked_key(model, (struct key){.code = KEY_CODE_ESCAPE});
         return;
     }
     model->redraw = true;
     actions_take(&actions, model);
     if (model->screen->shows & SHOWS_ALONE) {
         if (key->code == KEY_CODE_CLICK && actions.count)
-            press(model, action_key(&actions.rows[0]));
+            press_clicked_key(model, action_key(&actions.rows[0]));
     } else if (task_is_on(model)) {
         if (key->code == KEY_CODE_CLICK)
             click_key(model, &actions, canvas_spot_at(seen, key->row, key->column));
     } else if (key->code == KEY_CODE_CLICK)
-        click(model, &actions, seen, key);
+        handle_mouse_click(model, &actions, seen, key);
     else if (key->code != KEY_CODE_DRAG)
-        wheel(model, &actions, key->code == KEY_CODE_WHEEL_UP);
+        handle_mouse_wheel(model, &actions, key->code == KEY_CODE_WHEEL_UP);
     else if (!host_is_page())
         model_tell(model, "%s",
                    tr(model->language,

@@ -51,7 +51,7 @@ void prompt_commit(struct model *model)
         keys_leave_field(model);
         return;
     }
-    prompt_keep(model, line);
+    prompt_history_append(model, line);
     if (switch_theme(model, line + start))
         return;
     app_answer(model, line + start, &answer);

@@ -146,7 +146,7 @@ void update_key(struct model *model, const struct key *key)
 {
     model->redraw = true;
     model->trouble[0] = 0;
-    TELL_LISTENERS(model, tick, model);
+    NOTIFY_LISTENERS(model, tick, model);
     if (key->code == KEY_CODE_PASTE) {
         paste_receive(model, key);
         return;
@@ -202,11 +202,11 @@ bool update_wants_ticks(const struct model *model)
 void update_time(struct model *model, uint64_t elapsed_ns)
 {
     timeline_drag_on_frame(model);
-    TELL_LISTENERS(model, tick, model);
+    NOTIFY_LISTENERS(model, tick, model);
     if (task_is_on(model)) /* it may move the world, and look at it in time */
         model->drive.since_look_ns += elapsed_ns;
     drive_time(model, elapsed_ns);
-    TELL_LISTENERS(model, time, model, elapsed_ns);
+    NOTIFY_LISTENERS(model, time, model, elapsed_ns);
 }
 
 bool update_work(struct model *model)

@@ -22,8 +22,8 @@ static unsigned partitioned_peers(const struct world *world, uint32_t host, unsi
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
         if (other == host)
             continue;
-        uint32_t there = way_find(world, host, other), back = way_find(world, other, host);
-        cut += (there && way_at(world, there)->cut) || (back && way_at(world, back)->cut);
+        uint32_t outbound = way_find(world, host, other), back = way_find(world, other, host);
+        cut += (outbound && way_at(world, outbound)->cut) || (back && way_at(world, back)->cut);
         ++*peers;
     }
     return cut;
@@ -34,7 +34,8 @@ static struct fault degradation_end(const struct world *world, const struct part
                                     const struct part *host)
 {
     const struct machine_state *machine = machine_at(world, host->id);
-    const struct spoiled *answers = part->kind == KIND_SERVER ? spoiled_of(world, part->id) : NULL;
+    const struct spoiled *answers =
+        part->kind == KIND_SERVER ? injected_faults_of(world, part->id) : NULL;
     if (answers && (answers->fail_share || answers->slow_share))
         return (struct fault){answers->fail_share ? "fail-answers" : "slow-answers", part->name,
                               "0%"};
@@ -46,7 +47,7 @@ static struct fault degradation_end(const struct world *world, const struct part
                           "0"};
 }
 
-static struct fault undo(const char *verb, const struct part *target)
+static struct fault make_undo_fault(const char *verb, const struct part *target)
 {
     return (struct fault){verb_find(verb)->undone_by, target->name, NULL};
 }
@@ -57,16 +58,16 @@ static struct fault recovery(const struct world *world, const struct part *part,
     const struct machine_state *machine = machine_at(world, host->id);
     unsigned peers;
     if (!host->up)
-        return undo("power-cut", host);
+        return make_undo_fault("power-cut", host);
     /* A process may have exited because of its disk, and would then exit again. */
     if (machine->disk.fails || machine->disk_filled)
-        return undo(machine->disk.fails ? "fail-disk" : "fill-disk", host);
+        return make_undo_fault(machine->disk.fails ? "fail-disk" : "fill-disk", host);
     if (component_at(world, part->id)->restart.crash_ns)
-        return undo("crash-after", part);
+        return make_undo_fault("crash-after", part);
     if (catalog[part->kind]->process && !part->awaited && (!part->up || part->paused))
-        return undo(part->up ? "pause" : "kill", part);
+        return make_undo_fault(part->up ? "pause" : "kill", part);
     if (partitioned_peers(world, host->id, &peers))
-        return undo("isolate", host);
+        return make_undo_fault("isolate", host);
     return degradation_end(world, part, host);
 }
 

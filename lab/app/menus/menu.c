@@ -91,7 +91,7 @@ void menu_apply(struct model *model)
     if (menu->design.brief && menu->changes_system)
         menu->design.apply(model, &menu->plan);
     else
-        building_do(model, &menu->plan);
+        building_apply_plan(model, &menu->plan);
 }
 
 void menu_choose(struct model *model)
@@ -130,7 +130,7 @@ static bool monthly_cost(const struct brief *brief, const char *recipe, const ch
         const struct world *world = session_variant(session, 0)->world;
         struct cost cost = {0};
         for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
-            if (!brief || !brief_gives(brief, name_of(world, id)))
+            if (!brief || !brief_provides(brief, name_of(world, id)))
                 cost_add_host(&cost, cost_of_machine(prices_used(), world, id), name_of(world, id));
         *amount = won ? cost.month.won : cost.month.cents;
         known = !cost.too_large;
@@ -225,7 +225,7 @@ void menu_append_hosts(struct model *model, struct menu *menu, uint32_t except)
     menu_plan(model, first);
     add_new_host_sizes(&TEXT(first->note), menu, model->language);
     for (uint32_t host = 0; (host = component_next(world, host, KIND_MACHINE)) != 0;) {
-        if (host == except || brief_gives(menu->design.brief, name_of(world, host)) ||
+        if (host == except || brief_provides(menu->design.brief, name_of(world, host)) ||
             menu->count == MENU_MAX_ROWS)
             continue;
         struct text note =

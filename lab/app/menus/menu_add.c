@@ -80,7 +80,7 @@ static bool scales_given_server(const struct world *world, const struct menu *me
 {
     uint32_t server = nearest_of(world, component_find(world, menu->component), KIND_SERVER);
     return (what == ADD_SECOND || what == ADD_BALANCER) && menu->design.brief && server &&
-           brief_gives(menu->design.brief, name_of(world, server));
+           brief_provides(menu->design.brief, name_of(world, server));
 }
 
 /* Each primary gets its own row, so that the user chooses what is replicated. */
@@ -124,7 +124,7 @@ static uint32_t suggested_row(const struct world *world, const struct menu *menu
 
 static void plan_mitigation(struct model *model, struct menu *menu, const struct menu_row *row)
 {
-    plan_cure(&menu->plan, model_world(model), &cures[row->value], row->component);
+    plan_standard_mitigation(&menu->plan, model_world(model), &cures[row->value], row->component);
     if (menu->design.brief && !menu->plan.refusal)
         design_adapt(&menu->plan, *menu->design.text, 0, NULL);
     text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
@@ -153,7 +153,7 @@ static void fill_add(struct model *model, struct menu *menu)
     menu->plan_row = menu->tab ? plan_mitigation : plan_component;
     menu->choose = menu->design.brief && !menu->tab ? choose_placement : NULL;
     for (int i = 0; menu->tab && cures[i].plan; i++)
-        if (cure_is_offered(&cures[i], model_world(model)) &&
+        if (mitigation_is_offered(&cures[i], model_world(model)) &&
             (cures[i].is_setting || !menu->design.brief))
             menu_append(menu, cures[i].group[language], cures[i].name[language],
                         cures[i].summary[language], i)

@@ -43,22 +43,22 @@ static uint32_t caller_machine(const struct world *world, uint32_t id)
 {
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
         if (component_at(world, other)->machine != component_at(world, id)->machine &&
-            !is_database(world, other) && names_part(world, other, name_of(world, id)))
+            !is_database(world, other) && refers_to_component(world, other, name_of(world, id)))
             return component_at(world, other)->machine;
     return 0;
 }
 
 static bool fault_fits(const struct world *world, uint32_t id, const struct verb *verb)
 {
-    bool runs = is_database(world, id) && component_at(world, id)->up;
-    bool copies = runs && component_kind(world, id)->copy_of(world, id) != 0;
+    bool is_running = is_database(world, id) && component_at(world, id)->up;
+    bool is_replica = is_running && component_kind(world, id)->copy_of(world, id) != 0;
     const bool fits[] = {[ACTS_ON_HOST] = component_at(world, id)->machine != 0,
                          [ACTS_ON_PROCESS] = component_kind(world, id)->process,
                          [ACTS_ON_ANY] = true,
-                         [ACTS_ON_DATABASE] = runs,
-                         [ACTS_ON_PRIMARY] = runs && !copies,
-                         [ACTS_ON_STANDBY] = copies,
-                         [ACTS_ON_POSTGRES] = runs && is_kind(world, id, KIND_POSTGRES),
+                         [ACTS_ON_DATABASE] = is_running,
+                         [ACTS_ON_PRIMARY] = is_running && !is_replica,
+                         [ACTS_ON_STANDBY] = is_replica,
+                         [ACTS_ON_POSTGRES] = is_running && is_kind(world, id, KIND_POSTGRES),
                          [ACTS_ON_LINK] = repairs_links(verb) ||
                                           (speaks_sql(world, id) && caller_machine(world, id)),
                          [ACTS_ON_SERVER] = is_kind(world, id, KIND_SERVER),
@@ -67,7 +67,8 @@ static bool fault_fits(const struct world *world, uint32_t id, const struct verb
 }
 
 /* The size of the surge follows from the client's rate. */
-static void shape_plan(struct plan *plan, const char *verb, const char *more, uint32_t users)
+static void plan_traffic_shape(struct plan *plan, const char *verb, const char *more,
+                               uint32_t users)
 {
     const char *name = name_of(plan->world, users);
     unsigned long long rate = users_rate(plan->world, users);
@@ -94,7 +95,7 @@ static void plan_fault(struct model *model, struct menu *menu, const struct menu
         text_printf(&TEXT(more), " %s", words->arguments);
     const char *host = name_of(world, component_at(world, id)->machine);
     if (verb->target == ACTS_ON_CLIENT)
-        shape_plan(plan, verb->name, more, users_of(world, id));
+        plan_traffic_shape(plan, verb->name, more, users_of(world, id));
     else if (repairs_links(verb))
         plan_line(plan, "%s all", verb->name);
     else if (verb->target == ACTS_ON_LINK)

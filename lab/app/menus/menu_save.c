@@ -28,7 +28,7 @@ static bool choose_save(struct model *model, struct menu *menu, const struct men
 static void fill_save(struct model *model, struct menu *menu)
 {
     enum language language = model->language;
-    char name[KEEP_NAME_BYTES];
+    char name[SAVE_WORLD_NAME_BYTES];
     building_name(model, name);
     text_add(&TEXT(menu->title), menu->leaving
                                      ? tr(language, "Save your changes?", "변경 사항을 저장할까요?")

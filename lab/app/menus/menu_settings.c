@@ -16,7 +16,7 @@
 enum { ROW_OTHER = -1, ROW_SIZE = -2, ROW_MOVE = -3 };
 
 /* Returns 0 if a line of the world file has removed the component meanwhile. */
-static uint32_t subject(const struct model *model)
+static uint32_t menu_subject_component(const struct model *model)
 {
     return component_find(model_world(model), menu_of(model)->component);
 }
@@ -42,7 +42,7 @@ static unsigned list_edits(const struct model *model, uint32_t id, struct edit e
 static struct edit current_edit(const struct model *model)
 {
     struct edit edits[DESIGN_EDITS];
-    unsigned count = list_edits(model, subject(model), edits);
+    unsigned count = list_edits(model, menu_subject_component(model), edits);
     for (unsigned i = 0; i < count; i++)
         if (strcmp(edits[i].key, menu_of(model)->setting) == 0)
             return edits[i];
@@ -53,10 +53,11 @@ static void prompt_for(struct model *model, const char *key)
 {
     const struct world *world = model_world(model);
     char line[LINE_BYTES], prefix[40];
-    if (!subject(model))
+    if (!menu_subject_component(model))
         return;
     snprintf(line, sizeof line, "%sset %s %s%s", twins_prefix(model, prefix),
-             name_of(world, edit_owner(world, subject(model))), key, *key ? "=" : "");
+             name_of(world, edit_owner(world, menu_subject_component(model))), key,
+             *key ? "=" : "");
     prompt_open(model, line);
     if (!*key)
         model_tell(model, "%s",
@@ -76,8 +77,9 @@ static void plan_value(struct model *model, struct menu *menu, const struct menu
     const struct edit edit = current_edit(model);
     if (!edit.key || row->value == ROW_OTHER)
         return;
-    (menu->design.brief ? design_set : plan_edit)(&menu->plan, model_world(model), subject(model),
-                                                  edit.key, edit.values[row->value]);
+    (menu->design.brief ? design_set : plan_edit)(&menu->plan, model_world(model),
+                                                  menu_subject_component(model), edit.key,
+                                                  edit.values[row->value]);
     text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
 }
 
@@ -130,7 +132,7 @@ static void fill_values(struct model *model, struct menu *menu)
     const struct edit edit = current_edit(model);
     if (!edit.key) /* Its component is gone. */
         return;
-    uint32_t id = subject(model), owner = edit_owner(world, id);
+    uint32_t id = menu_subject_component(model), owner = edit_owner(world, id);
     bool is_persistence = strcmp(edit.key, PERSISTENCE_KEY) == 0;
     struct text tag = TEXT(menu->tag);
     text_add(&TEXT(menu->title), edit_get_label(world, id, edit.key, model->language));
@@ -187,7 +189,8 @@ static void plan_size(struct model *model, struct menu *menu, const struct menu_
 static void fill_sizes(struct model *model, struct menu *menu)
 {
     const struct prices *prices = prices_used();
-    const struct price *current = cost_of_machine(prices, model_world(model), subject(model)).price;
+    const struct price *current =
+        cost_of_machine(prices, model_world(model), menu_subject_component(model)).price;
     const struct brief *brief = menu->design.brief;
     bool won = brief ? brief_is_in_won(brief) : model->language == LANGUAGE_KO;
     text_add(&TEXT(menu->title), tr(model->language, "Host size", "호스트 사양"));
@@ -212,7 +215,7 @@ static void fill_sizes(struct model *model, struct menu *menu)
 static void plan_move(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     const struct world *world = model_world(model);
-    design_move(&menu->plan, world, *menu->design.text, subject(model),
+    design_move(&menu->plan, world, *menu->design.text, menu_subject_component(model),
                 row->value ? name_of(world, (uint32_t)row->value) : NULL);
     text_add(&TEXT(menu->button), tr(model->language, "Move", "이동"));
 }
@@ -223,7 +226,7 @@ static void fill_moves(struct model *model, struct menu *menu)
     text_add(&TEXT(menu->tag), menu->component);
     menu->changes_system = true;
     menu->plan_row = plan_move;
-    menu_append_hosts(model, menu, host_of(model_world(model), subject(model)));
+    menu_append_hosts(model, menu, host_of(model_world(model), menu_subject_component(model)));
 }
 
 /* --- settings --------------------------------------------------------------------------------- */
@@ -290,7 +293,7 @@ static bool choose_setting(struct model *model, struct menu *menu, const struct 
 {
     memcpy(menu->component, row->component, sizeof menu->component);
     text_add(&TEXT(menu->setting), row->key);
-    if (row->value == ROW_OTHER || !subject(model)) {
+    if (row->value == ROW_OTHER || !menu_subject_component(model)) {
         model_back(model);
         prompt_for(model, "");
     } else {
@@ -306,13 +309,13 @@ static void fill_settings(struct model *model, struct menu *menu)
     const char *group = tr(model->language, "Settings", "설정");
     const struct brief *brief = menu->design.brief;
     memcpy(menu->component, model->selected, sizeof menu->component);
-    uint32_t id = subject(model);
+    uint32_t id = menu_subject_component(model);
     text_printf(&TEXT(menu->title), tr(model->language, "Edit %s", "%s 편집"), menu->component);
     menu->choose = choose_setting;
     append_settings(model, menu, id, group);
     menu_append(menu, group, tr(model->language, "Other setting", "다른 설정"),
                 tr(model->language, "Type it at the prompt.", "직접 입력합니다."), ROW_OTHER);
-    if (host_of(model_world(model), id) && !(brief && brief_gives(brief, menu->component)))
+    if (host_of(model_world(model), id) && !(brief && brief_provides(brief, menu->component)))
         append_host(model, menu, id);
 }
 

@@ -12,9 +12,9 @@
 #include "lab/app/model/screens.h"
 #include "lab/session/share/result_line.h"
 
-#define ALIASES_MOST 64
-#define MARKS_KEPT   1024
-#define TOPIC        "chat-name"
+#define MAX_CHAT_ALIASES 64
+#define MARKS_KEPT       1024
+#define TOPIC            "chat-name"
 
 enum { NOBODY = -1, IGNORED = -2, UNKNOWN = -3 };
 
@@ -29,7 +29,7 @@ struct chats {
     /* Why a line is skipped regardless of its author, or "". */
     char why[CHAT_LINES][CHAT_TEXT_BYTES];
     bool understood[CHAT_LINES];
-    struct alias aliases[ALIASES_MOST];
+    struct alias aliases[MAX_CHAT_ALIASES];
     uint32_t alias_count;
     bool aliases_loaded;
     /* A ring of the fingerprints of accepted lines that have a timestamp. */
@@ -65,7 +65,7 @@ const char *chat_default_name(uint32_t person)
 
 static struct alias *alias_of(struct chats *chats, const char *name)
 {
-    for (uint32_t i = 0; i < chats->alias_count && i < ALIASES_MOST; i++)
+    for (uint32_t i = 0; i < chats->alias_count && i < MAX_CHAT_ALIASES; i++)
         if (chat_names_alike(chats->aliases[i].chat, name) == 2)
             return &chats->aliases[i];
     return NULL;
@@ -76,14 +76,15 @@ static void alias_set(struct chats *chats, const char *name, const char *person)
     struct alias *alias = alias_of(chats, name), fresh = {0};
     text_add(&TEXT(fresh.chat), name);
     text_add(&TEXT(fresh.person), person);
-    *(alias ? alias : &chats->aliases[chats->alias_count++ % ALIASES_MOST]) = fresh;
+    *(alias ? alias : &chats->aliases[chats->alias_count++ % MAX_CHAT_ALIASES]) = fresh;
 }
 
 static void aliases_load(struct model *model)
 {
-    struct saved_result *kept = model->progress ? calloc(ALIASES_MOST, sizeof *kept) : NULL;
-    uint32_t count = kept ? progress_results(model->progress, TOPIC, NULL, kept, ALIASES_MOST) : 0;
-    for (count = count < ALIASES_MOST ? count : ALIASES_MOST; count-- > 0;)
+    struct saved_result *kept = model->progress ? calloc(MAX_CHAT_ALIASES, sizeof *kept) : NULL;
+    uint32_t count =
+        kept ? progress_results(model->progress, TOPIC, NULL, kept, MAX_CHAT_ALIASES) : 0;
+    for (count = count < MAX_CHAT_ALIASES ? count : MAX_CHAT_ALIASES; count-- > 0;)
         alias_set(chats_of(model), kept[count].name, kept[count].words);
     free(kept);
 }
@@ -104,7 +105,7 @@ bool paste_preview_remembers(const struct model *model, const char *name)
     return alias_of(chats_of(model), name) != NULL;
 }
 
-static int person_alike(const struct paste_preview *step, const char *name, int how)
+static int find_person_by_name(const struct paste_preview *step, const char *name, int how)
 {
     for (uint32_t i = 0; i < step->people_count; i++)
         if (chat_names_alike(step->people[i], name) == how)
@@ -113,7 +114,7 @@ static int person_alike(const struct paste_preview *step, const char *name, int 
 }
 
 /* A person without a name may write as the letter that the screen shows. */
-static int person_lettered(const struct paste_preview *step, const char *name)
+static int find_person_by_letter(const struct paste_preview *step, const char *name)
 {
     static const char *const released[CHAT_PEOPLE] = {"가", "나", "다", "라"};
     for (uint32_t i = 0; i < step->people_count; i++)
@@ -139,18 +140,18 @@ static int person_of(const struct model *model, const char *name)
     struct chats *chats = chats_of(model);
     struct paste_preview *step = &chats->step;
     const struct alias *alias = alias_of(chats, name);
-    int person = person_alike(step, name, 2);
+    int person = find_person_by_name(step, name, 2);
     if (person == NOBODY)
-        person = person_lettered(step, name);
+        person = find_person_by_letter(step, name);
     if (person == NOBODY && alias && !alias->forgotten)
-        person = alias->person[0] ? person_alike(step, alias->person, 2) : IGNORED;
+        person = alias->person[0] ? find_person_by_name(step, alias->person, 2) : IGNORED;
     if (person != NOBODY)
         return person;
     uint32_t seat = 0;
     while (seat < step->people_count && step->people[seat][0])
         seat++;
     bool is_new = alias && !alias->forgotten && chat_names_alike(alias->person, name) == 2;
-    if ((!is_new && person_alike(step, name, 1) != NOBODY) ||
+    if ((!is_new && find_person_by_name(step, name, 1) != NOBODY) ||
         (seat == step->people_count && !has_room(model, step)))
         return UNKNOWN;
     step->people_count += seat == step->people_count;
@@ -158,9 +159,9 @@ static int person_of(const struct model *model, const char *name)
     return (int)seat;
 }
 
-static void ask_for(struct paste_preview *step, const char *name)
+static void ask_about_unknown_name(struct paste_preview *step, const char *name)
 {
-    int likely = person_alike(step, name, 1);
+    int likely = find_person_by_name(step, name, 1);
     uint32_t count = 0;
     snprintf(step->unknown, sizeof step->unknown, "%s", name);
     step->likely = likely != NOBODY;
@@ -171,7 +172,7 @@ static void ask_for(struct paste_preview *step, const char *name)
             step->offered[count++] = i;
 }
 
-static void people_take(const struct model *model, struct paste_preview *step)
+static void load_participants(const struct model *model, struct paste_preview *step)
 {
     const char *names[CHAT_PEOPLE];
     step->people_count = step->reader->people ? step->reader->people(model, names) : 0;
@@ -182,13 +183,13 @@ static void people_take(const struct model *model, struct paste_preview *step)
 
 /* --- lines ------------------------------------------------------------------------------------ */
 
-static void leave_out(struct chat_said *said, const char *why)
+static void skip_chat_line(struct chat_said *said, const char *why)
 {
     said->taken = false;
     snprintf(said->shown, sizeof said->shown, "%s", why);
 }
 
-static bool understand(const struct model *model, struct chat_said *said, int person)
+static bool interpret_preview_line(const struct model *model, struct chat_said *said, int person)
 {
     const struct paste_preview *step = paste_preview_of(model);
     said->person = person;
@@ -200,18 +201,18 @@ static bool understand(const struct model *model, struct chat_said *said, int pe
     return said->taken = step->reader->understands(model, said);
 }
 
-static void sort_named(const struct model *model, struct chat_said *said)
+static void assign_named_line(const struct model *model, struct chat_said *said)
 {
     struct paste_preview *step = &chats_of(model)->step;
     int person = person_of(model, said->name);
     if (person == IGNORED) {
-        leave_out(said, tr(model->language, "ignored name", "무시하는 이름"));
+        skip_chat_line(said, tr(model->language, "ignored name", "무시하는 이름"));
     } else if (person != UNKNOWN) {
-        understand(model, said, person);
+        interpret_preview_line(model, said, person);
     } else {
         if (!step->unknown[0])
-            ask_for(step, said->name);
-        leave_out(said, tr(model->language, "unknown name", "모르는 이름"));
+            ask_about_unknown_name(step, said->name);
+        skip_chat_line(said, tr(model->language, "unknown name", "모르는 이름"));
     }
 }
 
@@ -224,7 +225,7 @@ static bool has_answered(const struct paste_preview *step, uint32_t person)
 }
 
 /* Assigns answers without an author to the participants who have not answered, in order. */
-static void sort_bare(const struct model *model, struct paste_preview *step)
+static void assign_unnamed_lines(const struct model *model, struct paste_preview *step)
 {
     uint32_t seat = 0;
     for (uint32_t i = 0; i < step->chat.count; i++) {
@@ -234,36 +235,37 @@ static void sort_bare(const struct model *model, struct paste_preview *step)
         while (seat < step->people_count && has_answered(step, seat))
             seat++;
         if (seat == step->people_count && !has_room(model, step)) {
-            leave_out(said, tr(model->language, "more lines than people", "인원보다 줄이 많음"));
+            skip_chat_line(said,
+                           tr(model->language, "more lines than people", "인원보다 줄이 많음"));
             continue;
         }
         step->people_count += seat == step->people_count;
-        understand(model, said, (int)seat++);
+        interpret_preview_line(model, said, (int)seat++);
     }
 }
 
-static void sort(const struct model *model)
+static void assign_chat_lines(const struct model *model)
 {
     struct chats *chats = chats_of(model);
     struct paste_preview *step = &chats->step;
     step->unknown[0] = 0;
-    people_take(model, step);
+    load_participants(model, step);
     for (uint32_t i = 0; i < step->chat.count; i++) {
         struct chat_said *said = &step->said[i];
         *said = (struct chat_said){.person = NOBODY, .picked = step->edits[i].use == CHAT_ON};
         memcpy(said->name, step->chat.lines[i].name, sizeof said->name);
         memcpy(said->text, step->chat.lines[i].text, sizeof said->text);
         if (step->edits[i].use == CHAT_OFF)
-            leave_out(said, tr(model->language, "skipped by you", "직접 제외함"));
+            skip_chat_line(said, tr(model->language, "skipped by you", "직접 제외함"));
         else if (chats->why[i][0] && !said->picked)
-            leave_out(said, chats->why[i]);
+            skip_chat_line(said, chats->why[i]);
         else if (said->name[0])
-            sort_named(model, said);
+            assign_named_line(model, said);
         else
-            understand(model, said, NOBODY);
+            interpret_preview_line(model, said, NOBODY);
     }
     if (!step->reader->nameless)
-        sort_bare(model, step);
+        assign_unnamed_lines(model, step);
     for (uint32_t i = 0; i < step->chat.count; i++)
         chats->understood[i] = step->said[i].taken;
     paste_edit_combine(model, step);
@@ -272,7 +274,7 @@ static void sort(const struct model *model)
 /* Returns the number of leading lines that were already pasted. Without timestamps, identical
  * text may be a new answer, so lines count as repeated only if the paste starts with the end of
  * the previous one and continues beyond it. */
-static uint32_t lines_again(const struct chats *chats)
+static uint32_t count_repeated_lines(const struct chats *chats)
 {
     const struct chat *chat = &chats->step.chat;
     for (uint32_t count = chat->count - 1; count > 1; count--) {
@@ -295,10 +297,10 @@ static bool was_taken(const struct chats *chats, const struct chat_line *line)
 }
 
 /* Marks the lines that are skipped regardless of their author. */
-static void sift(const struct model *model, struct chats *chats)
+static void mark_skipped_lines(const struct model *model, struct chats *chats)
 {
     const struct chat_reader *reader = chats->step.reader;
-    uint32_t again = lines_again(chats);
+    uint32_t again = count_repeated_lines(chats);
     for (uint32_t i = 0; i < chats->step.chat.count; i++) {
         struct chat_line *line = &chats->step.chat.lines[i];
         struct text why = TEXT_CLEARED(chats->why[i]);
@@ -317,7 +319,7 @@ static void sift(const struct model *model, struct chats *chats)
 /* --- The preview ------------------------------------------------------------------------------ */
 
 /* Copies the accepted lines to `to`, which has room for all lines, and returns their number. */
-static uint32_t gather(const struct paste_preview *step, struct chat_said *to)
+static uint32_t collect_accepted_lines(const struct paste_preview *step, struct chat_said *to)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < step->chat.count; i++)
@@ -337,7 +339,7 @@ static void mark_taken(struct chats *chats)
     }
 }
 
-static void step_close(struct model *model)
+static void close_paste_preview(struct model *model)
 {
     model->overlay = OVERLAY_NONE;
     model->scroll = 0;
@@ -348,10 +350,10 @@ static void take(struct model *model, bool by_enter)
     struct chats *chats = chats_of(model);
     const struct chat_reader *reader = chats->step.reader;
     struct chat_said *said = calloc(CHAT_LINES, sizeof *said);
-    uint32_t count = said ? gather(&chats->step, said) : 0;
+    uint32_t count = said ? collect_accepted_lines(&chats->step, said) : 0;
     bool now = by_enter || (count && reader->at_once && reader->at_once(model, said, count));
     if (now)
-        step_close(model);
+        close_paste_preview(model);
     if (now && count) {
         mark_taken(chats);
         model->message[0] = 0;
@@ -360,9 +362,9 @@ static void take(struct model *model, bool by_enter)
     free(said);
 }
 
-static void show(struct model *model)
+static void show_paste_preview(struct model *model)
 {
-    sort(model);
+    assign_chat_lines(model);
     paste_edit_select_first(&chats_of(model)->step);
     model->overlay = OVERLAY_CHAT;
     model->scroll = 0;
@@ -372,15 +374,16 @@ static void show(struct model *model)
 
 /* Returns true if the paste is plain text for the field: one line, or lines that only one person
  * could have written. */
-static bool is_plain(const struct model *model, struct chats *chats)
+static bool is_plain_text_paste(const struct model *model, struct chats *chats)
 {
     const struct paste_preview *step = &chats->step;
     const struct chat_line *first = &step->chat.lines[0];
     /* This may be prose with a colon, as in "Result: it is lost". */
     if (step->chat.count == 1 && first->name[0] && !first->timed)
         return step->people_count && step->people[0][0] && !has_room(model, step) &&
-               !alias_of(chats, first->name) && person_alike(step, first->name, 2) == NOBODY &&
-               person_alike(step, first->name, 1) == NOBODY;
+               !alias_of(chats, first->name) &&
+               find_person_by_name(step, first->name, 2) == NOBODY &&
+               find_person_by_name(step, first->name, 1) == NOBODY;
     for (uint32_t i = 0; i < step->chat.count; i++)
         if (step->chat.lines[i].name[0])
             return false;
@@ -390,7 +393,7 @@ static bool is_plain(const struct model *model, struct chats *chats)
 
 bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
 {
-    const char *names[CHAT_PEOPLE + ALIASES_MOST];
+    const char *names[CHAT_PEOPLE + MAX_CHAT_ALIASES];
     uint32_t known = 0;
     struct chats *chats = chats_of(model);
     if (!chats->aliases_loaded) {
@@ -401,10 +404,10 @@ bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
     step->reader = paste_preview_reader(model);
     step->correcting = false;
     memset(step->edits, 0, sizeof step->edits);
-    people_take(model, step);
+    load_participants(model, step);
     for (uint32_t i = 0; i < step->people_count; i++)
         names[known++] = step->people[i];
-    for (uint32_t i = 0; step->people_count && i < chats->alias_count && i < ALIASES_MOST; i++)
+    for (uint32_t i = 0; step->people_count && i < chats->alias_count && i < MAX_CHAT_ALIASES; i++)
         names[known++] = chats->aliases[i].chat;
     char *joined = link_lines_joined(bytes, count);
     step->chat.splits_questions = step->reader->prepare_questions != NULL;
@@ -422,10 +425,10 @@ bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
         step->reader->prepare_questions(model, &step->chat);
     if (step->chat.count == 0)
         return step->chat.notices > 0;
-    sift(model, chats);
-    if (!printed && !step->reader->reads_single_line && is_plain(model, chats))
+    mark_skipped_lines(model, chats);
+    if (!printed && !step->reader->reads_single_line && is_plain_text_paste(model, chats))
         return false;
-    show(model);
+    show_paste_preview(model);
     return true;
 }
 
@@ -439,7 +442,7 @@ static void answer_name(struct model *model, const struct key *key)
         return;
     const char *person = digit ? step->people[step->offered[digit - 1]] : "";
     paste_preview_remember(model, step->unknown, digit && !person[0] ? step->unknown : person);
-    show(model);
+    show_paste_preview(model);
 }
 
 static void ask_again(struct model *model)
@@ -450,7 +453,7 @@ static void ask_again(struct model *model)
         if (alias)
             alias->forgotten = true;
     }
-    sort(model);
+    assign_chat_lines(model);
 }
 
 bool paste_preview_paste(struct model *model, const char *bytes, size_t count)
@@ -473,11 +476,11 @@ bool paste_preview_key(struct model *model, const struct key *key)
     if (key->code == KEY_CODE_CONTROL)
         return step->correcting && field_key(&step->field, key);
     if (step->reader == paste_preview_reader(model) && paste_edit_key(step, key)) {
-        sort(model);
+        assign_chat_lines(model);
         return true;
     }
     if (key->code == KEY_CODE_ESCAPE || step->reader != paste_preview_reader(model))
-        step_close(model);
+        close_paste_preview(model);
     else if (step->unknown[0] && (text || key->code == KEY_CODE_ENTER))
         answer_name(model, key);
     else if (key->code == KEY_CODE_ENTER)

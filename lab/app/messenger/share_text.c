@@ -98,7 +98,7 @@ void share_text_settings(struct model *model, const char *settings, const char *
     text_add(&answer, notes);
 }
 
-static bool shows(const struct model *model, int what)
+static bool is_share_text_shown(const struct model *model, int what)
 {
     return model->overlay == OVERLAY_ANSWER && (strcmp(model->last_command, titles[what][0]) == 0 ||
                                                 strcmp(model->last_command, titles[what][1]) == 0);
@@ -106,13 +106,14 @@ static bool shows(const struct model *model, int what)
 
 bool share_text_is_shown(const struct model *model)
 {
-    return shows(model, LINK) || shows(model, LINE) || shows(model, SETTINGS) ||
+    return is_share_text_shown(model, LINK) || is_share_text_shown(model, LINE) ||
+           is_share_text_shown(model, SETTINGS) ||
            (!model->asking && strcmp(model->screen->name, SHARE_TEXT_SCREEN) == 0);
 }
 
 const char *share_text_link_shown(const struct model *model)
 {
-    return shows(model, LINK) ? model->answer + shown_link_of(model)->at : NULL;
+    return is_share_text_shown(model, LINK) ? model->answer + shown_link_of(model)->at : NULL;
 }
 
 void share_text_name_offer(struct model *model)

@@ -11,9 +11,9 @@ struct canvas;
 struct stage;
 
 enum guided_run {
-    GUIDED_NOT,   /* The user controls the clock. */
-    GUIDED_AHEAD, /* A run is in progress, and its fault has not happened yet. */
-    GUIDED_BEGUN  /* The run's fault has happened. */
+    GUIDED_NONE,         /* The user controls the clock. */
+    GUIDED_BEFORE_FAULT, /* A run is in progress, and its fault has not happened yet. */
+    GUIDED_AFTER_FAULT   /* The run's fault has happened. */
 };
 
 struct guide {
@@ -52,7 +52,7 @@ struct guide {
 
 static inline enum guided_run guided_run(const struct model *model)
 {
-    return model->guide ? model->guide->run(model) : GUIDED_NOT;
+    return model->guide ? model->guide->run(model) : GUIDED_NONE;
 }
 
 static inline bool guide_asks(const struct model *model)

@@ -37,7 +37,7 @@ void model_set_language(struct model *model, enum language language)
     if (model->session)
         session_language(model->session, language);
     model->message[0] = 0;
-    TELL_LISTENERS(model, language, model);
+    NOTIFY_LISTENERS(model, language, model);
     model->redraw = true;
 }
 

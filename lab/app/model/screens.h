@@ -146,7 +146,7 @@ bool screen_records(const struct model *model, unsigned what); /* Refers to the 
 /* Returns the table's next listener, or NULL at the end. Start with *at = 0. */
 const struct listener *listener_next(const struct model *model, unsigned *at);
 /* Calls this function on every listener that has it. */
-#define TELL_LISTENERS(model, function, ...)                                                       \
+#define NOTIFY_LISTENERS(model, function, ...)                                                     \
     do {                                                                                           \
         const struct listener *to;                                                                 \
         for (unsigned next = 0; (to = listener_next(model, &next)) != NULL;)                       \

@@ -7,7 +7,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/base/files/alloc.h"
 
-#define KEEPER_SLOTS 127
+#define MODEL_STATE_SLOTS 127
 
 struct keeper {
     const void *owner; /* NULL if the entry is free. */
@@ -16,8 +16,8 @@ struct keeper {
 
 static void *find_or_create_state(const struct model *model, const void *owner, size_t bytes)
 {
-    for (unsigned probe = 0; probe < KEEPER_SLOTS; probe++) {
-        struct keeper *keeper = &model->keepers[((uintptr_t)owner + probe) % KEEPER_SLOTS];
+    for (unsigned probe = 0; probe < MODEL_STATE_SLOTS; probe++) {
+        struct keeper *keeper = &model->keepers[((uintptr_t)owner + probe) % MODEL_STATE_SLOTS];
         if (keeper->owner == NULL)
             *keeper = (struct keeper){owner, xcalloc(1, bytes)};
         if (keeper->owner == owner)
@@ -40,12 +40,12 @@ void *screen_state(const struct model *model, const struct screen *screen)
 
 void keepers_init(struct model *model)
 {
-    model->keepers = xcalloc(KEEPER_SLOTS, sizeof *model->keepers);
+    model->keepers = xcalloc(MODEL_STATE_SLOTS, sizeof *model->keepers);
 }
 
 void keepers_release(struct model *model)
 {
-    for (unsigned i = 0; i < KEEPER_SLOTS; i++)
+    for (unsigned i = 0; i < MODEL_STATE_SLOTS; i++)
         free(model->keepers[i].state);
     free(model->keepers);
     model->keepers = NULL;

@@ -63,7 +63,7 @@ void home_release(struct model *model)
 
 static bool is_in(const struct lesson *lesson, const char *real)
 {
-    char world[PLACE_BYTES];
+    char world[CONTENT_PATH_BYTES];
     size_t bytes = strlen(real);
     return file_real_path(lesson->world_path, world) && strncmp(world, real, bytes) == 0 &&
            strcmp(world + bytes, "/world.lab") == 0;
@@ -73,7 +73,7 @@ bool home_folder(struct model *model, const char *folder, uint32_t *at)
 {
     struct home *home = home_of(model);
     struct text why = TEXT(model->message);
-    char real[PLACE_BYTES], path[PLACE_BYTES];
+    char real[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES];
     uint32_t last = 0;
     if (!file_real_path(folder, real))
         return false;

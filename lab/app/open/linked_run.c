@@ -30,7 +30,8 @@ bool linked_run_open(struct model *model, const struct address *address)
     return opened;
 }
 
-static void say_time(struct model *model, const char *en, const char *ko, uint64_t time_ns)
+static void show_message_with_time(struct model *model, const char *en, const char *ko,
+                                   uint64_t time_ns)
 {
     char when[32];
     struct text words = TEXT(model->message);
@@ -46,8 +47,8 @@ static bool follow_step(struct model *model, void *state)
     (void)state;
     if (model->drive.since_look_ns >= SECOND_NS / DRAWS_PER_SECOND)
         model_look(model);
-    say_time(model, "Replaying the shared run up to {0}...", "실행 기록을 {0}까지 재생하는 중...",
-             end_ns);
+    show_message_with_time(model, "Replaying the shared run up to {0}...",
+                           "실행 기록을 {0}까지 재생하는 중...", end_ns);
     return !session_approach(model->session, end_ns, TASK_EVENTS);
 }
 
@@ -72,9 +73,9 @@ static void follow_end(struct model *model, void *state, enum task_outcome how)
     else if (session_older(session))
         model_warn_older_run(model);
     else if (how == TASK_DONE)
-        say_time(model, "This run was shared at {0}. Press Space to continue it.",
-                 "{0}에 공유된 실행 기록입니다. Space를 누르면 이어서 실행합니다.",
-                 session_now(session));
+        show_message_with_time(model, "This run was shared at {0}. Press Space to continue it.",
+                               "{0}에 공유된 실행 기록입니다. Space를 누르면 이어서 실행합니다.",
+                               session_now(session));
     drive_play(model, false);
 }
 
@@ -86,7 +87,7 @@ void linked_run_follow(struct model *model)
 }
 
 struct shared_link {
-    char url[LINK_MOST + 1]; /* The last one that `share` made, or "". */
+    char url[LINK_MAX_CHARS + 1]; /* The last one that `share` made, or "". */
 };
 
 static struct shared_link *shared_link_of(const struct model *model)
@@ -112,11 +113,11 @@ const char *linked_run_in_answer(const struct model *model)
 /* Without a web page, the link is a command that opens the run in a terminal. */
 static void copy_command(struct model *model)
 {
-    char address[LINK_MOST];
-    struct text script = {malloc(LINK_RUN_MOST), LINK_RUN_MOST, 0, false};
+    char address[LINK_MAX_CHARS];
+    struct text script = {malloc(LINK_RUN_MAX_BYTES), LINK_RUN_MAX_BYTES, 0, false};
     bool shared = script.at && session_append_link_lines(&script, model->session) && !script.cut;
     char *packed =
-        shared && link_check(script.at) == LINK_WHOLE ? link_pack(script.at, script.used) : NULL;
+        shared && link_check(script.at) == LINK_VALID ? link_pack(script.at, script.used) : NULL;
     if (packed && strlen(packed) + sizeof "run=" <= sizeof address) {
         text_printf(&TEXT(address), "run=%s", packed);
         share_text_link(model,
@@ -135,7 +136,7 @@ static void copy_command(struct model *model)
 
 void linked_run_copy(struct model *model)
 {
-    char link[LINK_MOST + 1];
+    char link[LINK_MAX_CHARS + 1];
     if (!link_page()) {
         copy_command(model);
     } else if (model_command(model, "share") && linked_run_in_answer(model)) {

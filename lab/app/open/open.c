@@ -50,7 +50,7 @@ void model_init(struct model *model, const struct screen *const *screens, enum l
 void model_close_session(struct model *model)
 {
     task_end(model, TASK_DROPPED);
-    TELL_LISTENERS(model, closed, model);
+    NOTIFY_LISTENERS(model, closed, model);
     ladders_close(model);
     rooms_close(model);
     session_close(model->session);
@@ -71,7 +71,7 @@ void model_close_session(struct model *model)
 void model_release(struct model *model)
 {
     model_close_session(model);
-    TELL_LISTENERS(model, released, model);
+    NOTIFY_LISTENERS(model, released, model);
     home_release(model);
     keepers_release(model);
 }
@@ -248,7 +248,7 @@ bool model_open_file(struct model *model, const char *path)
     free(text);
     if (opened) {
         if (model->guide)
-            TELL_LISTENERS(model, left, model);
+            NOTIFY_LISTENERS(model, left, model);
         model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
     }
     return opened;
@@ -272,7 +272,7 @@ void model_show_sandbox(struct model *model, struct sandbox_visit *visit, const 
 
 void model_home(struct model *model)
 {
-    TELL_LISTENERS(model, left, model);
+    NOTIFY_LISTENERS(model, left, model);
     model_close_session(model);
     model->depth = 0;
     model->screen = model->screens[0];

@@ -259,10 +259,10 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
     uint64_t now_ns = stage->looks[side]->now_ns;
     bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
     struct ui_node node = {.wire = chain_wire(stage, side, NULL, false),
-                           .box = {.title = stage_say(stage, &titles[delay]),
+                           .box = {.title = stage_translate(stage, &titles[delay]),
                                    .name = names[delay],
                                    .border = begun && !over ? STYLE_WARN : STYLE_TEXT,
-                                   .lines = {"-", stage_say(stage, &purposes[delay])},
+                                   .lines = {"-", stage_translate(stage, &purposes[delay])},
                                    .short_lines = {"-   ", ""}},
                            .columns = columns[delay]};
     if (!begun)

@@ -75,9 +75,9 @@ struct ui_wire chain_client_wire(const struct stage *stage, unsigned side)
 {
     const struct look *look = stage->looks[side];
     const struct part *client = stage_user(stage, side);
-    struct ui_wire wire =
-        chain_wire(stage, side, look_part_id(look, client->to), stage_asks(stage, side, client));
-    if (wire.state == WIRE_FLOWING && !stage_is_answered(stage, side, client))
+    struct ui_wire wire = chain_wire(stage, side, look_part_id(look, client->to),
+                                     stage_client_is_active(stage, side, client));
+    if (wire.state == WIRE_FLOWING && !stage_client_is_served(stage, side, client))
         wire.state = look_number(look, client, "in_flight") ? WIRE_WAITING : WIRE_FAILING;
     return wire;
 }

@@ -26,7 +26,7 @@ struct members {
     bool hidden; /* A hidden group has no phones. */
 };
 
-static struct members members_on(const struct room_sight *room, const struct part *server,
+static struct members members_on(const struct chat_room_snapshot *room, const struct part *server,
                                  bool hidden)
 {
     struct members members = {.hidden = hidden};
@@ -143,7 +143,7 @@ static void broker_insert(struct stage *stage, unsigned side, const struct part 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
-    const struct room_sight *room = &look->crowd.room;
+    const struct chat_room_snapshot *room = &look->crowd.room;
     const struct part *servers[MAX_CHAT_SERVERS], *users = look_part_id(look, look->crowd.client);
     struct members members[MAX_CHAT_SERVERS];
     struct ui_node nodes[MAX_CHAT_SERVERS];
@@ -161,7 +161,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     }
     /* A question about a fault still shows the messages that arrive before it. */
     bool hidden = metric_is_hidden(look, users, "availability") && !broker;
-    struct room_sight shown = *room;
+    struct chat_room_snapshot shown = *room;
     /* A message from before the broker stopped would look as if it had passed a dead broker. */
     if (stage->exploring && broker && !broker->up && room->said_ns < broker->stopped_ns)
         shown.said_ns = 0;

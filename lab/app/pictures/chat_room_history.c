@@ -47,7 +47,7 @@ struct grid {
 /* A disconnected phone stays with the server that it connects to, unless a balancer chooses it. */
 static void groups_find(struct grid *grid)
 {
-    const struct room_sight *room = &grid->look->crowd.room;
+    const struct chat_room_snapshot *room = &grid->look->crowd.room;
     const struct part *servers[MAX_GROUPS];
     struct phone_group all[MAX_GROUPS] = {0};
     int count = chat_servers_find(grid->look, servers);

@@ -205,7 +205,7 @@ static struct ui_node make_disk_node(struct stage *stage, unsigned side,
     const struct replication *pair = &path->pair;
     /* While orders collect for the next fsync, nothing flows to the disk. */
     bool syncs =
-        !pair->promoted && stage_is_answered(stage, side, pair->client) &&
+        !pair->promoted && stage_client_is_served(stage, side, pair->client) &&
         (stage->open || path->writes.risk * 5 < look_number(pair->look, pair->client, "due"));
     struct ui_node node = {.wire = chain_wire(stage, side, NULL, syncs),
                            .box = {.title = chain_tr(stage, "disk", "디스크"),

@@ -261,7 +261,7 @@ static bool is_manual(const struct lock_party *party)
 
 static struct lock_chain read_locks(const struct shop *shop, bool hidden)
 {
-    const struct lock_line *line = &shop->look->waits.table;
+    const struct lock_queue_snapshot *line = &shop->look->waits.table;
     struct lock_chain locks = {0};
     for (uint32_t i = 0; !hidden && i < line->holders && i < LOCK_VIEW_HOLDERS && !locks.holder;
          i++)

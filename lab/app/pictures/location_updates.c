@@ -59,13 +59,13 @@ static void road_draw(struct stage *stage, struct canvas *canvas, struct rect ar
 /* The phone has no connection, and no phone is still trying to get one. */
 static bool has_given_up(const struct endpoints *ends)
 {
-    const struct phone_sight *phone = &ends->look->crowd.phone;
+    const struct phone_snapshot *phone = &ends->look->crowd.phone;
     return !phone->polls && !phone->connected &&
            look_number(ends->look, ends->client, "gave_up") > 0 &&
            look_number(ends->look, ends->client, "connecting") == 0;
 }
 
-static const char *delay_text(struct stage *stage, const struct phone_sight *phone)
+static const char *delay_text(struct stage *stage, const struct phone_snapshot *phone)
 {
     uint64_t behind = phone->moves - phone->shows;
     if (!phone->answered)
@@ -81,7 +81,7 @@ static const char *delay_text(struct stage *stage, const struct phone_sight *pho
 
 static const char *poll_text(struct stage *stage, unsigned side, const struct endpoints *ends)
 {
-    const struct phone_sight *phone = &ends->look->crowd.phone;
+    const struct phone_snapshot *phone = &ends->look->crowd.phone;
     const char *state = stage_state(stage, side, ends->server);
     if (state)
         return PRINT("server " UI_BAD_BOLD("%s"), "서버 " UI_BAD_BOLD("%s"), state);
@@ -154,7 +154,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         picture_map.draw(stage, side, canvas);
         return;
     }
-    const struct phone_sight *phone = &ends.look->crowd.phone;
+    const struct phone_snapshot *phone = &ends.look->crowd.phone;
     if (phone->told && stage->detail && strcmp(stage->detail, "upgrade") == 0) {
         draw_upgrade(stage, canvas);
         return;

@@ -60,12 +60,12 @@ static int groups_take(struct map *map, unsigned folds)
 }
 
 /* Hands out one unit at a time, so that all entries approach their preferred sizes evenly. */
-static void grow(int *sizes, const int *wishes, int count, int *spare)
+static void grow(int *sizes, const int *preferred, int count, int *spare)
 {
     for (int before = -1; *spare > 0 && *spare != before;) {
         before = *spare;
         for (int i = 0; i<count && * spare> 0; i++)
-            if (sizes[i] < wishes[i])
+            if (sizes[i] < preferred[i])
                 sizes[i]++, --*spare;
     }
 }
@@ -73,34 +73,35 @@ static void grow(int *sizes, const int *wishes, int count, int *spare)
 /* --- columns ---------------------------------------------------------------------------------- */
 
 /* Returns the available percentage of the preferred width, or 0 if the tiers do not fit. */
-static int columns_share(struct map *map, int columns)
+static int distribute_map_columns(struct map *map, int columns)
 {
-    int sizes[2 * LOOK_PARTS] = {0}, wishes[2 * LOOK_PARTS] = {0}; /* Boxes are even, wires odd. */
-    int count = 2 * map->tiers - 1, spare = columns, wished = 0;
+    int sizes[2 * LOOK_PARTS] = {0},
+                  preferred[2 * LOOK_PARTS] = {0}; /* Boxes are even, wires odd. */
+    int count = 2 * map->tiers - 1, spare = columns, preferred_total = 0;
     for (int i = 1; i < count; i += 2)
-        sizes[i] = MIN_WIRE, wishes[i] = map->framed ? 4 : 5;
+        sizes[i] = MIN_WIRE, preferred[i] = map->framed ? 4 : 5;
     for (const struct map_group *group = map->groups; group < map->groups + map->group_count;
          group++)
         for (int i = 0; i < group->count; i++) {
             const struct map_node *node = group->nodes[i];
             int name = ui_width(node->box.title), at = 2 * node->tier;
             sizes[at] = ui_max(sizes[at], map->framed ? ui_max(name + 6, 13) : name + 2);
-            wishes[at] = ui_max(wishes[at], map->framed ? node->wish_columns : name + 13);
+            preferred[at] = ui_max(preferred[at], map->framed ? node->wish_columns : name + 13);
             if (group->count > 1 && at > 0) /* Its wires branch. */
-                wishes[at - 1] = 7;
+                preferred[at - 1] = 7;
             else if (at > 0 && group > map->groups && group[-1].count > 1 &&
                      node->part->family == node->part->id)
-                wishes[at - 1] = ui_max(wishes[at - 1], 6); /* They merge. */
+                preferred[at - 1] = ui_max(preferred[at - 1], 6); /* They merge. */
         }
     for (int i = 0; i < count; i++)
-        spare -= sizes[i], wished += ui_max(sizes[i], wishes[i]);
+        spare -= sizes[i], preferred_total += ui_max(sizes[i], preferred[i]);
     if (spare < 0)
         return 0;
     static const int limits[][2] = {{0, 0}, {24, 8}, {30, 12}, {30, 18}};
     for (size_t round = 0; round < sizeof limits / sizeof *limits; round++) {
         for (int i = 0; i < count; i++)
-            wishes[i] = ui_max(wishes[i], limits[round][i % 2]);
-        grow(sizes, wishes, count, &spare);
+            preferred[i] = ui_max(preferred[i], limits[round][i % 2]);
+        grow(sizes, preferred, count, &spare);
     }
     for (int i = 0; i < map->tiers; i++) {
         map->columns[i] = sizes[2 * i];
@@ -112,25 +113,25 @@ static int columns_share(struct map *map, int columns)
         for (int i = 0; i < 2 * group->nodes[0]->tier; i++)
             group->area.column += sizes[i];
     }
-    return ui_min(100, 100 * columns / wished);
+    return ui_min(100, 100 * columns / preferred_total);
 }
 
 /* --- rows ------------------------------------------------------------------------------------- */
 
 /* Sets each lane's preferred height to `each` rows per component of its longest tier plus
  * `extra`, and returns the sum. */
-static int lanes_wish(const struct map *map, int each, int extra, int *wishes)
+static int compute_preferred_lane_rows(const struct map *map, int each, int extra, int *preferred)
 {
     int sum = 0;
     for (int i = 0; i < map->lanes; i++)
-        wishes[i] = 0;
+        preferred[i] = 0;
     for (const struct map_group *group = map->groups; group < map->groups + map->group_count;
          group++) {
-        int *wish = &wishes[group->nodes[0]->lane];
-        *wish = ui_max(*wish, group->count * each + extra);
+        int *lane_rows = &preferred[group->nodes[0]->lane];
+        *lane_rows = ui_max(*lane_rows, group->count * each + extra);
     }
     for (int i = 0; i < map->lanes; i++)
-        sum += wishes[i];
+        sum += preferred[i];
     return sum;
 }
 
@@ -147,18 +148,19 @@ static void lanes_keep(const struct map *map, int *lanes, int *spare)
 }
 
 /* Shares the rows among the lanes; returns the gap between two lanes, or -1 if they do not fit. */
-static int lanes_share(const struct map *map, int rows, int *lanes, int *box_rows)
+static int distribute_lane_rows(const struct map *map, int rows, int *lanes, int *box_rows)
 {
-    int wishes[LOOK_PARTS], spare = rows - 3 * map->lanes;
+    int preferred[LOOK_PARTS], spare = rows - 3 * map->lanes;
     if (!map->framed) {
-        int wished = lanes_wish(map, 1, 0, wishes);
-        spare = rows - (wished > rows && rows > 1); /* The last row counts the hidden ones. */
+        int preferred_total = compute_preferred_lane_rows(map, 1, 0, preferred);
+        spare =
+            rows - (preferred_total > rows && rows > 1); /* The last row counts the hidden ones. */
         lanes_keep(map, lanes, &spare);
-        grow(lanes, wishes, map->lanes, &spare);
-        return wished + map->lanes - 1 <= rows;
+        grow(lanes, preferred, map->lanes, &spare);
+        return preferred_total + map->lanes - 1 <= rows;
     }
     for (*box_rows = MAX_LINES + 2; *box_rows >= 4; --*box_rows)
-        if (lanes_wish(map, *box_rows + 1, -1, lanes) + map->lanes - 1 <= rows)
+        if (compute_preferred_lane_rows(map, *box_rows + 1, -1, lanes) + map->lanes - 1 <= rows)
             return 1;
     if (spare < 0)
         return -1;
@@ -167,8 +169,8 @@ static int lanes_share(const struct map *map, int rows, int *lanes, int *box_row
         lanes[i] = 3;
     static const int steps[][2] = {{1, 2}, {3, 0}, {4, 0}};
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
-        lanes_wish(map, steps[i][0], steps[i][1], wishes);
-        grow(lanes, wishes, map->lanes, &spare);
+        compute_preferred_lane_rows(map, steps[i][0], steps[i][1], preferred);
+        grow(lanes, preferred, map->lanes, &spare);
     }
     return 0;
 }
@@ -229,10 +231,10 @@ static void group_place(struct map *map, struct map_group *group, int top, int r
 }
 
 /* Returns the mean detail of the components, or -1 if the lanes do not fit. */
-static int rows_share(struct map *map, int max_rows, bool place)
+static int distribute_map_rows(struct map *map, int max_rows, bool place)
 {
     int lanes[LOOK_PARTS], used[LOOK_PARTS] = {0}, box_rows = 0, detail = 0;
-    int gap = lanes_share(map, max_rows, lanes, &box_rows);
+    int gap = distribute_lane_rows(map, max_rows, lanes, &box_rows);
     if (gap < 0)
         return -1;
     map->rows = map->hidden = 0;
@@ -260,8 +262,8 @@ static int rows_share(struct map *map, int max_rows, bool place)
 static int arrange(struct map *map, unsigned folds, int columns, int max_rows, bool place)
 {
     int skipped = groups_take(map, folds);
-    int width = map->count && skipped <= 2 ? columns_share(map, columns) : 0;
-    int detail = width ? rows_share(map, max_rows, place) : -1;
+    int width = map->count && skipped <= 2 ? distribute_map_columns(map, columns) : 0;
+    int detail = width ? distribute_map_rows(map, max_rows, place) : -1;
     if (detail < 0 || (folds & FOLD_ALL && !map->groups[0].box_rows) ||
         (folds & FOLD_CLIENT && !map->groups[0].box_rows))
         return 0;

@@ -12,14 +12,14 @@
 static const char *with_value(const struct map_box *box, const char *words, enum style style,
                               const char *value)
 {
-    const char *place = words ? strchr(words, '#') : NULL;
-    if (!place)
+    const char *marker = words ? strchr(words, '#') : NULL;
+    if (!marker)
         return words ? stage_print(box->stage, UI_STYLED("%s"), UI_LETTER(style), words) : NULL;
-    const char *rest = place + 1;
+    const char *rest = marker + 1;
     int noun = rest[0] == ' ' ? 1 + (int)strcspn(rest + 1, " /") : 0; /* "1 key" has no s. */
     bool singular = strcmp(value, "1") == 0 && noun && rest[noun - 1] == 's';
     bool ends_in_y = singular && noun > 3 && strncmp(rest + noun - 3, "ies", 3) == 0;
-    return stage_print(box->stage, "%.*s" UI_STYLED("%s") "%.*s%s%s", (int)(place - words), words,
+    return stage_print(box->stage, "%.*s" UI_STYLED("%s") "%.*s%s%s", (int)(marker - words), words,
                        UI_LETTER(style), value, noun - (ends_in_y ? 3 : singular), rest,
                        ends_in_y ? "y" : "", rest + noun);
 }
@@ -213,11 +213,11 @@ static enum ui_topic metric_topic(const struct kind *kind, const char *name)
 static void amount_add(const struct map_box *box, const struct fact_row *fact, const char *line,
                        int64_t count)
 {
-    const char *words = fact->words[box->language], *place = strchr(words, '#');
-    if (!box->stage->bare || !place || (fact->style != STYLE_WARN && fact->style != STYLE_BAD))
+    const char *words = fact->words[box->language], *marker = strchr(words, '#');
+    if (!box->stage->bare || !marker || (fact->style != STYLE_WARN && fact->style != STYLE_BAD))
         return;
     const char *format =
-        stage_print(box->stage, "%.*s%%s%s", (int)(place - words), words, place + 1);
+        stage_print(box->stage, "%.*s%%s%s", (int)(marker - words), words, marker + 1);
     stage_amount_add(box->stage,
                      &(struct amount){line, fact->metric, format, count, fact->style, true});
 }

@@ -57,7 +57,7 @@ static bool is_active(const struct map_box *box, unsigned side)
     if (box->part->hides || box->part->stays || !rows)
         return true;
     if (box->part->kind == KIND_CLIENT)
-        return stage_asks(box->stage, side, box->part);
+        return stage_client_is_active(box->stage, side, box->part);
     /* These kinds do not count traffic on connections that are already open. */
     if (box->part->kind == KIND_BALANCER || box->part->kind == KIND_ENDPOINT)
         return box->look->status.response != STATUS_IDLE;

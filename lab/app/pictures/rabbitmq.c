@@ -6,7 +6,7 @@
 enum { MIN_CAPACITY = 5000, MIN_DOTTED = 20 };
 
 /* A dot represents dozens of messages, so a handful in transit gets none. */
-static int64_t dotted(int64_t messages)
+static int64_t dotted_message_count(int64_t messages)
 {
     return messages < MIN_DOTTED ? 0 : messages;
 }
@@ -57,15 +57,16 @@ static struct ui_node worker_node(struct stage *stage, unsigned side, const stru
     const struct part *worker = broker->worker;
     struct ui_node node =
         chain_node(stage, side, worker, "worker", chain_tr(stage, "worker", "워커"), 20);
-    bool runs = !node.box.state && broker->queue->up;
-    int64_t rate = runs ? chain_rate(look, worker, "done+done_twice") : 0;
+    bool is_running = !node.box.state && broker->queue->up;
+    int64_t rate = is_running ? chain_rate(look, worker, "done+done_twice") : 0;
     node.wire = chain_wire(stage, side, worker,
-                           runs && (rate > 0 || look_number(look, worker, "busy") > 0));
+                           is_running && (rate > 0 || look_number(look, worker, "busy") > 0));
     node.drop_order = 1;
     if (!worker->up &&
         look_part_id(look, worker->machine)->up) /* Lessons also stop it on purpose. */
         node.box.state = chain_tr(stage, "STOPPED", "중지됨");
-    if (runs && metric_is_hidden(look, worker, "done_twice")) { /* That hides its rate, too. */
+    if (is_running &&
+        metric_is_hidden(look, worker, "done_twice")) { /* That hides its rate, too. */
         node.box.lines[0] = node.wire.state == WIRE_FLOWING ? chain_tr(stage, "sending", "발송 중")
                                                             : chain_tr(stage, "idle", "대기 중");
         return node;
@@ -85,14 +86,15 @@ struct storage {
 static struct storage read_storage(const struct stage *stage, unsigned side,
                                    const struct broker *broker)
 {
-    bool away = (!broker->queue->up || broker->restarting) && stage->before[side];
-    const struct look *look = away ? stage->before[side] : broker->look;
+    bool is_unavailable = (!broker->queue->up || broker->restarting) && stage->before[side];
+    const struct look *look = is_unavailable ? stage->before[side] : broker->look;
     const struct part *queue = look_part(look, broker->queue->name);
     int64_t queued = queue_length(look, queue), memory = look_number(look, queue, "at_risk_kill");
     int64_t lost = broker->look->status.values[STATUS_LOST];
-    memory = away ? lost : memory;
+    memory = is_unavailable ? lost : memory;
     memory = memory < queued ? memory : queued;
-    return (struct storage){.memory = away ? 0 : memory, .disk = queued - memory, .lost = lost};
+    return (struct storage){
+        .memory = is_unavailable ? 0 : memory, .disk = queued - memory, .lost = lost};
 }
 
 static void show_storage(struct stage *stage, struct storage storage, struct ui_box *box)
@@ -108,8 +110,8 @@ static void show_storage(struct stage *stage, struct storage storage, struct ui_
     box->short_lines[mostly_memory ? 1 : 2] =
         stage_amount(stage, STYLE_WARN, storage.memory, "%s in RAM", "메모리 %s건");
     box->dots.groups[0] = (struct ui_dot_group){storage.lost, STYLE_BAD};
-    box->dots.groups[1] = (struct ui_dot_group){dotted(storage.disk), STYLE_GOOD};
-    box->dots.groups[2] = (struct ui_dot_group){dotted(storage.memory), STYLE_WARN};
+    box->dots.groups[1] = (struct ui_dot_group){dotted_message_count(storage.disk), STYLE_GOOD};
+    box->dots.groups[2] = (struct ui_dot_group){dotted_message_count(storage.memory), STYLE_WARN};
     box->dots.capacity = chain_capacity(MIN_CAPACITY, storage.lost + storage.disk + storage.memory);
 }
 
@@ -139,7 +141,8 @@ static void draw_orders(struct stage *stage, unsigned side, struct canvas *canva
         /* Showing that some messages are not on disk yet would reveal the answer. */
         queue->lines[0] =
             stage_amount(stage, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
-        queue->dots.groups[0] = (struct ui_dot_group){dotted(broker.queued), STYLE_FLOW};
+        queue->dots.groups[0] =
+            (struct ui_dot_group){dotted_message_count(broker.queued), STYLE_FLOW};
         queue->dots.capacity = chain_capacity(MIN_CAPACITY, broker.queued);
     } else {
         show_storage(stage, storage, queue);

@@ -71,8 +71,8 @@ static const char *client_note(struct stage *stage, unsigned side, const struct 
 {
     const struct look *look = stage->looks[side];
     int64_t failed = look_number(look, client, "failed");
-    bool idle = failed == 0 && !stage_asks(stage, side, client);
-    if (idle || stage_is_answered(stage, side, client))
+    bool idle = failed == 0 && !stage_client_is_active(stage, side, client);
+    if (idle || stage_client_is_served(stage, side, client))
         return LOCALIZED(stage, "%s OK/s", "초당 성공 %s건",
                          client_number(stage, look, client, "throughput", STYLE_MUTED));
     if (failed == 0) /* The last second's rate still counts the replies from before the fault. */
@@ -116,13 +116,13 @@ struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const stru
                                   const struct part *server)
 {
     struct ui_wire wire = {.beat = stage->beat};
-    if (!client || !stage_asks(stage, side, client))
+    if (!client || !stage_client_is_active(stage, side, client))
         return wire;
     /* A running host refuses connections to a dead process, but a dead host sends no reply. */
     const struct part *host = look_part_id(stage->looks[side], server->machine);
     if (!server->up && host && host->up)
         wire.state = WIRE_FAILING;
-    else if (!stage_is_dead(stage, side, server) && stage_is_answered(stage, side, client))
+    else if (!stage_is_dead(stage, side, server) && stage_client_is_served(stage, side, client))
         wire.state = WIRE_FLOWING;
     else
         wire.state =

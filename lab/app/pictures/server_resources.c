@@ -125,8 +125,8 @@ static int meters_collect(struct stage *stage, const struct system *system, int 
         priorities[count] =
             hidden ? 20 : resource->priority[system->has_requests] + (exhausted ? 10 : 0);
         meters[count++] = (struct ui_meter){
-            .label =
-                loops && !stage->open ? SAY("loops", "루프") : stage_say(stage, &resource->label),
+            .label = loops && !stage->open ? SAY("loops", "루프")
+                                           : stage_translate(stage, &resource->label),
             .value = hidden ? UI_HIDDEN : UI_FIT(value_columns, long_value, short_value),
             .used = hidden ? 0 : (int64_t)use.used,
             .total = (int64_t)use.limit,
@@ -307,7 +307,7 @@ static int requests_chain(struct stage *stage, unsigned side, const struct syste
     int64_t rate = system->users->stays
                        ? users * (int64_t)(look_setting(look, system->users, "send") / 1000) /
                              (int64_t)(RATE_ONE / 1000)
-                       : stage_due(look, system->users);
+                       : stage_offered_load(look, system->users);
     int64_t queued = look_number(look, system->server, "queued");
     int64_t query_ns = stage_setting(stage, side, system->server, "external");
     struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};

@@ -175,7 +175,7 @@ const struct picture picture_protocols = {
 static struct variant_card traffic_card(struct stage *stage, const struct endpoints *ends)
 {
     const struct look *look = ends->look;
-    const struct phone_sight *phone = &look->crowd.phone;
+    const struct phone_snapshot *phone = &look->crowd.phone;
     struct variant_card card = {.label = SAY("traffic", "트래픽"),
                                 .label_optional = true,
                                 .protocol = look_setting(look, ends->client, "mode"),

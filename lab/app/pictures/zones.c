@@ -74,11 +74,11 @@ static void layout_take(struct stage *stage, unsigned side, struct layout *layou
         layout->shards += part->family == part->id && look_setting(look, part, "cluster-enabled");
         layout->all[role]++;
         layout->running[role] += !down;
-        *members =
-            stage_print(stage, "%s%s%s" UI_STYLED("%s"),
-                        *members ? *members : stage_say(stage, &names[role]), *members ? " " : "",
-                        part_is_user(part) ? tr(stage->model->language, "app ", "앱 ") : "",
-                        UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), part->name);
+        *members = stage_print(stage, "%s%s%s" UI_STYLED("%s"),
+                               *members ? *members : stage_translate(stage, &names[role]),
+                               *members ? " " : "",
+                               part_is_user(part) ? tr(stage->model->language, "app ", "앱 ") : "",
+                               UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), part->name);
     }
 }
 

@@ -148,7 +148,7 @@ enum plain_way plain_world(struct model *model)
     do
         way = plain_commands(model, 0, NULL);
     while (way == PLAIN_LINE);
-    if (isatty(STDIN_FILENO) && building_rescue(model)) /* a script has its lines itself */
+    if (isatty(STDIN_FILENO) && building_autosave(model)) /* a script has its lines itself */
         printf("%s\n", model->message);
     return way;
 }

@@ -8,11 +8,11 @@
 #include "lab/session/language/commands.h"
 #include "lab/tui/term/stdin_reader.h"
 
-#define LINE_BYTES  1024
-#define PRICES_MOST 12
-#define PART_BYTES  16384
+#define LINE_BYTES            1024
+#define MAX_COMMAND_DURATIONS 12
+#define PART_BYTES            16384
 
-struct telling {
+struct printer {
     struct oncall *oncall;
     enum language language;
     uint32_t said;     /* The number of the incident's messages that have been printed. */
@@ -21,7 +21,7 @@ struct telling {
 
 bool plain_on_call_read(const char *prompt, char *line, size_t bytes)
 {
-    return stdin_prompt(prompt, line, bytes) && !lab_word_leaves(line);
+    return stdin_prompt(prompt, line, bytes) && !lab_is_quit_command(line);
 }
 
 void plain_on_call_part(const struct oncall *oncall, enum incident_part part)
@@ -33,129 +33,129 @@ void plain_on_call_part(const struct oncall *oncall, enum incident_part part)
 
 /* --- Graphs and alerts ------------------------------------------------------------------------ */
 
-static void clock_say(uint64_t time_ns)
+static void print_incident_clock(uint64_t time_ns)
 {
     char when[32];
     clock_add(&TEXT(when), time_ns, 0);
     printf("%s  ", when);
 }
 
-static void figures_add(struct telling *telling, struct text *to)
+static void append_graph_values(struct printer *printer, struct text *to)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    uint32_t count = oncall_graphs(telling->oncall, graphs);
+    uint32_t count = oncall_graphs(printer->oncall, graphs);
     for (uint32_t i = 0; i < count; i++) {
         text_printf(to, "%s%u %s ", i ? ", " : "", i + 1, graphs[i].words);
         if (graphs[i].known)
             oncall_figure_add(to, &graphs[i], graphs[i].number);
         else
-            text_add(to, tr(telling->language, "no data", "데이터 없음"));
+            text_add(to, tr(printer->language, "no data", "데이터 없음"));
     }
 }
 
 /* Prints the graphs' values if `always` is set or a scrape has changed them. */
-static void figures_say(struct telling *telling, bool always)
+static void print_graph_values(struct printer *printer, bool always)
 {
-    char figures[sizeof telling->figures];
+    char figures[sizeof printer->figures];
     struct text text = TEXT_CLEARED(figures);
-    figures_add(telling, &text);
-    if (!text.used || (!always && strcmp(figures, telling->figures) == 0))
+    append_graph_values(printer, &text);
+    if (!text.used || (!always && strcmp(figures, printer->figures) == 0))
         return;
-    strcpy(telling->figures, figures);
-    clock_say(oncall_now(telling->oncall));
+    strcpy(printer->figures, figures);
+    print_incident_clock(oncall_now(printer->oncall));
     printf("%s\n", figures);
 }
 
-static void alerts_say(const struct telling *telling)
+static void print_incident_alerts(const struct printer *printer)
 {
     char words[PART_BYTES] = "";
-    oncall_alerts_add(telling->oncall, &TEXT(words));
+    oncall_alerts_add(printer->oncall, &TEXT(words));
     printf("%s", words);
 }
 
 /* --- The page --------------------------------------------------------------------------------- */
 
-static void prices_say(const struct telling *telling)
+static void print_command_durations(const struct printer *printer)
 {
-    struct oncall_price prices[PRICES_MOST];
-    uint32_t count = oncall_prices(telling->oncall, prices, PRICES_MOST);
-    printf("%s\n", tr(telling->language, "How long changes take", "변경에 걸리는 시간"));
+    struct oncall_price prices[MAX_COMMAND_DURATIONS];
+    uint32_t count = oncall_prices(printer->oncall, prices, MAX_COMMAND_DURATIONS);
+    printf("%s\n", tr(printer->language, "How long changes take", "변경에 걸리는 시간"));
     for (uint32_t i = 0; i < count; i++) {
         char time[40] = "";
         struct text text = TEXT(time);
-        oncall_price_add(telling->oncall, &text, &prices[i]);
+        oncall_price_add(printer->oncall, &text, &prices[i]);
         printf("  %s: %s\n", time, prices[i].commands);
     }
 }
 
-static void page_say(const struct telling *telling)
+static void print_incident_page(const struct printer *printer)
 {
     struct oncall_alert alert;
-    clock_say(oncall_now(telling->oncall));
-    printf("%s\n", tr(telling->language, "You have been paged.", "온콜 호출입니다."));
-    printf("%s\n", oncall_incident(telling->oncall)->text[telling->language].title);
-    if (oncall_page(telling->oncall, &alert))
+    print_incident_clock(oncall_now(printer->oncall));
+    printf("%s\n", tr(printer->language, "You have been paged.", "온콜 호출입니다."));
+    printf("%s\n", oncall_incident(printer->oncall)->text[printer->language].title);
+    if (oncall_page(printer->oncall, &alert))
         printf("%s  %s\n", alert.name, alert.condition);
-    plain_on_call_part(telling->oncall, INCIDENT_PAGE);
-    printf("\n%s\n", tr(telling->language, "Your service", "담당 서비스"));
-    plain_on_call_part(telling->oncall, INCIDENT_SERVICE);
-    prices_say(telling);
+    plain_on_call_part(printer->oncall, INCIDENT_PAGE);
+    printf("\n%s\n", tr(printer->language, "Your service", "담당 서비스"));
+    plain_on_call_part(printer->oncall, INCIDENT_SERVICE);
+    print_command_durations(printer);
 }
 
-static void roles_say(const struct telling *telling)
+static void print_group_roles(const struct printer *printer)
 {
-    printf("%s\n", tr(telling->language, "Roles for a group", "그룹 실습 역할 분담"));
+    printf("%s\n", tr(printer->language, "Roles for a group", "그룹 실습 역할 분담"));
     for (int role = 0; role < ONCALL_PEOPLE; role++)
-        printf("  %s: %s\n", oncall_role_name(telling->oncall, (enum oncall_role)role),
-               oncall_role_words(telling->oncall, (enum oncall_role)role));
+        printf("  %s: %s\n", oncall_role_name(printer->oncall, (enum oncall_role)role),
+               oncall_role_words(printer->oncall, (enum oncall_role)role));
 }
 
 /* Prints the page and waits for its acknowledgment. Returns false if the user quit. */
-static bool phone(struct telling *telling)
+static bool wait_for_page_ack(struct printer *printer)
 {
     char line[LINE_BYTES];
-    page_say(telling);
-    roles_say(telling);
+    print_incident_page(printer);
+    print_group_roles(printer);
     if (!plain_on_call_read(
-            tr(telling->language, "Enter acknowledges the page", "Enter로 알림 확인"), line,
+            tr(printer->language, "Enter acknowledges the page", "Enter로 알림 확인"), line,
             sizeof line))
         return false;
-    oncall_answer(telling->oncall);
-    if (line[0] && oncall_line_is(telling->oncall, "you", line) == ONCALL_LINE_COMMAND) {
-        oncall_type(telling->oncall, line); /* The user typed a command instead of just Enter. */
-        oncall_settle(telling->oncall);
+    oncall_acknowledge(printer->oncall);
+    if (line[0] && oncall_classify_line(printer->oncall, "you", line) == ONCALL_LINE_COMMAND) {
+        oncall_type(printer->oncall, line); /* The user typed a command instead of just Enter. */
+        oncall_settle(printer->oncall);
     }
     return true;
 }
 
 /* --- the prompt ------------------------------------------------------------------------------- */
 
-static void said_say(struct telling *telling)
+static void print_new_incident_messages(struct printer *printer)
 {
-    for (; telling->said < oncall_said_count(telling->oncall); telling->said++) {
-        const struct oncall_said said = oncall_said(telling->oncall, telling->said);
+    for (; printer->said < oncall_said_count(printer->oncall); printer->said++) {
+        const struct oncall_said said = oncall_said(printer->oncall, printer->said);
         if (said.kind == ONCALL_TYPED || said.kind == ONCALL_NOTE || said.kind == ONCALL_PAGED)
             continue; /* These are already on the screen, or are printed with the page. */
         if (said.kind == ONCALL_ANSWER || said.kind == ONCALL_REFUSED) {
             printf("%s\n", said.words);
             continue;
         }
-        clock_say(said.at_ns);
+        print_incident_clock(said.at_ns);
         printf("%s\n", said.words);
     }
 }
 
-static bool is(const char *line, const char *en, const char *ko)
+static bool equals_in_either_language(const char *line, const char *en, const char *ko)
 {
     return strcmp(line, en) == 0 || strcmp(line, ko) == 0;
 }
 
-static bool prompt(struct telling *telling)
+static bool prompt(struct printer *printer)
 {
     char line[LINE_BYTES];
-    struct oncall *oncall = telling->oncall;
+    struct oncall *oncall = printer->oncall;
     if (oncall_asks(oncall) == ONCALL_ASKS_BET)
-        figures_say(telling, true); /* The user answers with a graph's number. */
+        print_graph_values(printer, true); /* The user answers with a graph's number. */
     bool command = oncall_asks(oncall) == ONCALL_ASKS_COMMAND;
     line[0] = 0;
     if (!plain_on_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
@@ -163,58 +163,58 @@ static bool prompt(struct telling *telling)
         /* On a remote host, `exit` only logs out. */
         !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0))
         return false;
-    if (command && is(line, "page", "호출")) {
-        page_say(telling);
+    if (command && equals_in_either_language(line, "page", "호출")) {
+        print_incident_page(printer);
     } else if (command && !line[0]) {
-        alerts_say(telling);
-        figures_say(telling, true);
+        print_incident_alerts(printer);
+        print_graph_values(printer, true);
     } else {
         if (command && strcmp(line, "?") == 0)
             printf("%s\n",
-                   tr(telling->language, "Enter prints the alerts and graphs, and `quit` exits.",
+                   tr(printer->language, "Enter prints the alerts and graphs, and `quit` exits.",
                       "Enter를 누르면 알림과 그래프를 출력하고, `quit`을 입력하면 종료합니다."));
         oncall_type(oncall, command && strcmp(line, "?") == 0 ? "help" : line);
         oncall_settle(oncall);
-        said_say(telling);
+        print_new_incident_messages(printer);
         if (oncall_stage(oncall) == ONCALL_WORKING && oncall_asks(oncall) == ONCALL_ASKS_COMMAND)
-            figures_say(telling, false);
+            print_graph_values(printer, false);
     }
     return true;
 }
 
 /* --- The main loop ---------------------------------------------------------------------------- */
 
-static int trouble(const struct telling *telling)
+static int print_plain_incident_error(const struct printer *printer)
 {
     char words[1024];
-    error_add(&TEXT_CLEARED(words), oncall_trouble(telling->oncall), telling->language);
+    error_add(&TEXT_CLEARED(words), oncall_trouble(printer->oncall), printer->language);
     printf("%s\n", words);
     return 2;
 }
 
 int plain_call(struct oncall *oncall, const struct plain_player *player)
 {
-    const struct telling first = {.oncall = oncall, .language = player->language};
-    struct telling telling = first;
+    const struct printer first = {.oncall = oncall, .language = player->language};
+    struct printer printer = first;
     uint64_t started_ms = player->wall_ms();
     for (;;) {
         oncall_settle(oncall);
-        said_say(&telling);
+        print_new_incident_messages(&printer);
         enum oncall_stage stage = oncall_stage(oncall);
         if (stage == ONCALL_BROKEN)
-            return trouble(&telling);
+            return print_plain_incident_error(&printer);
         if (stage == ONCALL_OVER) {
             if (!plain_on_call_retro(oncall, player, started_ms))
                 return 0;
-            telling = first;
+            printer = first;
             started_ms = player->wall_ms();
         } else if (stage == ONCALL_RINGING) {
-            if (!phone(&telling))
+            if (!wait_for_page_ack(&printer))
                 return 0;
-            said_say(&telling);
-            alerts_say(&telling);
-            figures_say(&telling, true);
-        } else if (!prompt(&telling)) {
+            print_new_incident_messages(&printer);
+            print_incident_alerts(&printer);
+            print_graph_values(&printer, true);
+        } else if (!prompt(&printer)) {
             return 0;
         }
     }

@@ -6,16 +6,16 @@
 
 #include "lab/course/incident/play/group.h"
 
-#define LINE_BYTES   1024
-#define MOMENTS_MOST 256
-#define WAYS_MOST    32
+#define LINE_BYTES          1024
+#define MAX_RETRO_MOMENTS   256
+#define MAX_RETRO_RESPONSES 32
 
 /* Prints the timeline. With `faults`, it prints only the faults, which were hidden before the
  * questions. */
-static void moments_say(struct oncall *oncall, enum language language, bool faults)
+static void print_retro_timeline(struct oncall *oncall, enum language language, bool faults)
 {
-    static struct oncall_moment moments[MOMENTS_MOST];
-    uint32_t count = oncall_moments(oncall, moments, MOMENTS_MOST);
+    static struct oncall_moment moments[MAX_RETRO_MOMENTS];
+    uint32_t count = oncall_moments(oncall, moments, MAX_RETRO_MOMENTS);
     for (uint32_t i = 0; i < count; i++) {
         char when[24];
         if (faults && !moments[i].fault)
@@ -30,7 +30,7 @@ static void moments_say(struct oncall *oncall, enum language language, bool faul
 }
 
 /* Returns false if the user quit. */
-static bool questions_ask(struct oncall *oncall, enum language language)
+static bool ask_retro_questions(struct oncall *oncall, enum language language)
 {
     char line[LINE_BYTES];
     printf("\n%s\n",
@@ -46,33 +46,34 @@ static bool questions_ask(struct oncall *oncall, enum language language)
     return true;
 }
 
-static void losses_say(const char *words, const struct incident_losses *losses,
-                       enum language language)
+static void print_retro_losses(const char *words, const struct incident_losses *losses,
+                               enum language language)
 {
     char line[300] = "";
     oncall_losses_add(&TEXT(line), losses, language);
     printf("%s: %s\n", words, line);
 }
 
-static void ways_say(struct oncall *oncall, enum language language)
+static void print_compared_responses(struct oncall *oncall, enum language language)
 {
-    struct oncall_way ways[WAYS_MOST];
+    struct oncall_way responses[MAX_RETRO_RESPONSES];
     struct oncall_period periods[ONCALL_PERIODS];
     char words[LINE_BYTES];
     for (uint32_t i = 0, count = oncall_earlier_periods(oncall, periods); i < count; i++)
-        losses_say(periods[i].words, &periods[i].losses, language);
+        print_retro_losses(periods[i].words, &periods[i].losses, language);
     oncall_compared_period_add(oncall, &TEXT(words));
     printf("\n%s\n", words);
-    for (uint32_t i = 0, count = oncall_ways(oncall, ways, WAYS_MOST); i < count; i++) {
-        snprintf(words, sizeof words, "%s%s  %s%s%s%s", ways[i].yours ? "> " : "- ",
-                 ways[i].met ? tr(language, "pass", "통과") : tr(language, "fail", "실패"),
-                 ways[i].words, ways[i].refused ? " (" : "",
-                 ways[i].refused ? tr(language, "some commands failed at that point",
-                                      "그 시점에는 일부 명령이 실패함")
-                                 : "",
-                 ways[i].refused ? ")" : "");
-        losses_say(words, &ways[i].losses, language);
-        oncall_missed_goals_add(oncall, &TEXT_CLEARED(words), &ways[i]);
+    for (uint32_t i = 0, count = oncall_ways(oncall, responses, MAX_RETRO_RESPONSES); i < count;
+         i++) {
+        snprintf(words, sizeof words, "%s%s  %s%s%s%s", responses[i].yours ? "> " : "- ",
+                 responses[i].met ? tr(language, "pass", "통과") : tr(language, "fail", "실패"),
+                 responses[i].words, responses[i].refused ? " (" : "",
+                 responses[i].refused ? tr(language, "some commands failed at that point",
+                                           "그 시점에는 일부 명령이 실패함")
+                                      : "",
+                 responses[i].refused ? ")" : "");
+        print_retro_losses(words, &responses[i].losses, language);
+        oncall_missed_goals_add(oncall, &TEXT_CLEARED(words), &responses[i]);
         if (*words)
             printf("        %s\n", words);
     }
@@ -84,7 +85,7 @@ static void ways_say(struct oncall *oncall, enum language language)
     }
 }
 
-static void remarks_say(struct oncall *oncall)
+static void print_retro_remarks(struct oncall *oncall)
 {
     char words[4096];
     struct text text = TEXT_CLEARED(words);
@@ -95,7 +96,7 @@ static void remarks_say(struct oncall *oncall)
     printf("%s", words);
 }
 
-static void cause_say(const struct oncall *oncall, enum language language)
+static void print_root_cause(const struct oncall *oncall, enum language language)
 {
     for (size_t i = 0; i < ONCALL_OPENED; i++) {
         printf("\n%s\n", oncall_opened[i].heading.in[language]);
@@ -103,14 +104,14 @@ static void cause_say(const struct oncall *oncall, enum language language)
     }
 }
 
-static void save(struct oncall *oncall, bool replay)
+static void save_retrospective(struct oncall *oncall, bool replay)
 {
     char message[LINE_BYTES];
     oncall_save(oncall, replay, &TEXT(message));
     printf("%s\n", message);
 }
 
-static bool begin_again(struct oncall *oncall, enum language language)
+static bool retry_incident(struct oncall *oncall, enum language language)
 {
     char line[LINE_BYTES];
     struct error error;
@@ -130,8 +131,8 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
     const enum language language = player->language;
     char line[LINE_BYTES];
     printf("\n%s\n\n", tr(language, "Retrospective", "회고"));
-    moments_say(oncall, language, false);
-    if (!questions_ask(oncall, language))
+    print_retro_timeline(oncall, language, false);
+    if (!ask_retro_questions(oncall, language))
         return false;
     printf("\n%s\n",
            tr(language,
@@ -141,13 +142,13 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
     fflush(stdout);
     while (oncall_retro_work(oncall, 0))
         ;
-    oncall_keep(oncall, player->progress, started_ms, player->wall_ms());
+    oncall_store_progress(oncall, player->progress, started_ms, player->wall_ms());
     printf("\n%s\n", tr(language, "The fault", "발생한 장애"));
-    moments_say(oncall, language, true);
+    print_retro_timeline(oncall, language, true);
     printf("\n");
-    ways_say(oncall, language);
-    remarks_say(oncall);
-    cause_say(oncall, language);
+    print_compared_responses(oncall, language);
+    print_retro_remarks(oncall);
+    print_root_cause(oncall, language);
     for (;;) {
         printf("\n%s\n%s\n",
                tr(language,
@@ -158,10 +159,10 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
         if (!plain_on_call_read("", line, sizeof line) || !line[0])
             return false;
         if (strcmp(line, "1") == 0)
-            return begin_again(oncall, language);
+            return retry_incident(oncall, language);
         if (strcmp(line, "3") == 0)
-            save(oncall, false);
+            save_retrospective(oncall, false);
         if (strcmp(line, "share") == 0 || strcmp(line, "s") == 0)
-            save(oncall, true);
+            save_retrospective(oncall, true);
     }
 }

@@ -98,7 +98,7 @@ void plain_help(const struct model *model, unsigned offers)
             printf("%-12s %s\n", rows[i].keys, rows[i].words.in[model->language]);
 }
 
-static bool is(const char *line, const char *word, const char *korean)
+static bool is_keyword(const char *line, const char *word, const char *korean)
 {
     return strcmp(line, word) == 0 || strcmp(line, korean) == 0;
 }
@@ -117,12 +117,12 @@ enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigne
             printf("%s\n", model->message);
         else if (meaning == MEANS_HELP || (!commands && strcmp(line, "help") == 0))
             plain_help(model, offers);
-        else if ((offers & PLAIN_IN_LESSON) && is(line, "back", "뒤로"))
+        else if ((offers & PLAIN_IN_LESSON) && is_keyword(line, "back", "뒤로"))
             return PLAIN_BACK;
         else if (!model->guide || !model->guide->answers(model, line, !(offers & PLAIN_TEXT)))
             break;
     }
-    if (commands && (is(line, "space", "스페이스") || is(line, "Space", "")))
+    if (commands && (is_keyword(line, "space", "스페이스") || is_keyword(line, "Space", "")))
         line[0] = 0; /* Lessons say "press Space" to continue, which is Enter here. */
     return PLAIN_LINE;
 }

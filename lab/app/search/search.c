@@ -279,7 +279,7 @@ static void search_reference(struct query *query)
     for (const struct verb *verb = verbs; verb->name; verb++)
         search_page(query, &command_tag, verb->name, verb->en, verb->ko);
     for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+        if (!(row->flags & COMMAND_LESSON) && lab_command_is_supported(row))
             search_page(query, &command_tag, row->name, row->en, row->ko);
     for (const struct command_words *row = command_words; row->command; row++)
         row->visit(query->language, search_report, query);

@@ -24,7 +24,7 @@ void model_look(struct model *model)
               model->session);
     struct text title = TEXT_CLEARED(model->look.title);
     session_title_add(model->session, model->language, &title);
-    TELL_LISTENERS(model, looked, model);
+    NOTIFY_LISTENERS(model, looked, model);
     for (uint32_t i = 0; i < session_watched(model->session); i++) {
         const char *name = session_watched_name(model->session, i);
         struct metric_ref metric;

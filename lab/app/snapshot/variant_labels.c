@@ -8,9 +8,9 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/app/snapshot/variant_snapshots.h"
 
-#define SAID_MOST (LINE_BYTES / 4) /* No more settings fit into a label. */
+#define MAX_LABEL_SETTINGS (LINE_BYTES / 4) /* No more settings fit into a label. */
 
-struct said_setting {
+struct listed_setting {
     const char *key;
     char value[sizeof((struct difference *)0)->setting[0]];
 };
@@ -20,8 +20,8 @@ struct settings {
     const struct look *look;
     const struct world *world;
     unsigned side;
-    struct said_setting said[SAID_MOST];
-    unsigned said_count;
+    struct listed_setting listed[MAX_LABEL_SETTINGS];
+    unsigned listed_count;
 };
 
 /* Returns true if a preset such as stack=tomcat already implies this setting. */
@@ -32,10 +32,11 @@ static bool is_implied(const struct settings *settings, const struct difference 
     return part && figures_is_implied(settings->world, part, row);
 }
 
-static bool is_said(const struct settings *settings, const char *key, const char *value)
+static bool is_setting_listed(const struct settings *settings, const char *key, const char *value)
 {
-    for (unsigned i = 0; i < settings->said_count; i++)
-        if (strcmp(settings->said[i].key, key) == 0 && strcmp(settings->said[i].value, value) == 0)
+    for (unsigned i = 0; i < settings->listed_count; i++)
+        if (strcmp(settings->listed[i].key, key) == 0 &&
+            strcmp(settings->listed[i].value, value) == 0)
             return true;
     return false;
 }
@@ -48,12 +49,12 @@ static void setting_add(void *user, const struct difference *difference)
     if (!difference->parameter)
         return; /* The command that changed a route's lines is shorter than the lines. */
     const char *key = difference->parameter->name, *value = difference->setting[settings->side];
-    if (settings->said_count == SAID_MOST || is_implied(settings, difference) ||
-        is_said(settings, key, value))
+    if (settings->listed_count == MAX_LABEL_SETTINGS || is_implied(settings, difference) ||
+        is_setting_listed(settings, key, value))
         return;
-    struct said_setting *said = &settings->said[settings->said_count++];
-    said->key = key;
-    text_add(&TEXT(said->value), value);
+    struct listed_setting *listed = &settings->listed[settings->listed_count++];
+    listed->key = key;
+    text_add(&TEXT(listed->value), value);
     text_printf(&settings->text, "%s%s %s", settings->text.used ? ", " : "", key,
                 *value ? value : "\"\"");
 }

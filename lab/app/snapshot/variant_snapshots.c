@@ -60,7 +60,7 @@ void twins_look(struct model *model)
     charts_copy(&model->look, &twins->looks[twins_focus(model)]);
 }
 
-static int64_t now_of(struct world *world, const struct metric_name *name)
+static int64_t read_current_metric_value(struct world *world, const struct metric_name *name)
 {
     struct metric_ref metric;
     struct error error;
@@ -79,7 +79,8 @@ void twins_sample(struct model *model)
         metric_history_sample(&look->tracks, session_variant(model->session, i)->world);
         for (uint32_t k = 0; k < look->chart_count; k++)
             look_sample(look, k, session_now(model->session),
-                        now_of(session_variant(model->session, i)->world, &look->charts[k].metric));
+                        read_current_metric_value(session_variant(model->session, i)->world,
+                                                  &look->charts[k].metric));
     }
 }
 

@@ -219,7 +219,7 @@ struct system_caption caption_of_system(struct stage *stage, unsigned side, int 
                                         bool with_loss)
 {
     const struct look *look = stage->looks[side];
-    struct finding finding = finding_take(stage, side);
+    struct finding finding = finding_most_urgent(stage, side);
     bool saturated;
     const char *fault = fault_words(stage, look), *harm = harm_words(stage, look);
     const char *capacity = capacity_words(stage, look, &saturated);

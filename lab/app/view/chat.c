@@ -18,14 +18,14 @@ struct table {
     int spacing; /* Blank rows between two lines. */
 };
 
-static const char *say(const struct model *model, const struct words *words, const char *en,
-                       const char *ko)
+static const char *chat_text_or_default(const struct model *model, const struct words *words,
+                                        const char *en, const char *ko)
 {
     const char *own = model_say(model, words);
     return own ? own : tr(model->language, en, ko);
 }
 
-static const char *who_of(const struct paste_preview *step, const struct chat_said *said)
+static const char *chat_speaker_name(const struct paste_preview *step, const struct chat_said *said)
 {
     if (!step->reader->people || said->person < 0)
         return step->reader->people ? said->name : "";
@@ -40,7 +40,7 @@ static struct table measure(const struct model *model, int columns)
     for (uint32_t i = 0; i < step->chat.count; i++) {
         const struct chat_said *said = &step->said[i];
         if (said->taken) {
-            table.who = ui_max(table.who, ui_width(who_of(step, said)));
+            table.who = ui_max(table.who, ui_width(chat_speaker_name(step, said)));
             table.reading = ui_max(table.reading, ui_width(said->shown));
         } else {
             reason = ui_max(reason, ui_width(said->shown));
@@ -78,7 +78,8 @@ static int draw_line(const struct model *model, struct canvas *canvas, const str
                             index == step->selected ? STYLE_STRONG : style, line);
     if (said->taken) {
         ui_text(canvas, row, 1, 0, STYLE_GOOD, "✓");
-        ui_text_ellipsis(canvas, row, who, who + table->who - 1, STYLE_STRONG, who_of(step, said));
+        ui_text_ellipsis(canvas, row, who, who + table->who - 1, STYLE_STRONG,
+                         chat_speaker_name(step, said));
         return ui_max(
             rows, draw_reading(canvas, row, table->reading, STYLE_YOU | STYLE_BOLD, said->shown));
     }
@@ -159,7 +160,7 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
                        const struct table *table, struct extent extent)
 {
     const struct chat_reader *reader = paste_preview_of(model)->reader;
-    const char *heading = say(model, &reader->heading, "READ AS", "읽은 내용");
+    const char *heading = chat_text_or_default(model, &reader->heading, "READ AS", "읽은 내용");
     struct rect lines = {area.row + 2, area.column, area.rows - 2, area.columns};
     int total = extent.rows;
     int centered = extent.selected_row - ui_max(0, lines.rows - extent.selected_rows) / 2;
@@ -216,15 +217,16 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
 {
     const struct words *use = &paste_preview_of(model)->reader->button;
     bool correcting = paste_preview_of(model)->correcting;
-    int column = ui_button(canvas, area.row + 1, area.column,
-                           &(struct ui_button){
-                               .key = "Enter",
-                               .label = correcting ? tr(model->language, "Apply", "적용")
-                                                   : say(model, use, "Use these lines", "가져오기"),
-                               .primary = true,
-                               .disabled = !used && !correcting,
-                               .padded = canvas->large || canvas->phone,
-                           });
+    int column = ui_button(
+        canvas, area.row + 1, area.column,
+        &(struct ui_button){
+            .key = "Enter",
+            .label = correcting ? tr(model->language, "Apply", "적용")
+                                : chat_text_or_default(model, use, "Use these lines", "가져오기"),
+            .primary = true,
+            .disabled = !used && !correcting,
+            .padded = canvas->large || canvas->phone,
+        });
     ui_button(canvas, area.row + 1, column + 2,
               &(struct ui_button){.key = "Esc",
                                   .label = correcting ? tr(model->language, "Cancel", "취소")
@@ -232,7 +234,7 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
                                   .padded = canvas->large || canvas->phone});
 }
 
-static const char *legend_of(const struct model *model)
+static const char *chat_legend(const struct model *model)
 {
     const struct paste_preview *step = paste_preview_of(model);
     if (step->unknown[0])
@@ -249,10 +251,10 @@ void view_chat(const struct model *model, struct canvas *canvas)
     const struct paste_preview *step = paste_preview_of(model);
     int columns = ui_min(OVERLAY_COLUMNS, canvas->columns - 2);
     int inside = columns - (canvas->large ? 8 : 4);
-    int margin = canvas->large, around = 10 + 2 * margin, max_rows = canvas->rows - 2;
+    int margin = canvas->large, chrome_rows = 10 + 2 * margin, max_rows = canvas->rows - 2;
     struct table table = measure(model, inside);
     struct extent extent = measure_lines(model, canvas, &table, inside);
-    if (canvas->large && extent.rows + (int)step->chat.count + around <= max_rows) {
+    if (canvas->large && extent.rows + (int)step->chat.count + chrome_rows <= max_rows) {
         table.spacing = 1;
         extent = measure_lines(model, canvas, &table, inside);
     }
@@ -262,9 +264,9 @@ void view_chat(const struct model *model, struct canvas *canvas)
     char tag[80];
     snprintf(tag, sizeof tag, tr(model->language, "%u used, %u skipped", "%u줄 사용, %u줄 제외"),
              used, step->chat.count - used);
-    int rows = ui_min(extent.rows + around, max_rows);
+    int rows = ui_min(extent.rows + chrome_rows, max_rows);
     struct rect box = {(canvas->rows - rows) / 2, (canvas->columns - columns) / 2, rows, columns};
-    const char *legend = legend_of(model);
+    const char *legend = chat_legend(model);
     struct rect area = ui_overlay(
         canvas, box,
         &(struct ui_frame){.title = tr(model->language, "From the chat", "채팅에서 읽은 내용"),
@@ -274,7 +276,7 @@ void view_chat(const struct model *model, struct canvas *canvas)
         canvas_spot(canvas, box.row + rows - 1, box.column + columns - 3 - ui_width(legend), 1,
                     ui_width(legend), spot_key(step->unknown[0] ? "Esc" : "e"));
     draw_table(model, canvas,
-               (struct rect){area.row + margin, area.column, rows - around + 2, area.columns},
+               (struct rect){area.row + margin, area.column, rows - chrome_rows + 2, area.columns},
                &table, extent);
     struct rect foot = {area.row + area.rows - 3 - margin, area.column, 3, area.columns};
     if (step->unknown[0]) {

@@ -18,7 +18,7 @@ enum {
     MAX_NOUNS = 8
 };
 
-static const char *say(const struct stage *stage, const char *en, const char *ko)
+static const char *code_translate(const struct stage *stage, const char *en, const char *ko)
 {
     return tr(stage->model->language, en, ko);
 }
@@ -64,10 +64,10 @@ const char *code_footer(struct stage *stage, const struct code_box *box)
     }
     if (*footer || !queued || box->sides > 1)
         return footer;
-    return stage_print(
-        stage,
-        say(stage, UI_WARN("%s") " waiting for a thread", UI_WARN("%s") "건은 스레드 대기 중"),
-        stage_count(stage, queued));
+    return stage_print(stage,
+                       code_translate(stage, UI_WARN("%s") " waiting for a thread",
+                                      UI_WARN("%s") "건은 스레드 대기 중"),
+                       stage_count(stage, queued));
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -78,7 +78,7 @@ struct layout {
     /* Within the requests column: the width of a count, and the number of dots that fit. */
     int count, dots;
     /* The minimum width of one case's requests, even if lines have to wrap to provide it. */
-    int least;
+    int min_requests_width;
     int rows; /* The number of visible rows. */
     uint32_t per_dot;
 };
@@ -86,7 +86,7 @@ struct layout {
 static struct layout measure(const struct code_box *box)
 {
     struct layout layout = {
-        .padding = 1, .count = 3, .least = box->sides > 1 ? 5 : 6, .per_dot = 1};
+        .padding = 1, .count = 3, .min_requests_width = box->sides > 1 ? 5 : 6, .per_dot = 1};
     for (const struct code_row *row = box->rows; row < box->rows + box->count; row++)
         for (unsigned side = 0; side < box->sides; side++) {
             const struct code_line *line = row->lines[side];
@@ -98,10 +98,11 @@ static struct layout measure(const struct code_box *box)
             /* A loop always has room for its iterations, so that the columns never move. */
             int loop = line->loops ? 5 : 0;
             layout.text = ui_max(layout.text, ui_width(line->text) + loop);
-            layout.least = ui_max(layout.least, ui_width(GROUPED(line->anomalies)) + 2);
+            layout.min_requests_width =
+                ui_max(layout.min_requests_width, ui_width(GROUPED(line->anomalies)) + 2);
             layout.count = ui_max(layout.count, ui_width(GROUPED(line->view.requests)));
         }
-    layout.least = ui_max(layout.least, layout.count + 2);
+    layout.min_requests_width = ui_max(layout.min_requests_width, layout.count + 2);
     return layout;
 }
 
@@ -136,13 +137,15 @@ static struct layout lay_out(const struct code_box *box, bool large, int columns
 {
     struct layout layout = measure(box);
     int sides = (int)box->sides, room = columns - fixed_columns(&layout);
-    int least = sides * (columns >= 100 && sides > 1 ? WORDS_COLUMNS : layout.least);
-    layout.number =
-        room - least >= NUMBER_COLUMNS || box->selected || columns >= 60 ? NUMBER_COLUMNS : 0;
+    int min_requests_width =
+        sides * (columns >= 100 && sides > 1 ? WORDS_COLUMNS : layout.min_requests_width);
+    layout.number = room - min_requests_width >= NUMBER_COLUMNS || box->selected || columns >= 60
+                        ? NUMBER_COLUMNS
+                        : 0;
     layout.number = box->unnumbered ? 0 : layout.number;
     room -= layout.number;
-    layout.text -= ui_max(0, least - room);
-    room = ui_max(room, least);
+    layout.text -= ui_max(0, min_requests_width - room);
+    room = ui_max(room, min_requests_width);
     layout.mean =
         !box->omits_means && room >= sides * (WORDS_COLUMNS + MEAN_COLUMNS) ? MEAN_COLUMNS : 0;
     room -= sides * layout.mean;
@@ -188,8 +191,9 @@ static const char *code_anomaly_noun(const struct stage *stage, const struct cod
         [ANOMALY_STALE_READ] = {"stale read", "stale reads", "오래된 값"},
         [ANOMALY_LOCK_OVERLAP] = {"lock overlap", "lock overlaps", "락 중복 획득"},
         [ANOMALY_DEADLOCK] = {"deadlock", "deadlocks", "데드락"}};
-    return say(stage, count == 1 ? nouns[line->anomaly].singular : nouns[line->anomaly].plural,
-               nouns[line->anomaly].ko);
+    return code_translate(stage,
+                          count == 1 ? nouns[line->anomaly].singular : nouns[line->anomaly].plural,
+                          nouns[line->anomaly].ko);
 }
 
 const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
@@ -255,10 +259,11 @@ static void requests_draw(struct stage *stage, struct canvas *canvas, int row, i
     ui_right(canvas, row, at, reason ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG, GROUPED(requests));
     const char *words = reasons[reason].in[stage->model->language];
     if (running)
-        words = UI_FIT(
-            end - at - 1,
-            stage_print(stage, say(stage, "%s, %u running", "%s, %u건 실행 중"), words, running),
-            words);
+        words =
+            UI_FIT(end - at - 1,
+                   stage_print(stage, code_translate(stage, "%s, %u running", "%s, %u건 실행 중"),
+                               words, running),
+                   words);
     for (int i = 0; i < (int)dots && i < ui_max(1, layout->dots) &&
                     at + 3 + ui_width(UI_FIT(end - at - 1, words)) <= end;
          i++)
@@ -278,7 +283,7 @@ static void mean_draw(const struct stage *stage, struct canvas *canvas, int row,
 }
 
 /* Maintains the list of anomaly nouns that the legend must explain, in row order. */
-static void note_noun(const char *nouns[MAX_NOUNS], const char *noun, bool shown)
+static void record_legend_noun(const char *nouns[MAX_NOUNS], const char *noun, bool shown)
 {
     int i = 0;
     while (i < MAX_NOUNS - 1 && nouns[i] && strcmp(nouns[i], noun) != 0)
@@ -332,7 +337,7 @@ static void row_draw(struct stage *stage, struct canvas *canvas, struct rect at,
             bool shown =
                 anomalies_draw(stage, canvas, at.row, free_from, column, layout, row->lines[side],
                                code_consumer_repeats(box, index, side, layout->rows));
-            note_noun(nouns, code_anomaly_noun(stage, row->lines[side], 0), shown);
+            record_legend_noun(nouns, code_anomaly_noun(stage, row->lines[side], 0), shown);
         } else if (row->lines[side]) {
             requests_draw(stage, canvas, at.row, column, layout, row->lines[side]);
         }
@@ -359,7 +364,7 @@ int code_border_label(struct canvas *canvas, int row, int from, int to, bool rig
 
 const char *code_hidden_lines(struct stage *stage, const struct code_box *box, int below)
 {
-    return stage_print(stage, say(stage, "%s %d more", "%s %d줄 더"),
+    return stage_print(stage, code_translate(stage, "%s %d more", "%s %d줄 더"),
                        below > 0 ? UI_YOU("↓") : UI_YOU("↑"), below > 0 ? below : box->first);
 }
 
@@ -409,8 +414,9 @@ static void cases_draw(struct stage *stage, struct canvas *canvas, struct rect a
                                      named ? stage->cases[side] : "");
         if (layout->mean && named)
             code_border_label(canvas, area.row, name, to, true, STYLE_MUTED,
-                              UI_FIT(to - name - 2, say(stage, "mean since 0 s", "0초부터의 평균"),
-                                     say(stage, "mean time", "평균 시간")));
+                              UI_FIT(to - name - 2,
+                                     code_translate(stage, "mean since 0 s", "0초부터의 평균"),
+                                     code_translate(stage, "mean time", "평균 시간")));
         if (!shared)
             code_border_label(
                 canvas, bottom, ui_max(from, foot), to, false, STYLE_MUTED,
@@ -457,16 +463,19 @@ static void borders_draw(struct stage *stage, struct canvas *canvas, struct rect
     }
     if (layout->spring && top <= spring)
         code_border_label(canvas, area.row, spring + 1, end, false, STYLE_MUTED,
-                          say(stage, "in Spring", "Spring에서는"));
-    int limit = code_border_label(canvas, area.row, top, end, true, STYLE_MUTED,
-                                  layout->mean ? say(stage, "mean time", "평균 시간") : "");
+                          code_translate(stage, "in Spring", "Spring에서는"));
+    int limit =
+        code_border_label(canvas, area.row, top, end, true, STYLE_MUTED,
+                          layout->mean ? code_translate(stage, "mean time", "평균 시간") : "");
     bool is_narrow = layout->requests < WORDS_COLUMNS;
     int from = is_narrow ? top + 1 : ui_max(top + 1, requests);
     code_border_label(canvas, area.row, from, limit, is_narrow, STYLE_MUTED,
-                      UI_FIT(limit - from - 2, say(stage, "requests here now", "지금 이 줄의 요청"),
-                             say(stage, "requests", "요청")));
-    const char *scale = stage_print(stage, say(stage, "● = up to %s requests", "● = 최대 %s건"),
-                                    stage_count(stage, layout->per_dot));
+                      UI_FIT(limit - from - 2,
+                             code_translate(stage, "requests here now", "지금 이 줄의 요청"),
+                             code_translate(stage, "requests", "요청")));
+    const char *scale =
+        stage_print(stage, code_translate(stage, "● = up to %s requests", "● = 최대 %s건"),
+                    stage_count(stage, layout->per_dot));
     code_border_label(canvas, bottom, foot + 1, end, true, STYLE_MUTED,
                       box->legends[0][0] ? ui_fit(end - foot - 3, box->legends[0], CODE_FACTS + 1)
                       : layout->per_dot > 1 && !stage->bare ? scale

@@ -47,7 +47,8 @@ struct help {
     const char *text, *commands;
 };
 
-static void help_take(struct help *help, struct stage *stage, const struct code_subject *subject)
+static void editor_help_init(struct help *help, struct stage *stage,
+                             const struct code_subject *subject)
 {
     const struct model *model = stage->model;
     const char *text = modes[code_editor_of(model)->mode].text.in[model->language];
@@ -118,8 +119,8 @@ static void help_draw(const struct model *model, struct canvas *canvas, struct r
 /* --- The lines -------------------------------------------------------------------------------- */
 
 /* Returns the selected line.  While a line moves, the listing shows it in its new place. */
-static int listing_take(struct code_listing *listing, const struct model *model,
-                        const struct code_subject *subject)
+static int editor_listing_build(struct code_listing *listing, const struct model *model,
+                                const struct code_subject *subject)
 {
     const struct code_editor *editor = code_editor_of(model);
     struct route_definition moved;
@@ -256,10 +257,10 @@ void code_editor_card_draw(struct stage *stage, struct canvas *canvas, struct re
     struct code_subject subject = code_subject(model);
     struct code_listing listing;
     struct help help;
-    int selected = listing_take(&listing, model, &subject);
+    int selected = editor_listing_build(&listing, model, &subject);
     const char *title = modes[code_editor_of(model)->mode].title.in[model->language];
     const char *tag = code_title(stage, &listing), *position = route_position(stage, &subject);
-    help_take(&help, stage, &subject);
+    editor_help_init(&help, stage, &subject);
     if (!canvas->large) {
         ui_heading(canvas, area.row, area.column, area.columns, title,
                    stage_print(stage, "%s%s%s", tag, *position ? ", " : "", position));
@@ -297,11 +298,11 @@ void code_editor_live_draw(struct stage *stage, struct canvas *canvas, struct re
     struct code_listing listing;
     struct code_box box = {.sides = 1, .legends = {{route_position(stage, &subject)}}};
     struct help help;
-    box.selected = 1 + listing_take(&listing, model, &subject);
+    box.selected = 1 + editor_listing_build(&listing, model, &subject);
     box.legends[0][0] = subject.route_count > 1 ? box.legends[0][0] : NULL;
     code_box_add(&box, &listing, NULL);
     code_box_wrap(&box, ui_min(area.columns, PAGE_TEXT_COLUMNS));
-    help_take(&help, stage, &subject);
+    editor_help_init(&help, stage, &subject);
     int below = editable ? help_rows(&help, area.columns) + 1 : 0;
     int lines = ui_min(box.count, ui_max(MIN_LINES, area.rows - below - 2));
     box.first = first_visible(box.selected - 1, lines, box.count);

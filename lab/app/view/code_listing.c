@@ -8,10 +8,11 @@
 #include "sim/ledger/anomalies.h"
 
 enum {
-    STILL_PADDING = 2,
-    STILL_NUMBER_COLUMNS = 3,
-    STILL_SPRING_COLUMNS = 16,
-    STILL_NOTE_COLUMN = 40 /* The minimum start column of a note, which keeps most notes aligned. */
+    LISTING_PADDING = 2,
+    LISTING_NUMBER_COLUMNS = 3,
+    LISTING_SPRING_COLUMNS = 16,
+    LISTING_NOTE_COLUMN =
+        40 /* The minimum start column of a note, which keeps most notes aligned. */
 };
 
 /* Column widths. An omitted column has width 0. */
@@ -62,8 +63,8 @@ bool code_row_is_changed(const struct stage *stage, const struct code_row *row)
  * order of preference, this is a line that still has the anomaly, the same step, a step of the
  * same type, or the last line. If several lines still have the anomaly, the most similar one
  * wins. Lock overlaps disappear when the lock is removed, so the result may be NULL. */
-static const struct code_line *heir_of(const struct code_listing *listing,
-                                       const struct code_line *old)
+static const struct code_line *corresponding_line(const struct code_listing *listing,
+                                                  const struct code_line *old)
 {
     const struct code_line *best = NULL;
     int best_score = -1;
@@ -81,13 +82,14 @@ static const struct code_line *heir_of(const struct code_listing *listing,
 }
 
 /* Returns "100 → 0 lost updates", or "" for a line without anomalies. */
-static const char *note_of(struct stage *stage, const struct code_row *row)
+static const char *anomaly_note(struct stage *stage, const struct code_row *row)
 {
     const struct code_listing *before = baseline_listing(stage, row->listing);
     const struct code_line *line = row->lines[0], *named = line;
     int64_t count = (int64_t)line->anomalies, old_count = 0;
     for (uint32_t i = 0; before && i < before->line_count; i++)
-        if (before->lines[i].anomalies && heir_of(row->listing, &before->lines[i]) == line) {
+        if (before->lines[i].anomalies &&
+            corresponding_line(row->listing, &before->lines[i]) == line) {
             named = &before->lines[i];
             old_count += (int64_t)named->anomalies;
         }
@@ -117,8 +119,8 @@ static bool shows_lock(const struct stage *stage, const struct code_row *row)
 
 /* Fills in a row's brackets and returns the number of lanes used. The Fix step marks locks with
  * a bar, so it keeps only the transaction brackets. */
-static int margin_of(const struct stage *stage, const struct code_row *row,
-                     struct code_line *margin)
+static int fill_row_margin(const struct stage *stage, const struct code_row *row,
+                           struct code_line *margin)
 {
     const struct code_line *line = code_row_line(row);
     int lanes = 0, used = 0;
@@ -147,19 +149,19 @@ static int still_columns(const struct still_layout *layout)
 
 static struct still_layout still_measure(const struct stage *stage, const struct code_box *box)
 {
-    struct still_layout layout = {.padding = STILL_PADDING};
+    struct still_layout layout = {.padding = LISTING_PADDING};
     for (const struct code_row *row = box->rows; row < box->rows + box->count; row++) {
         const struct code_line *line = code_row_line(row);
         if (!line)
             continue;
-        layout.lanes = ui_max(layout.lanes, margin_of(stage, row, &(struct code_line){0}));
+        layout.lanes = ui_max(layout.lanes, fill_row_margin(stage, row, &(struct code_line){0}));
         layout.text = ui_max(layout.text, ui_width(line->text));
         if (box->sides > 1 && (!row->lines[0] || !row->lines[1]))
             layout.mark = 2;
         if (stage->open && !box->unnumbered)
-            layout.number = STILL_NUMBER_COLUMNS;
+            layout.number = LISTING_NUMBER_COLUMNS;
         if (stage->open && line->spring[stage->model->language][0])
-            layout.spring = STILL_SPRING_COLUMNS;
+            layout.spring = LISTING_SPRING_COLUMNS;
         if (shows_lock(stage, row))
             layout.lock = 2;
     }
@@ -203,7 +205,7 @@ static const char *still_row_draw(struct stage *stage, struct canvas *canvas, st
     const struct code_line *line = code_row_line(row);
     struct code_line margin = {0};
     int right = at.column + at.columns - layout->padding;
-    margin_of(stage, row, &margin);
+    fill_row_margin(stage, row, &margin);
     int column = code_margin_draw(
         canvas, at.row, at.column + layout->padding + (row->from ? layout->number : 0),
         layout->number && !row->from ? row->number : 0, layout->lanes, &margin);
@@ -221,8 +223,8 @@ static const char *still_row_draw(struct stage *stage, struct canvas *canvas, st
     if (layout->spring && !row->from)
         ui_text(canvas, at.row, column + layout->text + 2, 0, STYLE_MUTED,
                 line->spring[stage->model->language]);
-    const char *note = stage->open || row->bytes ? "" : note_of(stage, row);
-    int start = ui_min(ui_max(end + 3, column + STILL_NOTE_COLUMN), right - ui_width(note));
+    const char *note = stage->open || row->bytes ? "" : anomaly_note(stage, row);
+    int start = ui_min(ui_max(end + 3, column + LISTING_NOTE_COLUMN), right - ui_width(note));
     if (start <= end)
         return note;
     ui_text(canvas, at.row, start, 0, STYLE_MUTED, note);

@@ -16,9 +16,10 @@
 
 static const char *const clients[SNIPPETS] = {"Shell", "Spring Boot", "Node", "Python"};
 
-static void snippet(char to[SNIPPET_BYTES], const struct part *part, unsigned port, unsigned index)
+static void format_connect_snippet(char to[SNIPPET_BYTES], const struct part *part, unsigned port,
+                                   unsigned index)
 {
-    static const char *const around[2][SNIPPETS][2] = {
+    static const char *const affixes[2][SNIPPETS][2] = {
         {{"redis-cli -p ", ""},
          {"spring.data.redis.port=", ""},
          {"createClient({ url: 'redis://127.0.0.1:", "' })"},
@@ -27,14 +28,14 @@ static void snippet(char to[SNIPPET_BYTES], const struct part *part, unsigned po
          {"spring.data.redis.sentinel.nodes=127.0.0.1:", ""},
          {"sentinels: [{ host: '127.0.0.1', port: ", " }]"},
          {"redis.Sentinel([('127.0.0.1', ", ")])"}}};
-    const char *const *text = around[part->kind == KIND_SENTINEL][index];
+    const char *const *text = affixes[part->kind == KIND_SENTINEL][index];
     snprintf(to, SNIPPET_BYTES, "%s%u%s", text[0], port, text[1]);
 }
 
 bool connect_applies(const struct model *model, const struct part *part)
 {
     return part && (part->kind == KIND_STORE || part->kind == KIND_SENTINEL) && model->hear &&
-           !serve_missing(model->language);
+           !serve_unavailable_reason(model->language);
 }
 
 unsigned connect_port(const struct model *model, const struct part *part)
@@ -78,7 +79,7 @@ void connect_draw(struct canvas *canvas, struct rect area, const struct model *m
     for (unsigned i = 0; i < SNIPPETS; i++, row += pitch) {
         char line[SNIPPET_BYTES], digit[] = {(char)('1' + i), 0};
         int end = inside.column + inside.columns;
-        snippet(line, part, port, i);
+        format_connect_snippet(line, part, port, i);
         ui_printf(canvas, row, inside.column, end, STYLE_MUTED, UI_YOU("%s") "  %s", digit,
                   clients[i]);
         ui_text(canvas, row, inside.column + 3 + LABEL_COLUMNS, end, STYLE_CODE, line);
@@ -104,7 +105,8 @@ static bool can_open(const struct model *model)
 static bool copy_line(struct model *model, const struct key *key)
 {
     char line[SNIPPET_BYTES];
-    snippet(line, selected(model), connect_port(model, selected(model)), key->letter - '1');
+    format_connect_snippet(line, selected(model), connect_port(model, selected(model)),
+                           key->letter - '1');
     host_copy(line);
     model_tell(model, tr(model->language, "Copied: %s", "복사했습니다: %s"), line);
     return true;

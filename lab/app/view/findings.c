@@ -16,25 +16,27 @@ struct scene {
     const struct look *look;
 };
 
-#define SAY(en, ko, ...)                                                                           \
+#define FINDING_TEXT(en, ko, ...)                                                                  \
     stage_print(scene->stage, tr(scene->stage->model->language, en, ko), __VA_ARGS__)
-#define NOTHING ((struct finding){0})
+#define NO_FINDING ((struct finding){0})
 
 #define SUGGEST(label, ...)                                                                        \
     ((struct suggestion){SUGGEST_COMMAND, label, .command = stage_print(scene->stage, __VA_ARGS__)})
 
-static const char *text_of(const struct scene *scene, const struct part *part, const char *metric)
+static const char *metric_text_of(const struct scene *scene, const struct part *part,
+                                  const char *metric)
 {
     const struct figure *figure = look_figure_of(scene->look, part, metric);
     return figure && figure->known && !figure->hidden ? figure->value.words : "";
 }
 
-static const char *count_of(const struct scene *scene, const struct part *part, const char *metric)
+static const char *metric_count_text_of(const struct scene *scene, const struct part *part,
+                                        const char *metric)
 {
     return stage_count(scene->stage, look_number(scene->look, part, metric));
 }
 
-static bool runs(const struct scene *scene, const struct part *part)
+static bool is_component_running(const struct scene *scene, const struct part *part)
 {
     return part && !stage_is_dead(scene->stage, scene->side, part);
 }
@@ -59,8 +61,10 @@ static const struct part *primary_of(const struct scene *scene, const struct par
 {
     const struct look *look = scene->look;
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++) {
-        const char *role = other->family == part->family ? text_of(scene, other, "role") : "";
-        if ((strcmp(role, "master") == 0 || strcmp(role, "primary") == 0) && runs(scene, other))
+        const char *role =
+            other->family == part->family ? metric_text_of(scene, other, "role") : "";
+        if ((strcmp(role, "master") == 0 || strcmp(role, "primary") == 0) &&
+            is_component_running(scene, other))
             return other;
     }
     return NULL;
@@ -74,12 +78,13 @@ static const char *sentinels_of(const struct scene *scene, const struct part *st
     const struct look *look = scene->look;
     const char *names = "";
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        const struct part *reported =
-            part->kind == KIND_SENTINEL ? look_part(look, text_of(scene, part, "master")) : NULL;
+        const struct part *reported = part->kind == KIND_SENTINEL
+                                          ? look_part(look, metric_text_of(scene, part, "master"))
+                                          : NULL;
         if (!reported || reported->family != store->family)
             continue;
         names = stage_print(scene->stage, "%s%s%s", names, names[0] ? "," : "", part->name);
-        if (runs(scene, part) && (!*master || *master == store))
+        if (is_component_running(scene, part) && (!*master || *master == store))
             *master = reported;
     }
     return names;
@@ -91,7 +96,8 @@ static struct suggestion suggest_redirect(const struct scene *scene, const struc
                                           const struct part *from, const struct part *to)
 {
     return (struct suggestion){
-        SUGGEST_REDIRECT, SAY("Point %s at %s", "%s의 접속 대상 변경: %s", caller->name, to->name),
+        SUGGEST_REDIRECT,
+        FINDING_TEXT("Point %s at %s", "%s의 접속 대상 변경: %s", caller->name, to->name),
         .component = caller->name, .old_target = from->name, .new_target = to->name};
 }
 
@@ -100,49 +106,50 @@ static struct finding uses_old_master(const struct scene *scene, const struct pa
     const struct part *store = target_of(scene, part, true), *master = NULL;
     if (!store || part->kind == KIND_SENTINEL || parameter_find(catalog[part->kind], "via") < 0 ||
         look_setting(scene->look, part, "via"))
-        return NOTHING;
+        return NO_FINDING;
     const char *sentinels = sentinels_of(scene, store, &master);
-    if (!sentinels[0] && !runs(scene, store))
+    if (!sentinels[0] && !is_component_running(scene, store))
         master = primary_of(scene, store);
     if (!master || master == store)
-        return NOTHING;
+        return NO_FINDING;
     return (struct finding){
-        SAY("%s still connects to %s, but the master is now %s.",
-            "%s에서 아직 %s에 접속하지만, 현재 마스터는 %s입니다.", part->name, store->name,
-            master->name),
-        .suggestion = sentinels[0] ? SUGGEST(SAY("Connect %s through Sentinel",
+        FINDING_TEXT("%s still connects to %s, but the master is now %s.",
+                     "%s에서 아직 %s에 접속하지만, 현재 마스터는 %s입니다.", part->name,
+                     store->name, master->name),
+        .suggestion = sentinels[0]
+                          ? SUGGEST(FINDING_TEXT("Connect %s through Sentinel",
                                                  "%s의 접속을 Sentinel 경유로 변경", part->name),
-                                             "set %s via=%s", part->name, sentinels)
-                                   : suggest_redirect(scene, part, store, master)};
+                                    "set %s via=%s", part->name, sentinels)
+                          : suggest_redirect(scene, part, store, master)};
 }
 
-static struct finding replica_waits(const struct scene *scene, const struct part *part)
+static struct finding replica_is_not_promoted(const struct scene *scene, const struct part *part)
 {
-    const struct part *master = look_part(scene->look, text_of(scene, part, "replicaof")),
+    const struct part *master = look_part(scene->look, metric_text_of(scene, part, "replicaof")),
                       *reported = NULL;
-    if (!master || runs(scene, master) || look_setting(scene->look, part, "cluster-enabled") ||
-        primary_of(scene, part))
-        return NOTHING;
+    if (!master || is_component_running(scene, master) ||
+        look_setting(scene->look, part, "cluster-enabled") || primary_of(scene, part))
+        return NO_FINDING;
     if (sentinels_of(scene, part, &reported)[0])
-        return (struct finding){SAY("The Sentinels have not promoted a replica of %s yet.",
-                                    "Sentinel이 아직 %s의 레플리카를 승격하지 않았습니다.",
-                                    master->name),
+        return (struct finding){FINDING_TEXT("The Sentinels have not promoted a replica of %s yet.",
+                                             "Sentinel이 아직 %s의 레플리카를 승격하지 않았습니다.",
+                                             master->name),
                                 .advice = NULL};
     return (struct finding){
         tr(scene->stage->model->language, "Without Sentinel, no replica is promoted.",
            "Sentinel이 없으면 레플리카는 승격되지 않습니다."),
-        .suggestion =
-            SUGGEST(SAY("Promote %s (REPLICAOF NO ONE)", "%s 승격 (REPLICAOF NO ONE)", part->name),
-                    "tell %s REPLICAOF NO ONE", part->name)};
+        .suggestion = SUGGEST(
+            FINDING_TEXT("Promote %s (REPLICAOF NO ONE)", "%s 승격 (REPLICAOF NO ONE)", part->name),
+            "tell %s REPLICAOF NO ONE", part->name)};
 }
 
 /* A master that restarts with fewer keys than its replica has makes the replica drop them. */
 static struct finding replica_resyncs(const struct scene *scene, const struct part *part)
 {
     const struct model *model = scene->stage->model;
-    const struct part *master = look_part(scene->look, text_of(scene, part, "replicaof"));
+    const struct part *master = look_part(scene->look, metric_text_of(scene, part, "replicaof"));
     const struct news *start = NULL;
-    for (uint32_t i = 0; runs(scene, master) && i < model->news_count; i++)
+    for (uint32_t i = 0; is_component_running(scene, master) && i < model->news_count; i++)
         if (model->news[i].what == TRACE_READY && strcmp(model->news[i].who, master->name) == 0 &&
             stage_has_news(scene->stage, scene->side, &model->news[i]))
             start = &model->news[i];
@@ -152,21 +159,21 @@ static struct finding replica_resyncs(const struct scene *scene, const struct pa
         !track_named(scene->look, part, "keys", &track) ||
         !track_at(&track, (uint32_t)(start->time_ns / track.chart->step_ns) - 1, &had) ||
         had <= (int64_t)start->number)
-        return NOTHING;
+        return NO_FINDING;
     const char *keys = stage_count(scene->stage, had - (int64_t)start->number);
-    bool linked = strcmp(text_of(scene, part, "master_link_status"), "up") == 0;
+    bool linked = strcmp(metric_text_of(scene, part, "master_link_status"), "up") == 0;
     if (!linked && look_number(scene->look, part, "keys") == had)
         return (struct finding){
-            SAY("%s still has %s keys that its master lost.",
-                "%s에는 마스터에서 유실된 키 %s개가 남아 있습니다.", part->name, keys),
-            .advice = SAY("The next full sync from %s will delete them.",
-                          "%s에서 전체 동기화하면 이 키도 삭제됩니다.", master->name)};
+            FINDING_TEXT("%s still has %s keys that its master lost.",
+                         "%s에는 마스터에서 유실된 키 %s개가 남아 있습니다.", part->name, keys),
+            .advice = FINDING_TEXT("The next full sync from %s will delete them.",
+                                   "%s에서 전체 동기화하면 이 키도 삭제됩니다.", master->name)};
     if (!linked || !look_number(scene->look, master, "sync_full"))
-        return NOTHING;
+        return NO_FINDING;
     return (struct finding){
-        SAY("%s deleted %s keys in a full sync from its restarted master.",
-            "재시작한 마스터와 전체 동기화를 하면서 %s에서 키 %s개가 삭제되었습니다.", part->name,
-            keys),
+        FINDING_TEXT("%s deleted %s keys in a full sync from its restarted master.",
+                     "재시작한 마스터와 전체 동기화를 하면서 %s에서 키 %s개가 삭제되었습니다.",
+                     part->name, keys),
         .advice = NULL};
 }
 
@@ -174,22 +181,23 @@ static struct finding database_is_down(const struct scene *scene, const struct p
 {
     const struct look *look = scene->look;
     const struct part *database = target_of(scene, part, false);
-    if (!database || runs(scene, database))
-        return NOTHING;
+    if (!database || is_component_running(scene, database))
+        return NO_FINDING;
     const struct part *primary = primary_of(scene, database);
     if (primary)
-        return (struct finding){SAY("%s still connects to %s, but the primary is %s.",
-                                    "%s에서 아직 %s에 접속하지만, 현재 프라이머리는 %s입니다.",
-                                    part->name, database->name, primary->name),
-                                .suggestion = suggest_redirect(scene, part, database, primary)};
+        return (struct finding){
+            FINDING_TEXT("%s still connects to %s, but the primary is %s.",
+                         "%s에서 아직 %s에 접속하지만, 현재 프라이머리는 %s입니다.", part->name,
+                         database->name, primary->name),
+            .suggestion = suggest_redirect(scene, part, database, primary)};
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
-        if (other->family == database->family && runs(scene, other))
+        if (other->family == database->family && is_component_running(scene, other))
             return (struct finding){
                 tr(scene->stage->model->language, "The replica is not promoted automatically.",
                    "레플리카는 자동으로 승격되지 않습니다."),
-                .suggestion =
-                    SUGGEST(SAY("Promote %s", "%s 승격", other->name), "promote %s", other->name)};
-    return NOTHING;
+                .suggestion = SUGGEST(FINDING_TEXT("Promote %s", "%s 승격", other->name),
+                                      "promote %s", other->name)};
+    return NO_FINDING;
 }
 
 /* Returns the balancer's record of a backend that is down or unreachable. `in_rotation` selects
@@ -203,14 +211,15 @@ static const struct backend_view *dead_backend(const struct scene *scene,
         const struct part *server =
             view->balancer == balancer->id ? look_part_id(scene->look, view->server) : NULL;
         if (server && view->up == in_rotation && !server->awaited &&
-            (!runs(scene, server) || stage_is_cut(scene->stage, scene->side, balancer, server)))
+            (!is_component_running(scene, server) ||
+             stage_is_cut(scene->stage, scene->side, balancer, server)))
             return view;
     }
     return NULL;
 }
 
 /* Whether most requests fail because the client times out while the balancer retries them. */
-static bool retries_are_late(const struct look *look, const struct part *balancer)
+static bool retries_outlast_client_timeout(const struct look *look, const struct part *balancer)
 {
     const struct system_status *status = &look->status;
     int64_t timed_out = 0;
@@ -223,62 +232,66 @@ static bool retries_are_late(const struct look *look, const struct part *balance
            look_number(look, balancer, "redispatched") > 0;
 }
 
-static struct finding balancer_is_late(const struct scene *scene, const struct part *part)
+static struct finding balancer_routes_to_dead_backend(const struct scene *scene,
+                                                      const struct part *part)
 {
     const struct backend_view *view = dead_backend(scene, part, true);
     if (!view)
-        return NOTHING;
+        return NO_FINDING;
     const char *fact =
-        SAY("%s still routes requests to %s.", "%s에서 아직 %s(다운)에도 요청을 보냅니다.",
-            part->name, look_part_id(scene->look, view->server)->name);
+        FINDING_TEXT("%s still routes requests to %s.", "%s에서 아직 %s(다운)에도 요청을 보냅니다.",
+                     part->name, look_part_id(scene->look, view->server)->name);
     if (!look_setting(scene->look, part, "check"))
-        return (struct finding){fact, .suggestion = SUGGEST(SAY("Enable health checks on %s",
-                                                                "%s 헬스 체크 켜기", part->name),
-                                                            "set %s check=yes", part->name)};
+        return (struct finding){fact,
+                                .suggestion = SUGGEST(FINDING_TEXT("Enable health checks on %s",
+                                                                   "%s 헬스 체크 켜기", part->name),
+                                                      "set %s check=yes", part->name)};
     return (struct finding){
         fact,
         .advice =
-            retries_are_late(scene->look, part)
-                ? SAY("Clients time out before the retries finish. Failed health checks: %u of %u.",
+            retries_outlast_client_timeout(scene->look, part)
+                ? FINDING_TEXT(
+                      "Clients time out before the retries finish. Failed health checks: %u of %u.",
                       "재시도가 끝나기 전에 클라이언트가 타임아웃됩니다. 헬스 체크는 %u/%u번 "
                       "실패했습니다.",
                       view->against, (unsigned)look_setting(scene->look, part, "fall"))
-                : SAY("A server is removed after %u failed health checks (%u so far).",
-                      "헬스 체크가 %u번 연속 실패하면 제외됩니다(현재 %u번).",
-                      (unsigned)look_setting(scene->look, part, "fall"), view->against)};
+                : FINDING_TEXT("A server is removed after %u failed health checks (%u so far).",
+                               "헬스 체크가 %u번 연속 실패하면 제외됩니다(현재 %u번).",
+                               (unsigned)look_setting(scene->look, part, "fall"), view->against)};
 }
 
-static struct finding balancer_has_noticed(const struct scene *scene, const struct part *part)
+static struct finding balancer_removed_backend(const struct scene *scene, const struct part *part)
 {
     const struct backend_view *view = dead_backend(scene, part, false);
-    return view ? (struct finding){SAY("%s has taken %s out of rotation.",
-                                       "%s에서 %s 서버로의 요청 분배를 중단했습니다.", part->name,
-                                       look_part_id(scene->look, view->server)->name),
+    return view ? (struct finding){FINDING_TEXT("%s has taken %s out of rotation.",
+                                                "%s에서 %s 서버로의 요청 분배를 중단했습니다.",
+                                                part->name,
+                                                look_part_id(scene->look, view->server)->name),
                                    .advice = NULL}
-                : NOTHING;
+                : NO_FINDING;
 }
 
 static struct finding subscriber_is_cut_off(const struct scene *scene, const struct part *part)
 {
-    const char *state = text_of(scene, part, "bus_state");
+    const char *state = metric_text_of(scene, part, "bus_state");
     if (!state[0] || strcmp(state, "subscribed") == 0 || scene->look->now_ns < SECOND_NS)
-        return NOTHING;
+        return NO_FINDING;
     enum language language = scene->stage->model->language;
     if (strcmp(state, "old_master") == 0) {
-        const char *fact = SAY("%s is still subscribed to the old master.",
-                               "%s에서 아직 이전 마스터를 구독하고 있습니다.", part->name);
+        const char *fact = FINDING_TEXT("%s is still subscribed to the old master.",
+                                        "%s에서 아직 이전 마스터를 구독하고 있습니다.", part->name);
         if (look_setting(scene->look, part, "follow_failover"))
             return (struct finding){
                 fact, .advice = tr(language, "It has not received +switch-master from a Sentinel.",
                                    "Sentinel의 +switch-master를 아직 받지 못했습니다.")};
-        return (struct finding){fact,
-                                .suggestion = SUGGEST(SAY("Make %s follow failovers",
-                                                          "%s에서 페일오버 따라가기", part->name),
-                                                      "set %s follow_failover=yes", part->name)};
+        return (struct finding){
+            fact, .suggestion = SUGGEST(FINDING_TEXT("Make %s follow failovers",
+                                                     "%s에서 페일오버 따라가기", part->name),
+                                        "set %s follow_failover=yes", part->name)};
     }
     if (strcmp(state, "half_open") != 0)
-        return (struct finding){SAY("%s gets no messages from the bus.",
-                                    "%s에서 버스의 메시지를 받지 못합니다.", part->name),
+        return (struct finding){FINDING_TEXT("%s gets no messages from the bus.",
+                                             "%s에서 버스의 메시지를 받지 못합니다.", part->name),
                                 .advice = NULL};
     bool probes = look_setting(scene->look, part, "so_keepalive") &&
                   (uint64_t)look_setting(scene->look, part, "tcp_keepidle") <= 300 * SECOND_NS;
@@ -286,15 +299,15 @@ static struct finding subscriber_is_cut_off(const struct scene *scene, const str
         probes || look_broker(scene->look, part, KIND_KAFKA) ||
         look_setting(scene->look, look_broker(scene->look, part, KIND_RABBITMQ), "heartbeat");
     const char *fact =
-        SAY("%s gets no messages because its subscription is half-open.",
-            "%s의 구독 커넥션이 half-open 상태라 메시지를 받지 못합니다.", part->name);
+        FINDING_TEXT("%s gets no messages because its subscription is half-open.",
+                     "%s의 구독 커넥션이 half-open 상태라 메시지를 받지 못합니다.", part->name);
     if (detects)
         return (struct finding){
             fact, .advice = tr(language, "It reconnects after a failed probe or a timeout.",
                                "프로브나 타임아웃으로 이를 감지하면 재접속합니다.")};
     return (struct finding){
-        fact, .suggestion = SUGGEST(SAY("Enable TCP keepalive (10 s) on %s",
-                                        "%s TCP keepalive 켜기 (10초)", part->name),
+        fact, .suggestion = SUGGEST(FINDING_TEXT("Enable TCP keepalive (10 s) on %s",
+                                                 "%s TCP keepalive 켜기 (10초)", part->name),
                                     "set %s so_keepalive=yes tcp_keepidle=10s", part->name)};
 }
 
@@ -309,14 +322,14 @@ static struct finding chat_has_no_broker(const struct scene *scene, const struct
         const struct backend_view *view = &waits->backends[i];
         const struct part *server =
             view->balancer == part->id ? look_part_id(look, view->server) : NULL;
-        if (!runs(scene, server) || !look_setting(look, server, "websocket"))
+        if (!is_component_running(scene, server) || !look_setting(look, server, "websocket"))
             continue;
         servers++;
         if (!look_setting(look, server, "bus") && !look_setting(look, server, "subscribe"))
             isolated = server;
     }
     if (servers < 2 || !isolated)
-        return NOTHING;
+        return NO_FINDING;
     for (const struct part *user = look->parts; user < look->parts + look->part_count; user++)
         if (user->kind == KIND_CLIENT && !user->hides && look_setting(look, user, "room") > 1 &&
             look_number(look, user, "missed"))
@@ -329,7 +342,7 @@ static struct finding chat_has_no_broker(const struct scene *scene, const struct
                 {SUGGEST_PUBSUB,
                  tr(scene->stage->model->language, "Add Redis Pub/Sub", "Redis Pub/Sub 추가"),
                  .component = isolated->name, .can_wait = true}};
-    return NOTHING;
+    return NO_FINDING;
 }
 
 /* --- overload --------------------------------------------------------------------------------- */
@@ -337,38 +350,40 @@ static struct finding chat_has_no_broker(const struct scene *scene, const struct
 static struct finding waits_for_lock(const struct scene *scene, const struct part *part)
 {
     if (!sql_is_database(part->kind) || look_number(scene->look, part, "waiting") < 2)
-        return NOTHING;
+        return NO_FINDING;
     return (struct finding){
-        SAY("%s sessions on %s are waiting for a lock.",
-            "세션 %s개가 %s에서 락을 기다리고 있습니다.", count_of(scene, part, "waiting"),
-            part->name),
-        .suggestion = SUGGEST(SAY("List the sessions on %s", "%s의 세션 목록 보기", part->name),
-                              "tell %s %s", part->name,
-                              part->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity"
-                                                          : "SHOW PROCESSLIST")};
+        FINDING_TEXT("%s sessions on %s are waiting for a lock.",
+                     "세션 %s개가 %s에서 락을 기다리고 있습니다.",
+                     metric_count_text_of(scene, part, "waiting"), part->name),
+        .suggestion = SUGGEST(
+            FINDING_TEXT("List the sessions on %s", "%s의 세션 목록 보기", part->name),
+            "tell %s %s", part->name,
+            part->kind == KIND_POSTGRES ? "SELECT * FROM pg_stat_activity" : "SHOW PROCESSLIST")};
 }
 
 static struct finding pool_is_exhausted(const struct scene *scene, const struct part *part)
 {
     int64_t active = look_number(scene->look, part, "pool_active");
     if (active == 0 || look_number(scene->look, part, "pool_pending") <= active)
-        return NOTHING;
-    return (struct finding){SAY("%s has exhausted its connection pool.",
-                                "%s의 커넥션 풀이 고갈되었습니다.", part->name),
-                            .advice = SAY("%s requests are waiting for a database connection.",
-                                          "요청 %s건이 DB 커넥션을 기다리고 있습니다.",
-                                          count_of(scene, part, "pool_pending"))};
+        return NO_FINDING;
+    return (struct finding){FINDING_TEXT("%s has exhausted its connection pool.",
+                                         "%s의 커넥션 풀이 고갈되었습니다.", part->name),
+                            .advice =
+                                FINDING_TEXT("%s requests are waiting for a database connection.",
+                                             "요청 %s건이 DB 커넥션을 기다리고 있습니다.",
+                                             metric_count_text_of(scene, part, "pool_pending"))};
 }
 
 static struct finding breaker_is_open(const struct scene *scene, const struct part *part)
 {
-    if (strcmp(text_of(scene, part, "breaker_state"), "open") != 0)
-        return NOTHING;
-    return (struct finding){
-        SAY("%s's circuit breaker is open.", "%s의 서킷 브레이커가 열려 있습니다.", part->name),
-        .advice =
-            SAY("%s calls have been rejected so far.", "지금까지 호출 %s건을 즉시 거절했습니다.",
-                count_of(scene, part, "not_permitted"))};
+    if (strcmp(metric_text_of(scene, part, "breaker_state"), "open") != 0)
+        return NO_FINDING;
+    return (struct finding){FINDING_TEXT("%s's circuit breaker is open.",
+                                         "%s의 서킷 브레이커가 열려 있습니다.", part->name),
+                            .advice =
+                                FINDING_TEXT("%s calls have been rejected so far.",
+                                             "지금까지 호출 %s건을 즉시 거절했습니다.",
+                                             metric_count_text_of(scene, part, "not_permitted"))};
 }
 
 static struct finding is_in_retry_storm(const struct scene *scene, const struct part *part)
@@ -378,31 +393,33 @@ static struct finding is_in_retry_storm(const struct scene *scene, const struct 
     if (part->kind != KIND_SERVER || scene->stage->model->guide || !user || user->hides ||
         !user->dark || !look_number(look, user, "retries") || !look_number(look, part, "useless") ||
         !look_number(look, part, "queued"))
-        return NOTHING;
-    return (struct finding){SAY("Clients time out and retry while %s works through its backlog.",
-                                "%s에 요청이 밀려 있는 동안 클라이언트는 타임아웃 후 재시도합니다.",
-                                part->name),
-                            .advice = SAY("%s responses were sent after the client had given up.",
-                                          "응답 %s건은 클라이언트가 포기한 뒤에 전송되었습니다.",
-                                          count_of(scene, part, "useless"))};
+        return NO_FINDING;
+    return (struct finding){
+        FINDING_TEXT("Clients time out and retry while %s works through its backlog.",
+                     "%s에 요청이 밀려 있는 동안 클라이언트는 타임아웃 후 재시도합니다.",
+                     part->name),
+        .advice = FINDING_TEXT("%s responses were sent after the client had given up.",
+                               "응답 %s건은 클라이언트가 포기한 뒤에 전송되었습니다.",
+                               metric_count_text_of(scene, part, "useless"))};
 }
 
 /* Suggests more threads, but only if the threads are not waiting for another resource. */
-static struct finding has_no_thread(const struct scene *scene, const struct part *part)
+static struct finding threads_are_exhausted(const struct scene *scene, const struct part *part)
 {
     const struct look *look = scene->look;
     const struct part *store = target_of(scene, part, true),
                       *host = look_part_id(look, part->machine);
     int64_t threads = part->max_threads;
     if (!threads || !part->full || look_number(look, part, "queued") <= threads ||
-        look_number(look, part, "threads_busy") < threads || (store && !runs(scene, store)) ||
-        look_number(look, part, "pool_pending") || (host && host->percent[RESOURCE_CPU] >= 90))
-        return NOTHING;
+        look_number(look, part, "threads_busy") < threads ||
+        (store && !is_component_running(scene, store)) || look_number(look, part, "pool_pending") ||
+        (host && host->percent[RESOURCE_CPU] >= 90))
+        return NO_FINDING;
     return (struct finding){
-        SAY("All threads on %s are busy, so requests are queuing.",
-            "%s의 스레드가 모두 사용 중이라 요청이 대기합니다.", part->name),
-        .suggestion = SUGGEST(SAY("Give %s %s threads", "%s의 스레드를 %s개로 늘리기", part->name,
-                                  stage_count(scene->stage, threads * 4)),
+        FINDING_TEXT("All threads on %s are busy, so requests are queuing.",
+                     "%s의 스레드가 모두 사용 중이라 요청이 대기합니다.", part->name),
+        .suggestion = SUGGEST(FINDING_TEXT("Give %s %s threads", "%s의 스레드를 %s개로 늘리기",
+                                           part->name, stage_count(scene->stage, threads * 4)),
                               "set %s maxThreads=%lld", part->name, (long long)threads * 4)};
 }
 
@@ -410,37 +427,48 @@ static struct finding only_reads(const struct scene *scene, const struct part *p
 {
     const struct look *look = scene->look;
     const struct part *store = part->kind == KIND_SERVER ? target_of(scene, part, true) : NULL;
-    if (!runs(scene, store) || look->now_ns < 2 * SECOND_NS || store->kept.acked ||
+    if (!is_component_running(scene, store) || look->now_ns < 2 * SECOND_NS || store->kept.acked ||
         look_number(look, store, "keys") || !look_number(look, store, "keyspace_misses") ||
         !look_number(look, part, "calls") || look_setting(look, part, "sessions") ||
         look_setting(look, part, "cache") || look_number(look, part, "pool_active") ||
         look_number(look, part, "pool_idle"))
-        return NOTHING;
+        return NO_FINDING;
     struct finding finding = {
-        SAY("%s only reads, so %s stays empty.", "%s 서버는 읽기만 해서 %s에 키가 없습니다.",
-            part->name, store->name),
-        .suggestion = SUGGEST(SAY("Make %s write instead", "%s의 요청을 쓰기로 변경", part->name),
-                              "set %s calls_op=set", part->name)};
+        FINDING_TEXT("%s only reads, so %s stays empty.",
+                     "%s 서버는 읽기만 해서 %s에 키가 없습니다.", part->name, store->name),
+        .suggestion =
+            SUGGEST(FINDING_TEXT("Make %s write instead", "%s의 요청을 쓰기로 변경", part->name),
+                    "set %s calls_op=set", part->name)};
     finding.suggestion.can_wait = true;
     return finding;
 }
 
-struct finding finding_take(struct stage *stage, unsigned side)
+struct finding finding_most_urgent(struct stage *stage, unsigned side)
 {
-    static struct finding (*const rules[])(const struct scene *, const struct part *) = {
-        uses_old_master,      replica_waits,  replica_resyncs,       database_is_down,
-        balancer_is_late,     waits_for_lock, breaker_is_open,       is_in_retry_storm,
-        pool_is_exhausted,    has_no_thread,  subscriber_is_cut_off, chat_has_no_broker,
-        balancer_has_noticed, only_reads};
+    static struct finding (*const rules[])(const struct scene *,
+                                           const struct part *) = {uses_old_master,
+                                                                   replica_is_not_promoted,
+                                                                   replica_resyncs,
+                                                                   database_is_down,
+                                                                   balancer_routes_to_dead_backend,
+                                                                   waits_for_lock,
+                                                                   breaker_is_open,
+                                                                   is_in_retry_storm,
+                                                                   pool_is_exhausted,
+                                                                   threads_are_exhausted,
+                                                                   subscriber_is_cut_off,
+                                                                   chat_has_no_broker,
+                                                                   balancer_removed_backend,
+                                                                   only_reads};
     const struct look *look = stage->looks[side];
     const struct scene scene = {stage, side, look};
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-            bool applies =
-                catalog[part->kind]->role != ROLE_GROUND && !part->hides && runs(&scene, part);
-            struct finding finding = applies ? rules[i](&scene, part) : NOTHING;
+            bool applies = catalog[part->kind]->role != ROLE_GROUND && !part->hides &&
+                           is_component_running(&scene, part);
+            struct finding finding = applies ? rules[i](&scene, part) : NO_FINDING;
             if (finding.fact)
                 return finding;
         }
-    return NOTHING;
+    return NO_FINDING;
 }

@@ -27,6 +27,6 @@ struct finding {
     struct suggestion suggestion;
 };
 /* Returns the most urgent finding. */
-struct finding finding_take(struct stage *stage, unsigned side);
+struct finding finding_most_urgent(struct stage *stage, unsigned side);
 
 #endif

@@ -20,7 +20,7 @@
 /* The placeholder for `stage->picture`. A screen that draws a picture replaces it. */
 static const struct picture no_picture;
 
-void stage_take(struct stage *stage, const struct model *model)
+void stage_init(struct stage *stage, const struct model *model)
 {
     memset(stage, 0, offsetof(struct stage, amounts));
     stage->model = model;
@@ -30,14 +30,14 @@ void stage_take(struct stage *stage, const struct model *model)
     stage->looks[0] = &model->look;
     stage->cases[0] = stage->cases[1] = "";
     stage->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
-    stage->before[0] = pre_fault_fault(
+    stage->before[0] = pre_fault_get_snapshot(
         pre_fault_of(model), twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
     stage->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
     stage->picture = &no_picture;
     stage->unit = figures_unit(model);
 }
 
-void stage_take_twins(struct stage *stage)
+void stage_init_comparison(struct stage *stage)
 {
     const struct model *model = stage->model;
     if (!twins_exist(model) || model->twins.large)
@@ -46,7 +46,7 @@ void stage_take_twins(struct stage *stage)
     for (unsigned side = 0; side < stage->sides; side++) {
         uint32_t variant = twins_variant(model, side);
         stage->variants[side] = variant;
-        stage->before[side] = pre_fault_fault(pre_fault_of(model), side);
+        stage->before[side] = pre_fault_get_snapshot(pre_fault_of(model), side);
         stage->looks[side] = &model->twins.looks[variant];
         stage->cases[side] = session_variant(model->session, variant)->name;
     }
@@ -117,7 +117,7 @@ const struct amount *stage_amount_of(const struct stage *stage, const char *line
     return NULL;
 }
 
-const char *stage_say(const struct stage *stage, const struct words *word)
+const char *stage_translate(const struct stage *stage, const struct words *word)
 {
     return model_say(stage->model, word);
 }
@@ -238,7 +238,7 @@ const char *stage_machine(const struct stage *stage, unsigned side, const struct
     return machine ? machine->name : "";
 }
 
-const char *stage_who(const struct stage *stage, const char *name)
+const char *stage_display_name(const struct stage *stage, const char *name)
 {
     const struct part *part = look_part(stage->looks[0], name);
     bool machine = stage->picture->machines && part && part_keeps(part);
@@ -251,13 +251,13 @@ const char *stage_seconds(struct stage *stage, int64_t time_ns)
     return stage_print(stage, "%d.%d", (int)(tenths / 10), (int)(tenths % 10));
 }
 
-int64_t stage_due(const struct look *look, const struct part *user)
+int64_t stage_offered_load(const struct look *look, const struct part *user)
 {
     int64_t due = look_number(look, user, "due");
     return look_number(look, user, "sent") > due ? due : look_number(look, user, "throughput");
 }
 
-bool stage_asks(const struct stage *stage, unsigned side, const struct part *user)
+bool stage_client_is_active(const struct stage *stage, unsigned side, const struct part *user)
 {
     const struct look *look = stage->looks[side];
     const struct figure *due = look_figure_of(look, user, "due");
@@ -267,7 +267,7 @@ bool stage_asks(const struct stage *stage, unsigned side, const struct part *use
     return look_number(look, user, "in_flight") > 0 || (sent > 0 && !idle && !ended);
 }
 
-static bool runs(const struct look *look, const struct part *part)
+static bool snapshot_component_is_running(const struct look *look, const struct part *part)
 {
     const struct part *machine = part ? look_part_id(look, part->machine) : NULL;
     return !part || (part->up && !part->paused && (!machine || machine->up));
@@ -275,30 +275,32 @@ static bool runs(const struct look *look, const struct part *part)
 
 /* Returns whether any component that the client calls is running, or true if it calls none. The
  * throughput of the last second would reveal an outage too late. */
-static bool stage_is_reached(const struct stage *stage, unsigned side, const struct part *user)
+static bool stage_has_running_target(const struct stage *stage, unsigned side,
+                                     const struct part *user)
 {
     const struct look *look = stage->looks[side];
     bool calls = false;
     for (uint32_t i = 0; i < look->call_count; i++) {
         if (look->calls[i].from != user->id)
             continue;
-        if (runs(look, look_part_id(look, look->calls[i].to)))
+        if (snapshot_component_is_running(look, look_part_id(look, look->calls[i].to)))
             return true;
         calls = true;
     }
     return !calls;
 }
 
-bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user)
+bool stage_client_is_served(const struct stage *stage, unsigned side, const struct part *user)
 {
     const struct look *look = stage->looks[side];
-    const struct figure *answers = look_figure_of(look, user, "throughput");
+    const struct figure *throughput_figure = look_figure_of(look, user, "throughput");
     int64_t waiting = look_number(look, user, "in_flight");
     /* The throughput is hidden because the learner is guessing it. */
-    if (answers && answers->hidden)
+    if (throughput_figure && throughput_figure->hidden)
         return true;
-    if (!stage_is_reached(stage, side, user))
+    if (!stage_has_running_target(stage, side, user))
         return false;
-    return look_number(look, user, "throughput") > 0 || !stage_asks(stage, side, user) ||
+    return look_number(look, user, "throughput") > 0 ||
+           !stage_client_is_active(stage, side, user) ||
            look_number(look, user, "sent") == waiting; /* The first requests are still in flight. */
 }

@@ -86,10 +86,10 @@ struct stage {
 };
 
 /* Initializes the stage with a single case, no question and no picture. */
-void stage_take(struct stage *stage, const struct model *model);
+void stage_init(struct stage *stage, const struct model *model);
 /* Call this after stage_init. If two variants are being compared and neither is shown alone, it
  * sets up one case for each, named after the variant. */
-void stage_take_twins(struct stage *stage);
+void stage_init_comparison(struct stage *stage);
 
 /* Reads a metric that belongs to no component of the snapshot, such as "world.dark",
  * "b:db.rows.since" or "shop.pool_active.peak". Returns false if the metric is hidden or has no
@@ -109,7 +109,7 @@ const char *stage_amount(struct stage *stage, enum style style, int64_t count, c
 void stage_amount_add(struct stage *stage, const struct amount *amount);
 /* Returns the amount whose text is this exact pointer, or NULL. */
 const struct amount *stage_amount_of(const struct stage *stage, const char *line);
-const char *stage_say(const struct stage *stage, const struct words *word);
+const char *stage_translate(const struct stage *stage, const struct words *word);
 /* Formats a count, as in "39,370". */
 const char *stage_count(struct stage *stage, int64_t number);
 /* Formats an age, rounded down, as in "3.5 s", "12 s" or "10 min". */
@@ -149,14 +149,14 @@ int64_t stage_setting(const struct stage *stage, unsigned side, const struct par
 /* Returns the name of the component's host, which is how data stores are usually referred to. */
 const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part);
 /* Returns the name under which a component appears in the events beside this picture. */
-const char *stage_who(const struct stage *stage, const char *name);
+const char *stage_display_name(const struct stage *stage, const char *name);
 const char *stage_seconds(struct stage *stage, int64_t time_ns);
 /* Returns a client's offered load per second. Until the client has sent a second's worth of
  * requests, it returns the throughput instead. */
-int64_t stage_due(const struct look *look, const struct part *user);
+int64_t stage_offered_load(const struct look *look, const struct part *user);
 /* Returns whether the client is still sending requests or has requests in flight. */
-bool stage_asks(const struct stage *stage, unsigned side, const struct part *user);
+bool stage_client_is_active(const struct stage *stage, unsigned side, const struct part *user);
 /* Returns whether the client's requests are succeeding. */
-bool stage_is_answered(const struct stage *stage, unsigned side, const struct part *user);
+bool stage_client_is_served(const struct stage *stage, unsigned side, const struct part *user);
 
 #endif

@@ -64,7 +64,7 @@ static const struct words status_meanings[STATUS_FIELDS] = {
     [STATUS_CAPACITY] = {{"The busiest resource over the last second, or now if paused",
                           "가장 바쁜 자원의 최근 1초 평균, 일시 정지 중에는 현재 값"}}};
 
-static void take_status_fields(struct group *group, enum language language)
+static void fill_status_group(struct group *group, enum language language)
 {
     group->title = tr(language, "Status bar", "상태 표시줄");
     group->count = STATUS_FIELDS;
@@ -74,8 +74,8 @@ static void take_status_fields(struct group *group, enum language language)
     }
 }
 
-static void take_glossary(struct group *group, const char *title, const struct glossary_row *rows,
-                          enum language language)
+static void fill_glossary_group(struct group *group, const char *title,
+                                const struct glossary_row *rows, enum language language)
 {
     group->title = title;
     for (group->count = 0; rows->name[0]; rows++) {
@@ -85,8 +85,8 @@ static void take_glossary(struct group *group, const char *title, const struct g
     }
 }
 
-static void take_keys(struct group *group, const struct model *model, enum key_group which,
-                      uint32_t scroll_most)
+static void fill_key_group(struct group *group, const struct model *model, enum key_group which,
+                           uint32_t scroll_most)
 {
     static const char *const titles[KEY_GROUPS][LANGUAGES] = {
         [KEYS_SCREEN] = {"This screen", "이 화면"}, [KEYS_BREAK] = {"Break", "장애 주입"},
@@ -143,10 +143,10 @@ static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint
     for (int which = 0; which <= KEY_GROUPS; which++) {
         int shortest = 0;
         if (which < KEY_GROUPS)
-            take_keys(&group, model, (enum key_group)which, scroll_most);
+            fill_key_group(&group, model, (enum key_group)which, scroll_most);
         else
-            take_glossary(&group, tr(language, "Symbols", "기호"),
-                          has_list ? list_symbols : picture_symbols, language);
+            fill_glossary_group(&group, tr(language, "Symbols", "기호"),
+                                has_list ? list_symbols : picture_symbols, language);
         for (int i = 1; i < count; i++)
             shortest = ends[i] < ends[shortest] ? i : shortest;
         if (group.count)
@@ -155,7 +155,7 @@ static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint
     }
     int row = ui_max(ends[0], ui_max(ends[1], ends[2]));
     if (model->session) {
-        take_status_fields(&group, language);
+        fill_status_group(&group, language);
         row = 1 + draw_group(sheet, row, 0, sheet->columns, &group);
     }
     if (!model->mouse || sheet->phone)

@@ -14,7 +14,7 @@ enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };
 enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 2 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
-static const char *other_view_words(const struct model *model, uint32_t scroll_most)
+static const char *other_view_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     bool large = model->columns >= CANVAS_LARGE_COLUMNS;
@@ -36,7 +36,7 @@ const struct action lesson_list_keys[] = {{"Tab",
                                            {"list by topic or chapter", "주제별, 책 목차로 보기"},
                                            .call = home_switch_view,
                                            .here = tab_switches_view,
-                                           .says = other_view_words},
+                                           .says = other_view_label},
                                           {"b",
                                            UNLISTED,
                                            {"list by topic or chapter", "주제별, 책 목차로 보기"},
@@ -181,8 +181,8 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
     layout->has_experiments = experiments->count > 0;
 }
 
-static void take_items(struct layout *layout, const struct model *model,
-                       const struct lesson_list *list)
+static void collect_list_items(struct layout *layout, const struct model *model,
+                               const struct lesson_list *list)
 {
     const struct home *home = home_of(model);
     enum language language = model->language;
@@ -417,7 +417,7 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
     layout.selected = -1;
     layout.by_chapter = by_chapter;
     layout.topic_columns = by_chapter ? CHAPTER_COLUMNS : TOPIC_COLUMNS;
-    take_items(&layout, model, list);
+    collect_list_items(&layout, model, list);
     layout.ruled = wide;
     layout.ruled = wide && visible_end(&layout, 0) == layout.count;
     /* Use the blank row above the legend if that makes the whole list fit. */

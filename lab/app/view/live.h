@@ -70,7 +70,7 @@ struct live_event {
     enum style style;       /* STYLE_BAD, STYLE_WARN, STYLE_GOOD or STYLE_TEXT. */
 };
 /* Lists at most `max` events up to the present, the newest first, and returns their number. */
-int live_events_take(struct stage *stage, struct live_event *events, int max);
+int live_events_collect(struct stage *stage, struct live_event *events, int max);
 /* Draws the newest events, folding repeats into one line and omitting startup events. `heading`
  * adds the heading "Events" if there are any, and `log_key` adds the hint that `l` opens the
  * full log. Returns the number of rows used. */

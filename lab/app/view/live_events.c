@@ -53,7 +53,7 @@ static const char *side_prefix(const struct stage *stage, unsigned side)
     return stage->sides == 1 ? "" : side ? "B " : "A ";
 }
 
-static enum style news_style(const struct news *news)
+static enum style event_style_of(const struct news *news)
 {
     if (trace_roles(news->what) & TRACE_IS_FAULT || news->what == TRACE_HEAP_FULL ||
         news->what == TRACE_LOST || news->what == TRACE_MESSAGES_LOST ||
@@ -77,7 +77,7 @@ static struct live_event event_of(struct stage *stage, uint32_t index)
             &TEXT(what), "%s",
             tr(stage->model->language, "restarted to apply a change", "변경 적용을 위해 재시작"));
     return (struct live_event){news->time_ns, stage_print(stage, "%s%s", side, who),
-                               stage_print(stage, "%s", what), news->did, news_style(news)};
+                               stage_print(stage, "%s", what), news->did, event_style_of(news)};
 }
 
 struct event_list {
@@ -86,7 +86,7 @@ struct event_list {
 };
 
 /* Keeps the list sorted with the newest first.  If it is full, the oldest event drops out. */
-static void insert(struct event_list *list, struct live_event event)
+static void event_list_insert(struct event_list *list, struct live_event event)
 {
     int index = 0;
     while (index < list->count && list->events[index].time_ns >= event.time_ns)
@@ -119,16 +119,17 @@ static void add_failure_periods(struct stage *stage, unsigned side, struct event
             sample->values[STATUS_FAILURES] - (i ? sample[-1].values[STATUS_FAILURES] : 0);
         if (failed > 0) {
             if (!last_ns)
-                insert(list,
-                       (struct live_event){sample->now_ns, who,
-                                           tr(language, "requests began to fail", "요청 실패 시작"),
-                                           "", STYLE_WARN});
+                event_list_insert(list, (struct live_event){sample->now_ns, who,
+                                                            tr(language, "requests began to fail",
+                                                               "요청 실패 시작"),
+                                                            "", STYLE_WARN});
             last_ns = sample->now_ns;
         } else if (last_ns && sample->now_ns >= last_ns + QUIET_NS &&
                    sample->response == STATUS_RESPONDING) {
-            insert(list, (struct live_event){sample->now_ns, who,
-                                             tr(language, "no failures for 5 s", "5초간 실패 없음"),
-                                             "", STYLE_GOOD});
+            event_list_insert(
+                list, (struct live_event){sample->now_ns, who,
+                                          tr(language, "no failures for 5 s", "5초간 실패 없음"),
+                                          "", STYLE_GOOD});
             last_ns = 0;
         }
     }
@@ -151,14 +152,14 @@ static void add_busy_periods(struct stage *stage, unsigned side, struct event_li
         if (starts || (!was_calm && sample->values[STATUS_CAPACITY] >= CALM_PERCENT))
             last_ns = sample->now_ns;
         if (starts)
-            insert(list,
-                   (struct live_event){
-                       sample[1 - BUSY_SAMPLES].now_ns,
-                       stage_print(stage, "%s%s", side_prefix(stage, side),
-                                   status_component_name(look, sample->busiest)),
-                       stage_print(stage, tr(language, "%s above 80%%", "%s 사용률 80%% 초과"),
-                                   resource_name(sample->resource, language)),
-                       "", STYLE_WARN});
+            event_list_insert(
+                list, (struct live_event){
+                          sample[1 - BUSY_SAMPLES].now_ns,
+                          stage_print(stage, "%s%s", side_prefix(stage, side),
+                                      status_component_name(look, sample->busiest)),
+                          stage_print(stage, tr(language, "%s above 80%%", "%s 사용률 80%% 초과"),
+                                      resource_name(sample->resource, language)),
+                          "", STYLE_WARN});
     }
 }
 
@@ -193,7 +194,7 @@ static int list_events(struct stage *stage, struct live_event *events, int max, 
     for (uint32_t i = model->news_count; i-- > 0 && list.count < max;) {
         const struct news *news = &model->news[i];
         bool is_startup = news->time_ns < STARTUP_NS && is_routine(news) &&
-                          news->what != TRACE_REFUSED_START && news_style(news) != STYLE_BAD;
+                          news->what != TRACE_REFUSED_START && event_style_of(news) != STYLE_BAD;
         if (folded[i] || (brief && is_startup) || !is_visible(stage, news) ||
             duplicate_of(stage, i, 1))
             continue;
@@ -213,7 +214,7 @@ static int list_events(struct stage *stage, struct live_event *events, int max, 
     return list.count;
 }
 
-int live_events_take(struct stage *stage, struct live_event *events, int max)
+int live_events_collect(struct stage *stage, struct live_event *events, int max)
 {
     return list_events(stage, events, max, false);
 }
@@ -267,14 +268,15 @@ int live_markers(struct stage *stage, uint64_t start_ns, struct ui_marker marker
         if (count == UI_MAX_MARKERS)
             memmove(markers, markers + 1, (size_t)--count * sizeof *markers);
         struct live_event event = event_of(stage, i);
-        const char *told = stage_print(stage, "%s: %s", event.who, event.what);
-        const char *label = news->did[0] ? news->did : told;
+        const char *description = stage_print(stage, "%s: %s", event.who, event.what);
+        const char *label = news->did[0] ? news->did : description;
         /* A command names the host, which the diagram does not show if it has one process. */
         const struct part *part = look_part(stage->looks[0], news->who);
         bool renamed =
             part && strcmp(status_component_name(stage->looks[0], part->id), news->who) != 0;
         markers[count++] = (struct ui_marker){
-            (int64_t)news->time_ns, stage_print(stage, UI_MUTED("%s"), renamed ? told : label),
+            (int64_t)news->time_ns,
+            stage_print(stage, UI_MUTED("%s"), renamed ? description : label),
             stage_print(stage, UI_MUTED("%s"), news->did[0] ? news->verb : event.who),
             is_fault ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT};
     }

@@ -8,8 +8,8 @@
 #include "lab/session/shell.h"
 
 /* Returns the first visible character. A long line scrolls so that the cursor stays visible. */
-static const char *shown_from(const struct canvas *canvas, int column, const struct field *field,
-                              int *cursor)
+static const char *prompt_first_visible(const struct canvas *canvas, int column,
+                                        const struct field *field, int *cursor)
 {
     char before[FIELD_BYTES];
     const char *text = field->text, *at = before;
@@ -29,7 +29,7 @@ static const char *shown_from(const struct canvas *canvas, int column, const str
 static void draw_field(struct canvas *canvas, int row, int column, const struct field *field)
 {
     int cursor;
-    const char *text = shown_from(canvas, column, field, &cursor);
+    const char *text = prompt_first_visible(canvas, column, field, &cursor);
     canvas_write(canvas, row, column, 0, STYLE_STRONG, text);
     canvas->cursor_row = row;
     canvas->cursor_column = cursor;
@@ -42,7 +42,7 @@ static void draw_wrong_word(const struct model *model, struct canvas *canvas, in
     int cursor;
     char before[FIELD_BYTES], word[FIELD_BYTES];
     if (model->asking != FIELD_COMMAND || !model->wrong || !model->message[0] ||
-        shown_from(canvas, column, field, &cursor) != field->text)
+        prompt_first_visible(canvas, column, field, &cursor) != field->text)
         return;
     const char *at = field->text;
     for (uint32_t left = model->wrong - 1; *at && left; left--) {

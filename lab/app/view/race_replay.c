@@ -15,11 +15,11 @@ static unsigned topic_kinds(const char *topic)
 {
     unsigned kinds = 0;
     for (const char *at = topic; (at = strchr(at, '{')) != NULL;) {
-        char place[TEXT_BYTES];
+        char placeholder[TEXT_BYTES];
         struct metric_name metric;
         at++;
-        text_printf(&TEXT(place), "%.*s", (int)strcspn(at, "}"), at);
-        if (metric_name_parse(&metric, place))
+        text_printf(&TEXT(placeholder), "%.*s", (int)strcspn(at, "}"), at);
+        if (metric_name_parse(&metric, placeholder))
             kinds |= 1u << race_replay_kind_of_metric(metric.name);
     }
     return kinds;
@@ -110,7 +110,8 @@ struct layout {
 
 /* Ranks a row so that the least important rows can be omitted first. Rows after the anomaly rank
  * lowest, because they cannot have caused it. */
-static int importance(const struct race_replay *collision, const struct race_replay_row *row)
+static int replay_row_importance(const struct race_replay *collision,
+                                 const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
     bool matters = false;
@@ -222,8 +223,8 @@ static void lay_out(struct layout *layout, const struct race_replay *collision, 
             if (omitted[i])
                 continue;
             line_append(layout, &collision->rows[i], pass > 0);
-            if (!minor ||
-                importance(collision, &collision->rows[i]) <= importance(collision, minor))
+            if (!minor || replay_row_importance(collision, &collision->rows[i]) <=
+                              replay_row_importance(collision, minor))
                 minor = &collision->rows[i];
         }
         if (layout->height <= rows || !minor)

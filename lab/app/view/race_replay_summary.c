@@ -131,7 +131,7 @@ static void choose_steps(struct summary_layout *layout, const struct collision_s
     }
     layout->all_found = true;
     for (int i = 0; i < summary->callout_count; i++) {
-        const int index = race_replay_part_row(collision, summary->callouts[i].part);
+        const int index = race_replay_find_row(collision, summary->callouts[i].part);
         layout->all_found = layout->all_found && index >= 0 && !layout->steps[index].callout;
         if (index >= 0)
             layout->steps[index].callout = &summary->callouts[i];
@@ -238,14 +238,14 @@ static void assign_columns(struct summary_layout *layout, const struct canvas *c
         (layout->stacked ? columns : layout->box_columns - 1 - canvas->large) - layout->indent;
 }
 
-static struct summary_step *least_step(struct summary_layout *layout)
+static struct summary_step *lowest_ranked_step(struct summary_layout *layout)
 {
-    struct summary_step *least = NULL;
+    struct summary_step *lowest = NULL;
     for (struct summary_step *step = layout->steps; step < layout->steps + layout->count; step++)
         if (step->rank != RANK_HIDDEN && step->rank != RANK_REQUIRED &&
-            (!least || step->rank <= least->rank))
-            least = step;
-    return least;
+            (!lowest || step->rank <= lowest->rank))
+            lowest = step;
+    return lowest;
 }
 
 static struct summary_layout *summary_lay_out(struct stage *stage, const struct canvas *canvas,
@@ -264,11 +264,11 @@ static struct summary_layout *summary_lay_out(struct stage *stage, const struct 
         step->text_rows = ui_paragraph_rows(layout.text_columns, step->text);
     }
     while ((layout.rows = place_steps(&layout)) > area.rows) {
-        struct summary_step *least = least_step(&layout);
+        struct summary_step *lowest = lowest_ranked_step(&layout);
         if (layout.padding)
             layout.padding = 0;
-        else if (least)
-            least->rank = RANK_HIDDEN;
+        else if (lowest)
+            lowest->rank = RANK_HIDDEN;
         else
             break;
     }

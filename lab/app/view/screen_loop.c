@@ -86,7 +86,7 @@ static void on_frame(void *user, uint64_t elapsed_ns)
 static void on_tick(void *user)
 {
     struct screen_loop *screen = user;
-    TELL_LISTENERS(&screen->model, tick, &screen->model);
+    NOTIFY_LISTENERS(&screen->model, tick, &screen->model);
 }
 
 /* In an on-call incident, Ctrl-C interrupts the running command, as in a shell. Elsewhere it
@@ -144,7 +144,7 @@ static void on_draw(void *user)
         return;
     /* Otherwise, the home screen's card would be blank until the next frame. */
     if (model->screen->shows & SHOWS_LESSONS)
-        TELL_LISTENERS(model, time, model, 0);
+        NOTIFY_LISTENERS(model, time, model, 0);
     if (model->reduces_motion)
         model->drive.beat = 0;
     model->scroll_most = view_render(model, &screen->canvas);

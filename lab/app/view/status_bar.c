@@ -237,7 +237,7 @@ static void draw_field(struct canvas *canvas, struct rect area, const struct sta
     if (!bar->one_row && bar->case_count == 1 && area.rows >= 3 && !first->hidden[field]) {
         struct status_series series;
         int columns = ui_min(area.columns, STATUS_POINTS_MAX);
-        status_series_take(&series, bar, 0, field, first->now_ns, columns);
+        status_series_build(&series, bar, 0, field, first->now_ns, columns);
         ui_sparkline(canvas, area.row + 2, area.column, columns, &series.series);
     }
 }

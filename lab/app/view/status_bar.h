@@ -110,7 +110,7 @@ struct status_series {
 };
 /* Divides the time from the bar's start to `end_ns` into `count` points. Each point takes its
  * worst sample, so that sparklines and charts of any width show the same peaks. */
-void status_series_take(struct status_series *to, const struct status_bar *bar, unsigned side,
-                        enum status_field field, uint64_t end_ns, int count);
+void status_series_build(struct status_series *to, const struct status_bar *bar, unsigned side,
+                         enum status_field field, uint64_t end_ns, int count);
 
 #endif

@@ -45,8 +45,8 @@ static int64_t scale_of(const struct status_series *series, enum status_field fi
     return field == STATUS_CAPACITY ? 100 : field == STATUS_THROUGHPUT ? max * 3 / 2 : max;
 }
 
-void status_series_take(struct status_series *to, const struct status_bar *bar, unsigned side,
-                        enum status_field field, uint64_t end_ns, int count)
+void status_series_build(struct status_series *to, const struct status_bar *bar, unsigned side,
+                         enum status_field field, uint64_t end_ns, int count)
 {
     const struct system_status *now = bar->cases[side].status, *previous = NULL;
     const struct status_history *history = bar->cases[side].history;
@@ -138,7 +138,7 @@ static struct extent extent_of(const struct status_bar *bar, enum status_field f
     struct status_series series;
     for (unsigned side = 0; side < bar->case_count && !bar->cases[side].status->hidden[field];
          side++) {
-        status_series_take(&series, bar, side, field, end_of(bar), STATUS_POINTS_MAX);
+        status_series_build(&series, bar, side, field, end_of(bar), STATUS_POINTS_MAX);
         int64_t max =
             field == STATUS_THROUGHPUT ? series.series.max * 2 / 3 + 1 : series.series.max;
         extent.max = max > extent.max ? max : extent.max;
@@ -159,7 +159,7 @@ static void field_chart(struct canvas *canvas, struct rect plot, const struct st
     struct axis_format format = {field, bar->language};
     struct ui_marker markers[UI_MAX_MARKERS];
     struct status_series series;
-    status_series_take(&series, bar, side, field, end_of(bar), plot.columns - GUTTER - 1);
+    status_series_build(&series, bar, side, field, end_of(bar), plot.columns - GUTTER - 1);
     for (int i = 0; i < series.series.count; i++)
         series.styles[i] = series.styles[i] == STYLE_FLOW ? STYLE_FLOW_SOFT : series.styles[i];
     series.series.max = max;
@@ -201,8 +201,9 @@ void status_chart_draw(struct canvas *canvas, struct rect area, const struct sta
 
 /* Distributes the rows among the fields. A field that stayed at zero gets one line of text, and
  * the field that was unhealthy the longest gets a taller chart. */
-static void share_rows(int rows[STATUS_FIELDS], const struct extent extents[STATUS_FIELDS],
-                       int available, bool fills)
+static void distribute_chart_rows(int rows[STATUS_FIELDS],
+                                  const struct extent extents[STATUS_FIELDS], int available,
+                                  bool fills)
 {
     int worst = STATUS_LATENCY;
     for (int i = 0; i < STATUS_FIELDS; i++) {
@@ -233,7 +234,7 @@ static void case_charts(struct canvas *canvas, struct rect area, const struct st
                bar->case_count > 1 ? bar->cases[side].name
                                    : tr(bar->language, "Status over time", "시간에 따른 상태"),
                NULL);
-    share_rows(rows, extents, area.rows - 1, bar->component_names);
+    distribute_chart_rows(rows, extents, area.rows - 1, bar->component_names);
     for (int i = 0; i < STATUS_FIELDS; row += rows[i++] + 1) {
         enum status_field field = (enum status_field)i;
         bool charted = extents[i].any;

@@ -216,7 +216,7 @@ static const char *owner_name(const struct status_bar *bar, const struct system_
     for (unsigned i = 0; bar->component_names && i < bar->stage->sides; i++)
         if (status == &bar->stage->looks[i]->status)
             return status_component_name(bar->stage->looks[i], peak->component);
-    return bar->stage ? stage_who(bar->stage, name) : name;
+    return bar->stage ? stage_display_name(bar->stage, name) : name;
 }
 
 /* Korean puts the name before the amount. `owner` may be empty. */
@@ -271,8 +271,8 @@ static void hidden_words(struct value_words *words, const struct status_bar *bar
     add_length(words, UI_HIDDEN);
 }
 
-static void describe(struct value_words *words, const struct status_bar *bar,
-                     const struct system_status *status, enum status_field field)
+static void format_status_value(struct value_words *words, const struct status_bar *bar,
+                                const struct system_status *status, enum status_field field)
 {
     bool is_rate = field == STATUS_THROUGHPUT ||
                    (field == STATUS_LATENCY && status->response == STATUS_RESPONDING);
@@ -300,7 +300,7 @@ int status_value_draw(struct canvas *canvas, int row, int column, int columns,
 {
     struct value_words words = {.columns = columns};
     int length = 0;
-    describe(&words, bar, status, field);
+    format_status_value(&words, bar, status, field);
     while (length + 1 < words.count && ui_width(words.lengths[length]) > columns)
         length++;
     enum style style = words.style == STYLE_STRONG  ? STYLE_TEXT

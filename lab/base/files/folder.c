@@ -9,17 +9,17 @@
 
 #include "lab/base/errors.h"
 
-#define README      "README.txt"
-#define PART        ".part"
-#define DEPTH_MOST  5u
-#define PATH_BYTES  4096u
-#define OUR_FIRST   "outage: " /* The start of the README's first line. */
-#define FOLDER_MODE 0777
-#define LOG_PREFIX  "appendonly.aof."
+#define README           "README.txt"
+#define STAGING_FOLDER   ".part"
+#define MAX_EXPORT_DEPTH 5u
+#define PATH_BYTES       4096u
+#define README_PREFIX    "outage: " /* The start of the README's first line. */
+#define FOLDER_MODE      0777
+#define AOF_PREFIX       "appendonly.aof."
 
-static bool failed(const char *path, int why, struct error *error)
+static bool set_folder_error(const char *path, int reason, struct error *error)
 {
-    return error_set(error, ERROR_NO_FOLDER, 1, path, strerror(why));
+    return error_set(error, ERROR_NO_FOLDER, 1, path, strerror(reason));
 }
 
 /* --- Inspecting an existing folder ------------------------------------------------------------ */
@@ -31,35 +31,36 @@ static bool is_dots(const char *name)
 
 /* Returns whether an export could have created this entry: a subfolder within the depth limit,
  * an RDB or AOF file, or the README. */
-static bool is_ours(const char *path, const char *name, unsigned depth)
+static bool is_export_entry(const char *path, const char *name, unsigned depth)
 {
     struct stat at;
     if (lstat(path, &at) != 0)
         return false;
     if (S_ISDIR(at.st_mode))
-        return depth < DEPTH_MOST;
+        return depth < MAX_EXPORT_DEPTH;
     return S_ISREG(at.st_mode) &&
-           (strcmp(name, "dump.rdb") == 0 || strncmp(name, LOG_PREFIX, strlen(LOG_PREFIX)) == 0 ||
+           (strcmp(name, "dump.rdb") == 0 || strncmp(name, AOF_PREFIX, strlen(AOF_PREFIX)) == 0 ||
             strcmp(name, README) == 0);
 }
 
 /* Returns whether the tree contains only export files. If not, `other` receives the path of the
  * first foreign entry. */
-static bool holds_ours(const char *path, unsigned depth, char other[PATH_BYTES])
+static bool has_only_export_files(const char *path, unsigned depth, char other[PATH_BYTES])
 {
-    char below[PATH_BYTES];
+    char child_path[PATH_BYTES];
     DIR *folder = opendir(path);
     bool ours = true;
     for (const struct dirent *entry; folder && ours && (entry = readdir(folder));) {
         if (is_dots(entry->d_name))
             continue;
         struct stat at;
-        int bytes = snprintf(below, sizeof below, "%s/%s", path, entry->d_name);
-        ours =
-            bytes < (int)sizeof below && is_ours(below, entry->d_name, depth) &&
-            (lstat(below, &at) != 0 || !S_ISDIR(at.st_mode) || holds_ours(below, depth + 1, other));
+        int bytes = snprintf(child_path, sizeof child_path, "%s/%s", path, entry->d_name);
+        ours = bytes < (int)sizeof child_path &&
+               is_export_entry(child_path, entry->d_name, depth) &&
+               (lstat(child_path, &at) != 0 || !S_ISDIR(at.st_mode) ||
+                has_only_export_files(child_path, depth + 1, other));
         if (!ours && !other[0])
-            memcpy(other, below, sizeof below);
+            memcpy(other, child_path, sizeof child_path);
     }
     if (folder)
         closedir(folder);
@@ -77,40 +78,41 @@ static bool is_empty(const char *path)
     return empty;
 }
 
-static bool begins_ours(const char *path, const char *readme)
+static bool has_readme_prefix(const char *path, const char *readme)
 {
-    char name[PATH_BYTES], line[sizeof OUR_FIRST] = "";
+    char name[PATH_BYTES], line[sizeof README_PREFIX] = "";
     snprintf(name, sizeof name, "%s%s", path, readme);
     FILE *file = fopen(name, "r");
-    bool ours = file && fgets(line, sizeof line, file) && strcmp(line, OUR_FIRST) == 0;
+    bool ours = file && fgets(line, sizeof line, file) && strcmp(line, README_PREFIX) == 0;
     if (file)
         fclose(file);
     return ours;
 }
 
 /* Returns whether the folder has the README of a completed or interrupted export. */
-static bool is_marked(const char *path)
+static bool has_export_readme(const char *path)
 {
-    return begins_ours(path, "/" README) || begins_ours(path, "/" PART "/" README);
+    return has_readme_prefix(path, "/" README) ||
+           has_readme_prefix(path, "/" STAGING_FOLDER "/" README);
 }
 
-bool folder_is_free(const char *path, struct error *error)
+bool folder_can_export(const char *path, struct error *error)
 {
     char other[PATH_BYTES] = "";
     struct stat at;
     if (stat(path, &at) != 0) {
         if (errno != ENOENT || mkdir(path, FOLDER_MODE) != 0)
-            return failed(path, errno, error);
+            return set_folder_error(path, errno, error);
         rmdir(path);
         return true;
     }
     if (!S_ISDIR(at.st_mode))
-        return failed(path, ENOTDIR, error);
+        return set_folder_error(path, ENOTDIR, error);
     if (access(path, R_OK | W_OK | X_OK) != 0)
-        return failed(path, errno, error);
+        return set_folder_error(path, errno, error);
     if (is_empty(path))
         return true;
-    if (is_marked(path) && holds_ours(path, 0, other))
+    if (has_export_readme(path) && has_only_export_files(path, 0, other))
         return true;
     return error_set(error, ERROR_FOLDER_TAKEN, 1, path);
 }
@@ -119,14 +121,14 @@ bool folder_is_free(const char *path, struct error *error)
 
 static void tree_remove(const char *path)
 {
-    char below[PATH_BYTES];
+    char child_path[PATH_BYTES];
     DIR *folder = opendir(path);
     for (const struct dirent *entry; folder && (entry = readdir(folder));) {
-        if (is_dots(entry->d_name) ||
-            snprintf(below, sizeof below, "%s/%s", path, entry->d_name) >= (int)sizeof below)
+        if (is_dots(entry->d_name) || snprintf(child_path, sizeof child_path, "%s/%s", path,
+                                               entry->d_name) >= (int)sizeof child_path)
             continue;
-        if (unlink(below) != 0)
-            tree_remove(below);
+        if (unlink(child_path) != 0)
+            tree_remove(child_path);
     }
     if (folder)
         closedir(folder);
@@ -137,35 +139,36 @@ bool folder_open(struct folder *folder, const char *path, struct error *error)
 {
     *folder = (struct folder){0};
     if (strlen(path) >= sizeof folder->path)
-        return failed(path, ENAMETOOLONG, error);
-    if (!folder_is_free(path, error))
+        return set_folder_error(path, ENAMETOOLONG, error);
+    if (!folder_can_export(path, error))
         return false;
     strcpy(folder->path, path);
-    snprintf(folder->part, sizeof folder->part, "%s/" PART, path);
+    snprintf(folder->part, sizeof folder->part, "%s/" STAGING_FOLDER, path);
     folder->made = mkdir(path, FOLDER_MODE) == 0;
     tree_remove(folder->part);
     if (mkdir(folder->part, FOLDER_MODE) == 0)
         return true;
-    return failed(path, errno, error);
+    return set_folder_error(path, errno, error);
 }
 
-FILE *folder_file(const struct folder *folder, const char *path)
+FILE *folder_create_file(const struct folder *folder, const char *path)
 {
-    char below[PATH_BYTES];
-    if (snprintf(below, sizeof below, "%s/%s", folder->part, path) >= (int)sizeof below) {
+    char child_path[PATH_BYTES];
+    if (snprintf(child_path, sizeof child_path, "%s/%s", folder->part, path) >=
+        (int)sizeof child_path) {
         errno = ENAMETOOLONG;
         return NULL;
     }
-    for (char *at = below + strlen(folder->part) + 1; (at = strchr(at, '/')); *at++ = '/') {
+    for (char *at = child_path + strlen(folder->part) + 1; (at = strchr(at, '/')); *at++ = '/') {
         *at = '\0';
-        if (mkdir(below, FOLDER_MODE) != 0 && errno != EEXIST)
+        if (mkdir(child_path, FOLDER_MODE) != 0 && errno != EEXIST)
             return NULL;
     }
-    return fopen(below, "wb");
+    return fopen(child_path, "wb");
 }
 
 /* Deletes the files of an earlier export, and moves the contents of `.part` into the folder. */
-static bool take_place(const struct folder *folder)
+static bool move_staged_files(const struct folder *folder)
 {
     char from[PATH_BYTES], to[PATH_BYTES];
     const struct dirent *entry;
@@ -173,7 +176,8 @@ static bool take_place(const struct folder *folder)
     DIR *old = opendir(folder->path);
     while (old && (entry = readdir(old))) {
         snprintf(to, sizeof to, "%s/%s", folder->path, entry->d_name);
-        if (!is_dots(entry->d_name) && strcmp(entry->d_name, PART) != 0 && unlink(to) != 0)
+        if (!is_dots(entry->d_name) && strcmp(entry->d_name, STAGING_FOLDER) != 0 &&
+            unlink(to) != 0)
             tree_remove(to);
     }
     if (old)
@@ -184,19 +188,19 @@ static bool take_place(const struct folder *folder)
         snprintf(to, sizeof to, "%s/%s", folder->path, entry->d_name);
         good = is_dots(entry->d_name) || rename(from, to) == 0;
     }
-    int why = errno;
+    int reason = errno;
     if (part)
         closedir(part);
-    errno = why;
+    errno = reason;
     return old && part && good;
 }
 
 bool folder_close(struct folder *folder, bool written, struct error *error)
 {
-    bool placed = written && take_place(folder);
-    int why = errno;
+    bool placed = written && move_staged_files(folder);
+    int reason = errno;
     tree_remove(folder->part);
     if (!written && folder->made)
         rmdir(folder->path);
-    return placed || (written && failed(folder->path, why, error));
+    return placed || (written && set_folder_error(folder->path, reason, error));
 }

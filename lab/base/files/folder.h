@@ -19,11 +19,11 @@ struct folder {
 
 /* Checks whether an export may be written to `path`, without leaving any changes. Returns false
  * and sets `error` if not. */
-bool folder_is_free(const char *path, struct error *error);
+bool folder_can_export(const char *path, struct error *error);
 bool folder_open(struct folder *folder, const char *path, struct error *error);
 /* Creates a file in the folder, along with any missing parent folders. Returns NULL and sets
  * errno on failure. */
-FILE *folder_file(const struct folder *folder, const char *path);
+FILE *folder_create_file(const struct folder *folder, const char *path);
 /* Moves the files into place if `written` is true, and discards them otherwise. Returns whether
  * the files are in place. Sets `error` only if `written` is true and the move fails. */
 bool folder_close(struct folder *folder, bool written, struct error *error);

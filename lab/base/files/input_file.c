@@ -11,21 +11,21 @@
 
 #include "lab/base/files/built_in.h"
 
-#define PIECE_BYTES ((size_t)1 << 16)
-#define WRITER_MS   3000 /* How long to wait for the first data from a FIFO. */
+#define READ_CHUNK_BYTES ((size_t)1 << 16)
+#define FIFO_TIMEOUT_MS  3000 /* How long to wait for the first data from a FIFO. */
 
 /* Opens the file without blocking on a FIFO that may never get a writer. */
 static int file_open(const char *path)
 {
-    struct stat about;
+    struct stat file_status;
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (file < 0 || fstat(file, &about) != 0)
+    if (file < 0 || fstat(file, &file_status) != 0)
         return file;
     struct pollfd first = {.fd = file, .events = POLLIN};
-    int reason = S_ISDIR(about.st_mode) ? EISDIR : 0;
+    int reason = S_ISDIR(file_status.st_mode) ? EISDIR : 0;
     /* A /dev/fd/N pipe already has a writer, so it gets no timeout. */
-    if (S_ISFIFO(about.st_mode) && strncmp(path, "/dev/", 5) != 0 &&
-        poll(&first, 1, WRITER_MS) == 0)
+    if (S_ISFIFO(file_status.st_mode) && strncmp(path, "/dev/", 5) != 0 &&
+        poll(&first, 1, FIFO_TIMEOUT_MS) == 0)
         reason = ETIMEDOUT;
     if (reason == 0 && fcntl(file, F_SETFL, 0) == 0)
         return file;
@@ -34,38 +34,38 @@ static int file_open(const char *path)
     return -1;
 }
 
-static char *fail(char *text, int reason)
+static char *free_and_set_errno(char *text, int reason)
 {
     free(text);
     errno = reason;
     return NULL;
 }
 
-static char *read_all(int file, size_t (*most)(const char *beginning), size_t *bytes)
+static char *read_all(int file, size_t (*max_bytes)(const char *beginning), size_t *bytes)
 {
-    size_t room = 2 * PIECE_BYTES;
-    char *text = malloc(room);
+    size_t capacity = 2 * READ_CHUNK_BYTES;
+    char *text = malloc(capacity);
     *bytes = 0;
     while (text) {
-        ssize_t got = read(file, text + *bytes, PIECE_BYTES);
+        ssize_t got = read(file, text + *bytes, READ_CHUNK_BYTES);
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)
-            return fail(text, errno);
+            return free_and_set_errno(text, errno);
         size_t seen = *bytes < 2 ? 0 : *bytes - 2;
         *bytes += (size_t)got;
         text[*bytes] = 0;
-        if (*bytes > most(text)) {
-            *bytes = most(text);
-            return fail(text, EFBIG);
+        if (*bytes > max_bytes(text)) {
+            *bytes = max_bytes(text);
+            return free_and_set_errno(text, EFBIG);
         }
         if (got == 0 || memmem(text + seen, *bytes - seen, "\0\0", 3))
             return text;
-        if (*bytes + PIECE_BYTES < room)
+        if (*bytes + READ_CHUNK_BYTES < capacity)
             continue;
-        char *larger = realloc(text, room *= 2);
+        char *larger = realloc(text, capacity *= 2);
         if (!larger)
-            return fail(text, ENOMEM);
+            return free_and_set_errno(text, ENOMEM);
         text = larger;
     }
     return NULL;
@@ -81,14 +81,14 @@ static char *read_built_in(const char *path, size_t *bytes)
     return text ? memcpy(text, file->data, file->bytes + 1) : NULL;
 }
 
-char *input_file_read(const char *path, size_t (*most)(const char *beginning), size_t *bytes)
+char *input_file_read(const char *path, size_t (*max_bytes)(const char *beginning), size_t *bytes)
 {
     if (strcmp(path, "-") == 0)
-        return read_all(STDIN_FILENO, most, bytes);
+        return read_all(STDIN_FILENO, max_bytes, bytes);
     int file = file_open(path);
     if (file < 0)
         return errno == ENOENT ? read_built_in(path, bytes) : NULL;
-    char *text = read_all(file, most, bytes);
+    char *text = read_all(file, max_bytes, bytes);
     int reason = errno;
     close(file);
     errno = reason;

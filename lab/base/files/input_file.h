@@ -14,6 +14,6 @@
  * Reading stops soon after three consecutive NUL bytes, because they occur in no text, not even in
  * UTF-16, and a device may never reach end of file.
  */
-char *input_file_read(const char *path, size_t (*most)(const char *beginning), size_t *bytes);
+char *input_file_read(const char *path, size_t (*max_bytes)(const char *beginning), size_t *bytes);
 
 #endif

@@ -7,12 +7,12 @@
 
 #include "lab/base/files/memory_system.h"
 
-uint64_t memory_addresses(void)
+uint64_t memory_address_space_left(void)
 {
     struct rlimit limit;
     if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY)
         return UINT64_MAX;
-    uint64_t taken = memory_addresses_taken();
+    uint64_t taken = memory_address_space_used();
     return limit.rlim_cur > taken ? limit.rlim_cur - taken : 0;
 }
 

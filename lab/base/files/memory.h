@@ -10,7 +10,7 @@
 
 /* Returns the bytes of address space that can still be reserved (ulimit -v), or UINT64_MAX if
  * there is no limit. */
-uint64_t memory_addresses(void);
+uint64_t memory_address_space_left(void);
 
 /* Reserves zeroed address space for one region (sim/engine/region.h). It uses physical memory
  * only where it is written. Returns NULL on failure. */
@@ -24,6 +24,6 @@ bool memory_has_room_for(uint64_t bytes);
 
 /* Returns whether memory is so low that the kernel will soon kill a process. Sets `taken` to the
  * bytes that this process uses. */
-bool memory_is_short(uint64_t *taken);
+bool memory_is_low(uint64_t *taken);
 
 #endif

@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#define LEFT_BYTES ((uint64_t)128 << 20) /* Free memory to leave for other processes. */
+#define MIN_AVAILABLE_BYTES ((uint64_t)128 << 20) /* Free memory to leave for other processes. */
 
 /* Returns column `which` of /proc/self/statm in bytes. Column 0 is the virtual size, and column
  * 1 is the resident set size. */
-static uint64_t taken_now(unsigned which)
+static uint64_t read_statm_bytes(unsigned which)
 {
     unsigned long pages[2] = {0, 0};
     FILE *file = fopen("/proc/self/statm", "r");
@@ -20,14 +20,14 @@ static uint64_t taken_now(unsigned which)
     return (uint64_t)pages[which] * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
-uint64_t memory_addresses_taken(void)
+uint64_t memory_address_space_used(void)
 {
-    return taken_now(0);
+    return read_statm_bytes(0);
 }
 
 /* Returns the number in a one-line file, or UINT64_MAX if the file is missing or has no number,
  * such as `max`. */
-static uint64_t number_in(const char *path)
+static uint64_t read_number_file(const char *path)
 {
     unsigned long long number;
     FILE *file = fopen(path, "r");
@@ -39,14 +39,15 @@ static uint64_t number_in(const char *path)
 }
 
 /* Returns the container's memory limit from cgroup v2, or else from cgroup v1. */
-static uint64_t container_most(void)
+static uint64_t container_memory_limit(void)
 {
-    uint64_t most = number_in("/sys/fs/cgroup/memory.max");
-    return most != UINT64_MAX ? most : number_in("/sys/fs/cgroup/memory/memory.limit_in_bytes");
+    uint64_t limit = read_number_file("/sys/fs/cgroup/memory.max");
+    return limit != UINT64_MAX ? limit
+                               : read_number_file("/sys/fs/cgroup/memory/memory.limit_in_bytes");
 }
 
 /* Returns the machine's available memory, including free swap, or UINT64_MAX if it is unknown. */
-static uint64_t computer_left(void)
+static uint64_t system_available_bytes(void)
 {
     char line[128];
     unsigned long long kilobytes, left = 0;
@@ -61,9 +62,10 @@ static uint64_t computer_left(void)
     return left ? left * 1024 : UINT64_MAX;
 }
 
-bool memory_is_short(uint64_t *taken)
+bool memory_is_low(uint64_t *taken)
 {
-    uint64_t most = container_most();
-    *taken = taken_now(1);
-    return (most != UINT64_MAX && *taken > most - most / 16) || computer_left() < LEFT_BYTES;
+    uint64_t limit = container_memory_limit();
+    *taken = read_statm_bytes(1);
+    return (limit != UINT64_MAX && *taken > limit - limit / 16) ||
+           system_available_bytes() < MIN_AVAILABLE_BYTES;
 }

@@ -16,7 +16,7 @@ static task_vm_info_data_t taken_now(void)
     return info;
 }
 
-uint64_t memory_addresses_taken(void)
+uint64_t memory_address_space_used(void)
 {
     return taken_now().virtual_size;
 }
@@ -24,7 +24,7 @@ uint64_t memory_addresses_taken(void)
 /* macOS compresses memory and adds swap files, so the number of free pages is meaningless.
  * Memory pressure may be temporary and caused by another process, so it counts only if this
  * process uses more than a quarter of the machine's memory. */
-bool memory_is_short(uint64_t *taken)
+bool memory_is_low(uint64_t *taken)
 {
     uint32_t pressure = 0;
     uint64_t all = 0;

@@ -8,6 +8,6 @@
 #include "lab/base/files/memory.h"
 
 /* Returns the bytes of address space that this process has reserved, or 0 if unknown. */
-uint64_t memory_addresses_taken(void);
+uint64_t memory_address_space_used(void);
 
 #endif

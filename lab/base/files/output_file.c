@@ -12,13 +12,14 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 
-#define LINKS_MOST 40 /* The kernel's limit on following symbolic links. */
+#define MAX_SYMLINK_HOPS 40 /* The kernel's limit on following symbolic links. */
 /* Temporary names may be in use by other processes, or left over from killed ones. */
-#define PARTS_MOST 99
+#define MAX_TEMPORARY_NAMES 99
 
-static struct output_file *first; /* The list of all open outputs. */
+static struct output_file *open_outputs; /* The list of all open outputs. */
 
-static bool fail(struct error *error, const struct error_code *id, const char *path, int reason)
+static bool set_output_error(struct error *error, const struct error_code *id, const char *path,
+                             int reason)
 {
     return error_set(error, id, 0, path, reason ? strerror(reason) : NULL);
 }
@@ -27,12 +28,12 @@ static bool fail(struct error *error, const struct error_code *id, const char *p
 
 void output_files_remove(void)
 {
-    for (const struct output_file *output = first; output; output = output->next)
+    for (const struct output_file *output = open_outputs; output; output = output->next)
         if (output->part)
             unlink(output->part);
 }
 
-static void on_end(int number)
+static void on_fatal_signal(int number)
 {
     output_files_remove();
     /* Reset only after the cleanup, because the same signal may arrive twice in quick
@@ -43,10 +44,10 @@ static void on_end(int number)
 
 /* Installs the cleanup handler for fatal signals. Handlers that the lab has already installed
  * are kept. */
-static void watch_signals(void)
+static void install_cleanup_handlers(void)
 {
     static const int signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGXFSZ};
-    struct sigaction action = {.sa_handler = on_end}, old;
+    struct sigaction action = {.sa_handler = on_fatal_signal}, old;
     sigemptyset(&action.sa_mask);
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
         if (sigaction(signals[i], NULL, &old) == 0 && old.sa_handler == SIG_DFL)
@@ -80,7 +81,7 @@ static size_t folder_bytes(const char *path)
 
 /* Follows the symbolic links of the last path component, including a dangling one. Returns false
  * and sets errno on failure. */
-static bool place_find(char place[PATH_MAX], const char *path)
+static bool resolve_destination(char place[PATH_MAX], const char *path)
 {
     char to[PATH_MAX], next[PATH_MAX];
     if (strlen(path) >= PATH_MAX) {
@@ -88,7 +89,7 @@ static bool place_find(char place[PATH_MAX], const char *path)
         return false;
     }
     strcpy(place, path);
-    for (unsigned i = 0; i < LINKS_MOST; i++) {
+    for (unsigned i = 0; i < MAX_SYMLINK_HOPS; i++) {
         ssize_t bytes = descriptor_of(place) < 0 ? readlink(place, to, sizeof to - 1) : -1;
         if (bytes < 0)
             return true;
@@ -104,56 +105,59 @@ static bool place_find(char place[PATH_MAX], const char *path)
     return false;
 }
 
-static void folder_stat(const char *place, struct stat *about)
+static void folder_stat(const char *place, struct stat *file_status)
 {
     char folder[PATH_MAX];
     snprintf(folder, sizeof folder, "%.*s.", (int)folder_bytes(place), place);
-    if (stat(folder, about) != 0)
-        memset(about, 0, sizeof *about);
+    if (stat(folder, file_status) != 0)
+        memset(file_status, 0, sizeof *file_status);
 }
 
-static bool same(const struct stat *a, const struct stat *b)
+static bool is_same_inode(const struct stat *a, const struct stat *b)
 {
     return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
 }
 
 /* Returns whether standard output or another open output writes to this destination. `existing`
  * is NULL if the destination does not exist yet. */
-static bool written_now(const struct output_file *output, const struct stat *there)
+static bool is_destination_in_use(const struct output_file *output, const struct stat *existing)
 {
-    struct stat about;
+    struct stat file_status;
     const char *name = output->place + folder_bytes(output->place);
-    if (there && fstat(STDOUT_FILENO, &about) == 0 && same(&about, there))
+    if (existing && fstat(STDOUT_FILENO, &file_status) == 0 &&
+        is_same_inode(&file_status, existing))
         return true;
-    for (const struct output_file *other = first; other; other = other->next) {
+    for (const struct output_file *other = open_outputs; other; other = other->next) {
         if (!other->own)
             continue;
-        if (there ? stat(other->place, &about) == 0 && same(&about, there)
-                  : same(&other->folder, &output->folder) &&
-                        strcmp(other->place + folder_bytes(other->place), name) == 0)
+        if (existing
+                ? stat(other->place, &file_status) == 0 && is_same_inode(&file_status, existing)
+                : is_same_inode(&other->folder, &output->folder) &&
+                      strcmp(other->place + folder_bytes(other->place), name) == 0)
             return true;
     }
     return false;
 }
 
-static bool is_input(const char *input, const struct stat *there)
+static bool is_input(const char *input, const struct stat *existing)
 {
-    struct stat about;
-    if (!input || !there)
+    struct stat file_status;
+    if (!input || !existing)
         return false;
-    int failed = strcmp(input, "-") == 0 ? fstat(STDIN_FILENO, &about) : stat(input, &about);
-    return failed == 0 && same(&about, there);
+    int failed =
+        strcmp(input, "-") == 0 ? fstat(STDIN_FILENO, &file_status) : stat(input, &file_status);
+    return failed == 0 && is_same_inode(&file_status, existing);
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
 /* Creates a temporary file with an unused name beside the destination. */
-static FILE *part_open(struct output_file *output, const struct stat *there)
+static FILE *open_temporary_file(struct output_file *output, const struct stat *existing)
 {
     size_t room = strlen(output->place) + 16;
     char *part = malloc(room);
     int file = -1;
-    for (unsigned i = 1; part && file < 0 && i <= PARTS_MOST; i++) {
+    for (unsigned i = 1; part && file < 0 && i <= MAX_TEMPORARY_NAMES; i++) {
         snprintf(part, room, i > 1 ? "%s.part-%u" : "%s.part", output->place, i);
         file = open(part, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
         if (file < 0 && errno != EEXIST)
@@ -161,8 +165,9 @@ static FILE *part_open(struct output_file *output, const struct stat *there)
     }
     /* The file must keep its owner and mode. If that is impossible, the caller falls back to
      * overwriting it in place. */
-    bool alike = file >= 0 && (!there || ((fchown(file, there->st_uid, there->st_gid) == 0) &&
-                                          fchmod(file, there->st_mode & 07777) == 0));
+    bool alike =
+        file >= 0 && (!existing || ((fchown(file, existing->st_uid, existing->st_gid) == 0) &&
+                                    fchmod(file, existing->st_mode & 07777) == 0));
     if (alike) {
         output->part = part;
         return fdopen(file, "w+");
@@ -177,13 +182,13 @@ static FILE *part_open(struct output_file *output, const struct stat *there)
     return NULL;
 }
 
-static FILE *file_open(struct output_file *output, const struct stat *there)
+static FILE *file_open(struct output_file *output, const struct stat *existing)
 {
     output->own = true;
-    if (there && access(output->place, W_OK) != 0)
+    if (existing && access(output->place, W_OK) != 0)
         return NULL;
-    FILE *file = there && there->st_nlink > 1 ? NULL : part_open(output, there);
-    return file || !there ? file : tmpfile();
+    FILE *file = existing && existing->st_nlink > 1 ? NULL : open_temporary_file(output, existing);
+    return file || !existing ? file : tmpfile();
 }
 
 static FILE *descriptor_open(int descriptor)
@@ -192,7 +197,7 @@ static FILE *descriptor_open(int descriptor)
     return copy < 0 ? NULL : fdopen(copy, "w");
 }
 
-static struct output_file *forget(struct output_file *output)
+static struct output_file *free_output(struct output_file *output)
 {
     free(output->path);
     free(output->place);
@@ -201,20 +206,20 @@ static struct output_file *forget(struct output_file *output)
     return NULL;
 }
 
-static void note(struct output_file *output)
+static void register_output(struct output_file *output)
 {
-    output->next = first;
-    first = output;
+    output->next = open_outputs;
+    open_outputs = output;
 }
 
-static struct output_file *named(const char *path, struct error *error)
+static struct output_file *alloc_output(const char *path, struct error *error)
 {
     char place[PATH_MAX];
     struct output_file *output = xcalloc(1, sizeof *output);
     errno = EINVAL;
-    if (strcmp(path, "-") == 0 || !place_find(place, path)) {
-        fail(error, ERROR_NO_OUTPUT_FILE, path, errno);
-        return forget(output);
+    if (strcmp(path, "-") == 0 || !resolve_destination(place, path)) {
+        set_output_error(error, ERROR_NO_OUTPUT_FILE, path, errno);
+        return free_output(output);
     }
     output->path = xstrdup(path);
     output->place = xstrdup(place);
@@ -224,37 +229,38 @@ static struct output_file *named(const char *path, struct error *error)
 
 struct output_file *output_file_open(const char *path, const char *input, struct error *error)
 {
-    struct stat about;
-    struct output_file *output = named(path, error);
+    struct stat file_status;
+    struct output_file *output = alloc_output(path, error);
     if (!output)
         return NULL;
     int descriptor = descriptor_of(output->place);
-    bool is_there = stat(output->place, &about) == 0;
-    bool is_file = descriptor < 0 && (!is_there || S_ISREG(about.st_mode));
-    const struct stat *there = is_there ? &about : NULL;
-    if (is_file && (is_input(input, there) || written_now(output, there))) {
-        bool read = is_input(input, there);
-        fail(error, read ? ERROR_OUTPUT_IS_INPUT : ERROR_OUTPUT_TWICE, path, 0);
-        return forget(output);
+    bool exists = stat(output->place, &file_status) == 0;
+    bool is_file = descriptor < 0 && (!exists || S_ISREG(file_status.st_mode));
+    const struct stat *existing = exists ? &file_status : NULL;
+    if (is_file && (is_input(input, existing) || is_destination_in_use(output, existing))) {
+        bool read = is_input(input, existing);
+        set_output_error(error, read ? ERROR_OUTPUT_IS_INPUT : ERROR_OUTPUT_TWICE, path, 0);
+        return free_output(output);
     }
-    watch_signals();
+    install_cleanup_handlers();
     output->stream = descriptor >= 0 ? descriptor_open(descriptor)
-                     : is_file       ? file_open(output, there)
+                     : is_file       ? file_open(output, existing)
                                      : fopen(output->place, "w");
     if (!output->stream) {
-        fail(error, ERROR_NO_OUTPUT_FILE, path, errno);
-        return forget(output);
+        set_output_error(error, ERROR_NO_OUTPUT_FILE, path, errno);
+        return free_output(output);
     }
-    note(output);
+    register_output(output);
     return output;
 }
 
 struct output_file *output_file_new(const char *path, struct error *error)
 {
-    struct stat about;
-    if (lstat(path, &about) == 0 && (S_ISREG(about.st_mode) || S_ISLNK(about.st_mode)) &&
+    struct stat file_status;
+    if (lstat(path, &file_status) == 0 &&
+        (S_ISREG(file_status.st_mode) || S_ISLNK(file_status.st_mode)) &&
         strncmp(path, "/dev/", 5) != 0) {
-        fail(error, ERROR_NO_OUTPUT_FILE, path, EEXIST);
+        set_output_error(error, ERROR_NO_OUTPUT_FILE, path, EEXIST);
         return NULL;
     }
     return output_file_open(path, NULL, error);
@@ -281,7 +287,7 @@ static bool copy(FILE *from, const char *to)
     return written;
 }
 
-static bool move(struct output_file *output)
+static bool move_to_destination(struct output_file *output)
 {
     if (!output->part)
         return copy(output->stream, output->place);
@@ -297,7 +303,7 @@ static bool move(struct output_file *output)
 
 /* Flushes the stream and returns whether all data was written. The errno of an earlier write
  * error is lost by now, so one more write is attempted to reproduce it. */
-static bool flush(FILE *stream)
+static bool flush_output_stream(FILE *stream)
 {
     bool good = !ferror(stream);
     clearerr(stream);
@@ -307,19 +313,19 @@ static bool flush(FILE *stream)
     return fflush(stream) == 0 && good;
 }
 
-bool output_file_keep(struct output_file *output, struct error *error)
+bool output_file_commit(struct output_file *output, struct error *error)
 {
-    bool written = flush(output->stream);
-    written = written && (!output->own || move(output));
+    bool written = flush_output_stream(output->stream);
+    written = written && (!output->own || move_to_destination(output));
     if (!written)
-        fail(error, ERROR_NO_OUTPUT_FILE, output->path, errno ? errno : EIO);
-    output_file_drop(output);
+        set_output_error(error, ERROR_NO_OUTPUT_FILE, output->path, errno ? errno : EIO);
+    output_file_discard(output);
     return written;
 }
 
-void output_file_drop(struct output_file *output)
+void output_file_discard(struct output_file *output)
 {
-    struct output_file **at = &first;
+    struct output_file **at = &open_outputs;
     if (!output)
         return;
     if (output->part)
@@ -328,5 +334,5 @@ void output_file_drop(struct output_file *output)
         at = &(*at)->next;
     *at = output->next;
     fclose(output->stream);
-    forget(output);
+    free_output(output);
 }

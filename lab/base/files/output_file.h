@@ -39,10 +39,10 @@ struct output_file *output_file_new(const char *path, struct error *error);
 
 /* Commits the file to its destination and closes it. Returns false and sets `error` if not
  * everything could be written. */
-bool output_file_keep(struct output_file *output, struct error *error);
+bool output_file_commit(struct output_file *output, struct error *error);
 
 /* Closes the file and discards its data. `output` may be NULL. */
-void output_file_drop(struct output_file *output);
+void output_file_discard(struct output_file *output);
 
 /* Removes all temporary files. Only a signal handler that ends the program may call this. */
 void output_files_remove(void);

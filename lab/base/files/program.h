@@ -12,7 +12,7 @@
 void program_path(char *path, size_t bytes);
 
 /* Returns the command name as it was typed, such as `./play`. */
-const char *program_called(void);
+const char *program_invoked_name(void);
 
 /* Returns the number of cores that the process may use, which is at least 1. */
 uint32_t program_cores(void);

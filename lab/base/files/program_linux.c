@@ -12,7 +12,7 @@ void program_path(char *path, size_t bytes)
     path[length > 0 ? length : 0] = 0;
 }
 
-const char *program_called(void)
+const char *program_invoked_name(void)
 {
     return program_invocation_name;
 }

@@ -20,7 +20,7 @@ void program_path(char *path, size_t bytes)
 }
 
 /* getprogname() omits the folder, and `play` alone is not a runnable command. */
-const char *program_called(void)
+const char *program_invoked_name(void)
 {
     return (*_NSGetArgv())[0];
 }

@@ -9,10 +9,10 @@
 #include <strings.h>
 #include <unistr.h>
 
-#define WORDS_MOST 12
+#define MAX_ANSWER_WORDS 12
 /* With more surrounding words, the message discusses a number rather than answering with it. */
-#define AROUND_MOST 4
-#define COUNT(list) (sizeof(list) / sizeof *(list))
+#define MAX_EXTRA_WORDS 4
+#define COUNT(list)     (sizeof(list) / sizeof *(list))
 
 static bool is_among(const char *word, size_t bytes, const char *const *list, size_t count)
 {
@@ -24,24 +24,27 @@ static bool is_among(const char *word, size_t bytes, const char *const *list, si
 
 /* Returns whether the code point is a letter or digit of any script. Punctuation, emoji and lone
  * Hangul letters, as in ㅋㅋ, are not. */
-static bool says_something(ucs4_t sign)
+static bool is_letter_or_digit_code(ucs4_t code_point)
 {
-    if (sign < 0x80)
-        return (sign >= '0' && sign <= '9') || ((sign | 0x20) >= 'a' && (sign | 0x20) <= 'z');
-    return (sign < 0x2000 && sign != 0xb7) || (sign >= 0x3040 && sign < 0x3131) ||
-           (sign > 0x318e && sign < 0xd800);
+    if (code_point < 0x80)
+        return (code_point >= '0' && code_point <= '9') ||
+               ((code_point | 0x20) >= 'a' && (code_point | 0x20) <= 'z');
+    return (code_point < 0x2000 && code_point != 0xb7) ||
+           (code_point >= 0x3040 && code_point < 0x3131) ||
+           (code_point > 0x318e && code_point < 0xd800);
 }
 
 /* Strips non-word characters from both ends, but keeps % and a number's minus sign or decimal
  * point. */
-static void trim(char *text)
+static void trim_non_word_characters(char *text)
 {
     size_t first = 0, end = 0;
     for (size_t at = 0, all = strlen(text); at < all;) {
-        ucs4_t sign;
-        size_t bytes = (size_t)u8_mbtouc(&sign, (const uint8_t *)text + at, all - at);
-        bool of_number = (sign == '-' || sign == '.') && text[at + 1] >= '0' && text[at + 1] <= '9';
-        if (says_something(sign) || sign == '%' || of_number) {
+        ucs4_t code_point;
+        size_t bytes = (size_t)u8_mbtouc(&code_point, (const uint8_t *)text + at, all - at);
+        bool of_number =
+            (code_point == '-' || code_point == '.') && text[at + 1] >= '0' && text[at + 1] <= '9';
+        if (is_letter_or_digit_code(code_point) || code_point == '%' || of_number) {
             first = end ? first : at;
             end = at + bytes;
         }
@@ -92,11 +95,11 @@ bool chat_is_small_talk(const char *text)
                                        "삭제된 메시지입니다"};
     char word[CHAT_TEXT_BYTES];
     snprintf(word, sizeof word, "%s", text);
-    trim(word);
+    trim_non_word_characters(word);
     return !word[0] || is_among(word, strlen(word), talk, COUNT(talk));
 }
 
-static void squeeze(char to[CHAT_NAME_BYTES], const char *name)
+static void normalize_chat_name(char to[CHAT_NAME_BYTES], const char *name)
 {
     size_t used = 0;
     for (; *name && used + 1 < CHAT_NAME_BYTES; name++)
@@ -108,15 +111,15 @@ static void squeeze(char to[CHAT_NAME_BYTES], const char *name)
 int chat_names_alike(const char *one, const char *other)
 {
     char a[CHAT_NAME_BYTES], b[CHAT_NAME_BYTES];
-    squeeze(a, one);
-    squeeze(b, other);
+    normalize_chat_name(a, one);
+    normalize_chat_name(b, other);
     if (a[0] && strcmp(a, b) == 0)
         return 2;
     return strlen(a) > 2 && strlen(b) > 2 && (strstr(a, b) || strstr(b, a));
 }
 
 /* Removes one suffix. Returns false if the text has none. */
-static bool shorten(char *text)
+static bool strip_answer_suffix(char *text)
 {
     static const char *const endings[] = {"입니다", "이에요", "예요", "이요",     "요",      "쯤",
                                           "정도",   "이상",   "으로", "로",       "일듯",    "인듯",
@@ -127,41 +130,44 @@ static bool shorten(char *text)
         size_t bytes = strlen(endings[i]);
         if (all > bytes && strcmp(text + all - bytes, endings[i]) == 0) {
             text[all - bytes] = 0;
-            trim(text);
+            trim_non_word_characters(text);
             return true;
         }
     }
     return false;
 }
 
-static bool span_reads(const char *from, const char *end, chat_reads *reads, void *user, char *to)
+static bool span_is_answer(const char *from, const char *end, chat_answer_predicate *reads,
+                           void *user, char *to)
 {
     snprintf(to, CHAT_TEXT_BYTES, "%.*s", (int)(end - from), from);
-    trim(to);
+    trim_non_word_characters(to);
     if (strncmp(to, "약", strlen("약")) == 0 || strncmp(to, "한", strlen("한")) == 0)
         memmove(to, to + strlen("약"), strlen(to) - strlen("약") + 1);
     do {
         if (to[0] && to[0] != ' ' && reads(user, to))
             return true;
-    } while (shorten(to));
+    } while (strip_answer_suffix(to));
     return false;
 }
 
-bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_TEXT_BYTES])
+bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
+                 char to[CHAT_TEXT_BYTES])
 {
-    static const char *const corrects[] = {"아니", "말고", "정정", "no", "actually", "sorry"};
-    const char *starts[WORDS_MOST], *ends[WORDS_MOST];
+    static const char *const correction_words[] = {"아니", "말고",     "정정",
+                                                   "no",   "actually", "sorry"};
+    const char *starts[MAX_ANSWER_WORDS], *ends[MAX_ANSWER_WORDS];
     char span[CHAT_TEXT_BYTES];
-    unsigned count = 0, found = 0, around = 0;
+    unsigned count = 0, found = 0, extra_words = 0;
     for (const char *at = text; *(at += strspn(at, " ")); count++) {
-        if (count == WORDS_MOST)
+        if (count == MAX_ANSWER_WORDS)
             return false;
         starts[count] = at;
         ends[count] = at += strcspn(at, " ");
     }
     for (unsigned first = 0; first < count;) {
         unsigned end = count;
-        while (end > first && !span_reads(starts[first], ends[end - 1], reads, user, span))
+        while (end > first && !span_is_answer(starts[first], ends[end - 1], reads, user, span))
             end--;
         if (end > first) {
             memcpy(to, span, strlen(span) + 1);
@@ -169,12 +175,13 @@ bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_T
             first = end;
             continue;
         }
-        if (is_among(starts[first], strcspn(starts[first], " ,.!"), corrects, COUNT(corrects)))
+        if (is_among(starts[first], strcspn(starts[first], " ,.!"), correction_words,
+                     COUNT(correction_words)))
             found = 0;
-        around++;
+        extra_words++;
         first++;
     }
-    return found == 1 && around <= AROUND_MOST;
+    return found == 1 && extra_words <= MAX_EXTRA_WORDS;
 }
 
 /* Returns the index of the choice that the word names, or -1. */
@@ -184,7 +191,7 @@ static int choice_of(const char *word, int count)
     return at >= 0 && at < count && (!word[1] || strcmp(word + 1, "번") == 0) ? at : -1;
 }
 
-static bool reads_choice(void *user, const char *words)
+static bool accepts_choice(void *user, const char *words)
 {
     return choice_of(words, *(const int *)user) >= 0;
 }
@@ -221,11 +228,11 @@ bool chat_keeps_guess(const char *text)
         if (strncasecmp(text, subjects[i], strlen(subjects[i])) == 0)
             text += strlen(subjects[i]);
     snprintf(words, sizeof words, "%s", text);
-    trim(words);
+    trim_non_word_characters(words);
     do {
         if (is_among(words, strlen(words), phrases, COUNT(phrases)))
             return true;
-    } while (shorten(words));
+    } while (strip_answer_suffix(words));
     return false;
 }
 
@@ -239,12 +246,12 @@ int chat_choice(const char *text, int count)
     if (article && (article[2 + (article != text)] | 0x20) >= 'a' &&
         (article[2 + (article != text)] | 0x20) <= 'z')
         return -1; /* The "a" is an article, as in "wait a second". */
-    return chat_answer(text, reads_choice, &count, word) ? choice_of(word, count) : -1;
+    return chat_answer(text, accepts_choice, &count, word) ? choice_of(word, count) : -1;
 }
 
-void chat_name_first(struct chat_line *line, chat_reads *reads, void *user)
+void chat_split_leading_name(struct chat_line *line, chat_answer_predicate *reads, void *user)
 {
-    static const char *const no_names[] = {
+    static const char *const non_name_words[] = {
         "한",       "약",    "대략",     "대충", "아마", "저는", "전",   "나는",  "난",
         "저도",     "나도",  "아니",     "그럼", "그냥", "답은", "정정", "about", "around",
         "roughly",  "maybe", "probably", "like", "just", "only", "over", "under", "no",
@@ -255,9 +262,9 @@ void chat_name_first(struct chat_line *line, chat_reads *reads, void *user)
         return;
     memcpy(word, line->text, bytes);
     word[bytes] = 0;
-    if (strpbrk(word, "0123456789,") || is_among(word, bytes, no_names, COUNT(no_names)) ||
-        chat_is_small_talk(word) || reads(user, word) ||
-        !chat_answer(line->text + bytes, reads, user, answer))
+    if (strpbrk(word, "0123456789,") ||
+        is_among(word, bytes, non_name_words, COUNT(non_name_words)) || chat_is_small_talk(word) ||
+        reads(user, word) || !chat_answer(line->text + bytes, reads, user, answer))
         return;
     memcpy(line->name, word, bytes + 1);
     memmove(line->text, line->text + bytes + 1, strlen(line->text + bytes));

@@ -6,6 +6,6 @@
 
 /* If a line without an author consists of one word followed by an answer, as in "민수 4만", makes
  * that word the author's name. */
-void chat_name_first(struct chat_line *line, chat_reads *reads, void *user);
+void chat_split_leading_name(struct chat_line *line, chat_answer_predicate *reads, void *user);
 
 #endif

@@ -16,7 +16,7 @@
 #define RAW_BYTES 2048 /* Enough for a whole text in decomposed Hangul, plus its header. */
 
 /* Returns false if the text was truncated. It never splits a UTF-8 character. */
-static bool copy(char *to, size_t size, const char *from, size_t bytes)
+static bool copy_utf8_bounded(char *to, size_t size, const char *from, size_t bytes)
 {
     bool whole = bytes < size;
     if (!whole)
@@ -27,38 +27,40 @@ static bool copy(char *to, size_t size, const char *from, size_t bytes)
     return whole;
 }
 
-static bool is_blank(ucs4_t sign)
+static bool is_blank(ucs4_t code_point)
 {
-    return sign == ' ' || sign == '\t' || sign == 0xa0 || (sign >= 0x2000 && sign <= 0x200a) ||
-           sign == 0x2028 || sign == 0x202f || sign == 0x3000;
+    return code_point == ' ' || code_point == '\t' || code_point == 0xa0 ||
+           (code_point >= 0x2000 && code_point <= 0x200a) || code_point == 0x2028 ||
+           code_point == 0x202f || code_point == 0x3000;
 }
 
-static bool is_unseen(ucs4_t sign)
+static bool is_invisible_character(ucs4_t code_point)
 {
-    return sign < ' ' || (sign >= 0x7f && sign < 0xa0) || sign == 0xfffd ||
-           uc_is_general_category(sign, UC_CATEGORY_Cf);
+    return code_point < ' ' || (code_point >= 0x7f && code_point < 0xa0) || code_point == 0xfffd ||
+           uc_is_general_category(code_point, UC_CATEGORY_Cf);
 }
 
-static void compose(char line[RAW_BYTES])
+static void compose_nfc(char line[RAW_BYTES])
 {
     size_t bytes = 0;
     uint8_t *composed = u8_normalize(UNINORM_NFC, (uint8_t *)line, strlen(line), NULL, &bytes);
     if (composed)
-        copy(line, RAW_BYTES, (char *)composed, bytes);
+        copy_utf8_bounded(line, RAW_BYTES, (char *)composed, bytes);
     free(composed);
 }
 
 /* Reads and normalizes one line, and returns the start of the next line. */
-static const char *line_take(const char *at, const char *end, char line[RAW_BYTES])
+static const char *read_normalized_line(const char *at, const char *end, char line[RAW_BYTES])
 {
     size_t used = 0;
     bool blank = false;
     while (at < end && *at != '\n' && *at != '\r') {
-        ucs4_t sign;
-        int bytes = u8_mbtoucr(&sign, (const uint8_t *)at, (size_t)(end - at));
-        if (bytes > 0 && is_blank(sign)) {
+        ucs4_t code_point;
+        int bytes = u8_mbtoucr(&code_point, (const uint8_t *)at, (size_t)(end - at));
+        if (bytes > 0 && is_blank(code_point)) {
             blank = used > 0;
-        } else if (bytes > 0 && !is_unseen(sign) && used + 1 + (size_t)bytes < RAW_BYTES) {
+        } else if (bytes > 0 && !is_invisible_character(code_point) &&
+                   used + 1 + (size_t)bytes < RAW_BYTES) {
             if (blank)
                 line[used++] = ' ';
             memcpy(line + used, at, (size_t)bytes);
@@ -68,7 +70,7 @@ static const char *line_take(const char *at, const char *end, char line[RAW_BYTE
         at += bytes > 0 ? bytes : 1;
     }
     line[used] = 0;
-    compose(line);
+    compose_nfc(line);
     return at + (at < end);
 }
 
@@ -85,8 +87,8 @@ struct writer {
     bool quoted;     /* The message is a row of a CSV file. */
 };
 
-static void add_part(struct chat *chat, const struct writer *writer, const char *text,
-                     bool shares_line)
+static void add_chat_line(struct chat *chat, const struct writer *writer, const char *text,
+                          bool shares_line)
 {
     size_t bytes = strlen(text);
     bytes -= writer->quoted && bytes && text[bytes - 1] == '"';
@@ -98,7 +100,7 @@ static void add_part(struct chat *chat, const struct writer *writer, const char 
     }
     struct chat_line *line = &chat->lines[chat->count];
     memcpy(line->name, writer->name, sizeof line->name);
-    line->cut = !copy(line->text, sizeof line->text, text, bytes);
+    line->cut = !copy_utf8_bounded(line->text, sizeof line->text, text, bytes);
     line->timed = writer->clock[0];
     line->shares_line = shares_line;
     line->mark = hash(hash(hash(HASH_START, line->name), writer->clock), text);
@@ -110,29 +112,30 @@ static void add_part(struct chat *chat, const struct writer *writer, const char 
 
 /* Adds a message, split into questions if requested. Text after the last question is its
  * background, and stays with it. */
-static void add(struct chat *chat, const struct writer *writer, const char *text)
+static void add_chat_message(struct chat *chat, const struct writer *writer, const char *text)
 {
     const char *rest = text, *end;
     while (chat->splits_questions && (end = strstr(rest, "? ")) && strchr(end + 1, '?')) {
         char question[RAW_BYTES];
-        copy(question, sizeof question, rest, (size_t)(end + 1 - rest));
-        add_part(chat, writer, question, rest != text);
+        copy_utf8_bounded(question, sizeof question, rest, (size_t)(end + 1 - rest));
+        add_chat_line(chat, writer, question, rest != text);
         rest = end + 2;
     }
-    add_part(chat, writer, rest, rest != text);
+    add_chat_line(chat, writer, rest, rest != text);
 }
 
 /* Meet, and Discord in a browser, put the name on one line and the time on the next. */
-static void take_name_back(struct chat *chat, struct writer *writer)
+static void use_previous_line_as_name(struct chat *chat, struct writer *writer)
 {
     const char *last = chat->count ? chat->lines[chat->count - 1].text : "";
     if (!writer->after_text || !head_may_be_name(last, last + strlen(last)))
         return;
-    copy(writer->name, sizeof writer->name, last, strlen(last));
+    copy_utf8_bounded(writer->name, sizeof writer->name, last, strlen(last));
     chat->count--;
 }
 
-static void line_read(struct chat *chat, struct writer *writer, const char *line, struct head head)
+static void parse_chat_line(struct chat *chat, struct writer *writer, const char *line,
+                            struct head head)
 {
     if (head.kind == HEAD_NOTICE) {
         chat->notices++;
@@ -144,15 +147,16 @@ static void line_read(struct chat *chat, struct writer *writer, const char *line
     if (head.kind == HEAD_NAME && writer->clock[0] && head.text[0])
         head = (struct head){.text = line};
     if (head.kind == HEAD_TIME && head.half_day)
-        take_name_back(chat, writer);
+        use_previous_line_as_name(chat, writer);
     if (head.kind == HEAD_NAME || head.kind == HEAD_TIMED) {
         *writer = (struct writer){.quoted = head.name > line && head.name[-1] == '"'};
-        copy(writer->name, sizeof writer->name, head.name, (size_t)(head.name_end - head.name));
+        copy_utf8_bounded(writer->name, sizeof writer->name, head.name,
+                          (size_t)(head.name_end - head.name));
     }
     if (head.kind == HEAD_TIME || head.kind == HEAD_TIMED)
-        copy(writer->clock, sizeof writer->clock, head.clock,
-             (size_t)(head.clock_end - head.clock));
-    add(chat, writer, head.text);
+        copy_utf8_bounded(writer->clock, sizeof writer->clock, head.clock,
+                          (size_t)(head.clock_end - head.clock));
+    add_chat_message(chat, writer, head.text);
     if (head.kind == HEAD_NAME && head.text[0])
         *writer = (struct writer){0};
     writer->after_text = head.kind == HEAD_NONE;
@@ -166,10 +170,10 @@ void chat_read(struct chat *chat, const char *bytes, size_t count, const char *c
     chat->count = chat->notices = 0;
     chat->too_many = false;
     for (const char *end = bytes + count; bytes < end && !chat->too_many;) {
-        bytes = line_take(bytes, end, line);
+        bytes = read_normalized_line(bytes, end, line);
         const char *from = line + (strncmp(line, "— ", strlen("— ")) == 0 ? strlen("— ") : 0);
         if (from[0] && strcmp(from, "—") != 0)
-            line_read(chat, &writer, from, head_read(from, names, name_count));
+            parse_chat_line(chat, &writer, from, head_read(from, names, name_count));
     }
 }
 
@@ -178,7 +182,7 @@ bool chat_is_pasted(const char *bytes, size_t count)
     char line[RAW_BYTES];
     unsigned named = 0;
     for (const char *end = bytes + count; bytes < end;) {
-        bytes = line_take(bytes, end, line);
+        bytes = read_normalized_line(bytes, end, line);
         struct head head = head_read(line, NULL, 0);
         named += head.kind == HEAD_NAME;
         if (head.kind == HEAD_TIMED || head.kind == HEAD_NOTICE || named > 1)

@@ -45,8 +45,9 @@ int chat_names_alike(const char *one, const char *other);
 /* chat_answer extracts the answer from a message: "한 4만?" gives "4만", and "about 2 s" gives "2
  * s". The `reads` callback decides whether a span of words is an answer. Returns false unless
  * the message has exactly one answer. */
-typedef bool chat_reads(void *user, const char *words);
-bool chat_answer(const char *text, chat_reads *reads, void *user, char to[CHAT_TEXT_BYTES]);
+typedef bool chat_answer_predicate(void *user, const char *words);
+bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
+                 char to[CHAT_TEXT_BYTES]);
 /* Returns the 0-based index of the one of `count` choices that the text names, or -1. Accepted
  * forms include "b", "B요", "2번", "(b)" and "ㅠ" (the b key with Korean input on). */
 int chat_choice(const char *text, int count);

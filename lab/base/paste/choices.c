@@ -64,12 +64,12 @@ static struct phrase normalize(const char *message, char comma)
     struct phrase phrase = {{0}};
     size_t used = 0;
     for (const char *at = message; *at && used + (3 * SYLLABLE_BYTES) < sizeof phrase.text;) {
-        ucs4_t sign = 0;
-        size_t bytes = (size_t)u8_mbtouc(&sign, (const uint8_t *)at, strlen(at));
+        ucs4_t code_point = 0;
+        size_t bytes = (size_t)u8_mbtouc(&code_point, (const uint8_t *)at, strlen(at));
         bool in_number = at > message && is_digit(at[-1]) && is_digit(at[1]);
-        if (sign >= CIRCLED_ONE && sign < CIRCLED_ONE + 9) {
+        if (code_point >= CIRCLED_ONE && code_point < CIRCLED_ONE + 9) {
             phrase.text[used++] = ' ';
-            phrase.text[used++] = (char)('1' + sign - CIRCLED_ONE);
+            phrase.text[used++] = (char)('1' + code_point - CIRCLED_ONE);
         } else if (starts_with(at, "전부")) { /* A choice may use either word for "all". */
             bytes = strlen("모두");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "모두");
@@ -77,13 +77,14 @@ static struct phrase normalize(const char *message, char comma)
             bytes = strlen("번째");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "%s번째",
                                      is_digit(at[-1]) || at[-1] == ' ' ? "" : " ");
-        } else if (sign >= 0xac00 && sign <= 0xd7a3) {
+        } else if (code_point >= 0xac00 && code_point <= 0xd7a3) {
             memcpy(phrase.text + used, at, bytes);
             used += bytes;
-        } else if (sign < 0x80 && (ascii_is_alnum((char)sign) || (sign == '.' && in_number))) {
-            phrase.text[used++] = ascii_lower((char)sign);
-        } else if (sign != ',' || !in_number || strspn(at + 1, "0123456789") != 3) {
-            phrase.text[used++] = (char)(sign == ',' ? comma : ' ');
+        } else if (code_point < 0x80 &&
+                   (ascii_is_alnum((char)code_point) || (code_point == '.' && in_number))) {
+            phrase.text[used++] = ascii_lower((char)code_point);
+        } else if (code_point != ',' || !in_number || strspn(at + 1, "0123456789") != 3) {
+            phrase.text[used++] = (char)(code_point == ',' ? comma : ' ');
         }
         at += bytes;
     }
@@ -296,7 +297,8 @@ struct reading {
     unsigned leftovers;
 };
 
-static void begin(struct reading *reading, const char *const *choices, unsigned count)
+static void begin_choice_matching(struct reading *reading, const char *const *choices,
+                                  unsigned count)
 {
     reading->count = count < CHAT_MAX_CHOICES ? count : CHAT_MAX_CHOICES;
     reading->candidates = (UINT32_C(1) << reading->count) - 1;
@@ -408,7 +410,7 @@ enum chat_match chat_match_choice(const char *message, const char *const *choice
     if (has_word(reading.rest.text, question_words, true))
         return CHAT_NO_MATCH;
     apply_corrections(&reading.rest);
-    begin(&reading, choices, count);
+    begin_choice_matching(&reading, choices, count);
     unsigned negations = count_negations(reading.rest.text);
     match_texts(&reading);
     match_words(&reading);
@@ -444,7 +446,7 @@ enum chat_match chat_match_components(const char *message, const char *const *na
     struct reading reading = {.rest = normalize(message, ',')};
     if (has_word(reading.rest.text, question_words, true))
         return CHAT_NO_MATCH;
-    begin(&reading, names, count);
+    begin_choice_matching(&reading, names, count);
     bool negated = count_negations(reading.rest.text) > 0;
     match_texts(&reading);
     /* "캐시 2" may be cache-2, so a name in Hangul counts only in a message without numbers. */

@@ -10,7 +10,7 @@
 #define DIGITS     "0123456789"
 #define NAME_WORDS 3
 
-static const char *const half_days[] = {"AM", "PM", "오전", "오후", NULL};
+static const char *const meridiem_words[] = {"AM", "PM", "오전", "오후", NULL};
 static const char *const days[] = {
     "Today",    "Yesterday", "at",     "오늘",   "어제",   "January",   "February",  "March",
     "April",    "May",       "June",   "July",   "August", "September", "October",   "November",
@@ -32,8 +32,9 @@ static const char *const notices[] = {"님이 들어왔습니다",
                                       "Date,User,Message",
                                       NULL};
 /* The words that Zoom puts before the sender, and between the sender and the recipients. */
-static const char *const froms[] = {"From ", "시작 ", "발신자 ", NULL};
-static const char *const tos[] = {" to ", " 수신자 ", " 님이 ", "님이 ", "에서 ", " 대상 ", NULL};
+static const char *const sender_markers[] = {"From ", "시작 ", "발신자 ", NULL};
+static const char *const recipient_markers[] = {" to ",  " 수신자 ", " 님이 ", "님이 ",
+                                                "에서 ", " 대상 ",   NULL};
 
 static bool is_letter(char c)
 {
@@ -41,7 +42,7 @@ static bool is_letter(char c)
 }
 
 /* Returns the length of the first of `words` that matches at `at`, or 0 if none does. */
-static size_t word_of(const char *at, const char *const *words)
+static size_t match_header_word(const char *at, const char *const *words)
 {
     for (; *words; words++) {
         size_t bytes = strlen(*words);
@@ -52,7 +53,7 @@ static size_t word_of(const char *at, const char *const *words)
     return 0;
 }
 
-static const char *first_of(const char *line, const char *const *words)
+static const char *find_header_word(const char *line, const char *const *words)
 {
     for (; *words; words++)
         if (strstr(line, *words))
@@ -78,10 +79,10 @@ static const char *date_end(const char *at, unsigned *parts)
 {
     static const char *const units[] = {"년", "월", "일", ".", "/", "-", NULL};
     for (*parts = 0; !clock_bytes(at); ++*parts) {
-        size_t bytes = strspn(at, DIGITS), unit = word_of(at + bytes, units);
+        size_t bytes = strspn(at, DIGITS), unit = match_header_word(at + bytes, units);
         if (bytes > 4 || (bytes && !unit && !*parts))
             break;
-        bytes = bytes ? bytes + unit : word_of(at, days);
+        bytes = bytes ? bytes + unit : match_header_word(at, days);
         if (!bytes)
             break;
         at += bytes + strspn(at + bytes, ", ");
@@ -96,12 +97,12 @@ static const char *time_end(const char *at, struct head *head)
     unsigned parts;
     bool bracket = *at == '[';
     at = date_end(at + bracket, &parts);
-    size_t before = word_of(at, half_days);
+    size_t before = match_header_word(at, meridiem_words);
     at += before + strspn(at + before, " ");
     const char *clock = at, *end = at + clock_bytes(at);
     if (end == clock)
         return NULL;
-    size_t blank = *end == ' ', after = before ? 0 : word_of(end + blank, half_days);
+    size_t blank = *end == ' ', after = before ? 0 : match_header_word(end + blank, meridiem_words);
     at = after ? end + blank + after : end;
     if (bracket && *at++ != ']')
         return NULL;
@@ -130,7 +131,8 @@ bool head_may_be_name(const char *from, const char *end)
            (is_letter(*from) || (unsigned char)*from >= 0x80);
 }
 
-static struct head named(struct head head, const char *name, const char *end, const char *text)
+static struct head header_with_name(struct head head, const char *name, const char *end,
+                                    const char *text)
 {
     while (end > name && end[-1] == ' ')
         end--;
@@ -142,68 +144,69 @@ static struct head named(struct head head, const char *name, const char *end, co
 }
 
 /* Parses "From Minsu to Everyone", or a name alone, from the text up to `end`. */
-static struct head addressed(struct head head, const char *at, const char *end, const char *text)
+static struct head parse_addressed_header(struct head head, const char *at, const char *end,
+                                          const char *text)
 {
-    at += word_of(at, froms);
-    for (const char *const *to = tos; *to; to++) {
+    at += match_header_word(at, sender_markers);
+    for (const char *const *to = recipient_markers; *to; to++) {
         const char *found = strstr(at, *to);
         if (found && found > at && found < end)
             end = found;
     }
-    return named(head, at, end > at ? end : at, text);
+    return header_with_name(head, at, end > at ? end : at, text);
 }
 
 /* Parses a line that starts with a time. This covers KakaoTalk exports, Zoom's chat file, and a
  * time alone between the messages of one author. */
-static struct head time_first(struct head head, const char *line, const char *at)
+static struct head parse_time_first_header(struct head head, const char *line, const char *at)
 {
     struct head second = {0};
     bool comma = *at == ',';
     const char *quoted = strstr(at, "\",\""), *colon = strchr(at, ':');
     if (comma && at[1] == '"' && quoted && quoted > at + 1)
-        return named(head, at + 2, quoted, quoted + 3);
+        return header_with_name(head, at + 2, quoted, quoted + 3);
     if (comma && time_end(at + 1, &second)) /* Meet's file has a start and an end time. */
         return (struct head){.kind = HEAD_NOTICE, .text = ""};
     at += strspn(at, ", ");
     if (colon && colon > at && (*line != '[' || head_may_be_name(at, colon)))
-        return addressed(head, at, colon, colon + 1);
+        return parse_addressed_header(head, at, colon, colon + 1);
     head.kind = comma || colon == at ? HEAD_NOTICE : !*at || *line == '[' ? HEAD_TIME : HEAD_NONE;
     head.text = head.kind == HEAD_NONE ? line : at;
     return head;
 }
 
 /* Returns the length of the longest of `names` that the line starts with, or 0. */
-static size_t known_bytes(const char *line, const char *const *names, uint32_t count)
+static size_t known_name_bytes(const char *line, const char *const *names, uint32_t count)
 {
-    size_t most = 0;
+    size_t longest = 0;
     for (uint32_t i = 0; i < count; i++) {
         size_t bytes = strlen(names[i]);
-        if (bytes > most && bytes > 1 && strncasecmp(line, names[i], bytes) == 0 &&
+        if (bytes > longest && bytes > 1 && strncasecmp(line, names[i], bytes) == 0 &&
             (!line[bytes] || line[bytes] == ' ' || line[bytes] == ':'))
-            most = bytes;
+            longest = bytes;
     }
-    return most;
+    return longest;
 }
 
 /* Parses a line that ends with a time: "minsu — Today at 3:21 PM", "minsu [3:21 PM]" or "Minsu
  * to Everyone 3:21 PM". An ordinary sentence may also end with a time, so a header needs
  * additional evidence. */
-static bool time_last(const char *line, size_t known, struct head *head)
+static bool parse_time_last_header(const char *line, size_t known, struct head *head)
 {
     static const char *const everyone[] = {" to Everyone", " to everyone", "모두에게", NULL};
     for (const char *at = strchr(line, ' '); at && at - line < 2L * CHAT_NAME_BYTES;
          at = strchr(at + 1, ' ')) {
         struct head found = {0};
-        size_t dash = word_of(at + 1, (const char *const[]){"— ", "– ", NULL});
+        size_t dash = match_header_word(at + 1, (const char *const[]){"— ", "– ", NULL});
         const char *end = time_end(at + 1 + dash, &found);
         if (!end || *end)
             continue;
         bool plain = head_may_be_name(line, at) && (found.half_day || at[1] == '[') &&
                      strncmp(at + 1, "at ", 3) != 0;
-        if (first_of(line, everyone))
-            *head = addressed(found, line, at, end);
+        if (find_header_word(line, everyone))
+            *head = parse_addressed_header(found, line, at, end);
         else if (dash || (size_t)(at - line) == known || plain)
-            *head = named(found, line, at, end);
+            *head = header_with_name(found, line, at, end);
         return head->kind != HEAD_NONE;
     }
     return false;
@@ -214,21 +217,23 @@ struct head head_read(const char *line, const char *const *names, uint32_t name_
     struct head head = {.text = line};
     const char *close = *line == '[' ? strstr(line, "] [") : NULL, *at;
     if (close && (at = time_end(close + 2, &head)) != NULL)
-        return named(head, line + 1, close, at);
+        return header_with_name(head, line + 1, close, at);
     if ((at = time_end(line, &head)) != NULL)
-        return time_first(head, line, at);
-    if (is_date_line(line) || first_of(line, notices))
+        return parse_time_first_header(head, line, at);
+    if (is_date_line(line) || find_header_word(line, notices))
         return (struct head){.kind = HEAD_NOTICE, .text = ""};
-    size_t known = known_bytes(line, names, name_count);
-    if (time_last(line, known, &head))
+    size_t known = known_name_bytes(line, names, name_count);
+    if (parse_time_last_header(line, known, &head))
         return head;
     const char *colon = strchr(line, ':');
-    if (colon && word_of(line, froms) && first_of(line, tos))
-        return addressed(head, line, colon, colon + 1);
+    if (colon && match_header_word(line, sender_markers) &&
+        find_header_word(line, recipient_markers))
+        return parse_addressed_header(head, line, colon, colon + 1);
     if (known)
-        return named(head, line, line + known, line + known + strspn(line + known, " :"));
+        return header_with_name(head, line, line + known,
+                                line + known + strspn(line + known, " :"));
     bool is_letter_name = colon == line + 1 && *line >= 'A' && *line <= 'D';
     if (colon && colon[1] == ' ' && (is_letter_name || head_may_be_name(line, colon)))
-        return named(head, line, colon, colon + 1);
+        return header_with_name(head, line, colon, colon + 1);
     return head;
 }

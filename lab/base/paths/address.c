@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-bool address_is(const char *word)
+bool address_is_link(const char *word)
 {
     const char *scheme = strstr(word, "://");
     bool url = scheme && word + strspn(word, "abcdefghijklmnopqrstuvwxyz") == scheme;
@@ -24,7 +24,7 @@ char address_byte(const char **at, const char *end)
 }
 
 /* Finds the `&` that ends a parameter. Some programs percent-encode the `&` too. */
-static const char *part_end(const char *at, const char *end, const char **next)
+static const char *address_parameter_end(const char *at, const char *end, const char **next)
 {
     for (*next = at; *next < end; at = *next)
         if (address_byte(next, end) == '&')
@@ -32,7 +32,7 @@ static const char *part_end(const char *at, const char *end, const char **next)
     return end;
 }
 
-static void part_read(const char *at, const char *end, struct address *address)
+static void parse_address_parameter(const char *at, const char *end, struct address *address)
 {
     char words[ADDRESS_LIST_BYTES] = "";
     for (size_t used = 0; at < end && used + 1 < sizeof words; used++) {
@@ -87,10 +87,10 @@ void address_read(const char *word, struct address *address)
     const char *hash = strchr(word, '#'), *end = word + strlen(word), *next;
     *address = (struct address){0};
     for (const char *at = hash ? hash + 1 : end; at < end; at = next)
-        part_read(at, part_end(at, end, &next), address);
+        parse_address_parameter(at, address_parameter_end(at, end, &next), address);
 }
 
-char *address_place(const struct address *address, enum shelf *shelf)
+char *address_content_path(const struct address *address, enum shelf *shelf)
 {
     return address->name[0] ? content_paths_look_up(address->name, shelf) : NULL;
 }

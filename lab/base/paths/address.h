@@ -33,7 +33,7 @@ struct address {
 };
 
 /* Returns whether the word starts with `#` or is a full URL, and no file has that name. */
-bool address_is(const char *word);
+bool address_is_link(const char *word);
 /* Appends the first address in pasted text, from its `#` on. Returns false if there is none. */
 bool address_extract(struct text *to, const char *pasted, size_t bytes);
 /* Parses an address. Unknown parameters are ignored, because websites add their own to links. */
@@ -43,8 +43,8 @@ char address_byte(const char **at, const char *end);
 
 /* Returns the path of the lesson, world or incident that the address names, or NULL. The caller
  * frees it. */
-char *address_place(const struct address *address, enum shelf *shelf);
+char *address_content_path(const struct address *address, enum shelf *shelf);
 /* Appends the content name that is most similar to the word, if any is similar enough (names.c). */
-void places_nearest(const char *word, struct text *name);
+void content_paths_append_nearest(const char *word, struct text *name);
 
 #endif

@@ -10,9 +10,9 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/files/program.h"
 
-#define LEVELS  4 /* Test programs are this deep in the build folder. */
-#define FOLDERS 4 /* Each shelf has one bundled folder and up to three user folders. */
-#define SUFFIX  ".lab"
+#define MAX_PARENT_LEVELS 4 /* Test programs are this deep in the build folder. */
+#define MAX_SHELF_FOLDERS 4 /* Each shelf has one bundled folder and up to three user folders. */
+#define SUFFIX            ".lab"
 
 const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs",
                                             "experiments"};
@@ -33,50 +33,51 @@ static bool is_folder(const char *path)
 
 /* Finds DATA/lessons or the equivalent folder, and resolves symbolic links so that messages name
  * the checkout. */
-static bool home_in(const char *data, enum shelf shelf, char path[PLACE_BYTES])
+static bool find_shelf_folder(const char *data, enum shelf shelf, char path[CONTENT_PATH_BYTES])
 {
-    char folder[PLACE_BYTES + 64];
+    char folder[CONTENT_PATH_BYTES + 64];
     snprintf(folder, sizeof folder, "%s/%s", data, shelf_folders[shelf]);
     return is_folder(folder) && file_real_path(folder, path);
 }
 
-bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES])
+bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES])
 {
-    char program[PLACE_BYTES], data[PLACE_BYTES + 16];
-    const char *told = getenv("OUTAGE_DATA");
+    char program[CONTENT_PATH_BYTES], data[CONTENT_PATH_BYTES + 16];
+    const char *data_override = getenv("OUTAGE_DATA");
     /* The bundled experiments are stored with the lessons that use them. */
     if (shelf == SHELF_EXPERIMENTS)
-        return content_paths_home(SHELF_LESSONS, data) && home_in(data, shelf, path);
-    if (told && home_in(told, shelf, path))
+        return content_paths_home(SHELF_LESSONS, data) && find_shelf_folder(data, shelf, path);
+    if (data_override && find_shelf_folder(data_override, shelf, path))
         return true;
     program_path(program, sizeof program);
-    for (unsigned i = 0; i < LEVELS; i++) {
+    for (unsigned i = 0; i < MAX_PARENT_LEVELS; i++) {
         char *slash = strrchr(program, '/');
         if (!slash)
             break;
         *slash = 0;
         snprintf(data, sizeof data, "%s/share/outage", program);
-        if (home_in(data, shelf, path))
+        if (find_shelf_folder(data, shelf, path))
             return true;
     }
-    return home_in(BUILT_IN_ROOT, shelf, path);
+    return find_shelf_folder(BUILT_IN_ROOT, shelf, path);
 }
 
-bool content_paths_user_data(char path[PLACE_BYTES])
+bool content_paths_user_data(char path[CONTENT_PATH_BYTES])
 {
     const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
     if (data && data[0] == '/') /* The XDG specification says to ignore a relative path. */
-        snprintf(path, PLACE_BYTES, "%s/outage", data);
+        snprintf(path, CONTENT_PATH_BYTES, "%s/outage", data);
     else if (home && home[0] == '/')
-        snprintf(path, PLACE_BYTES, "%s/.local/share/outage", home);
+        snprintf(path, CONTENT_PATH_BYTES, "%s/.local/share/outage", home);
     else
         return false;
     return true;
 }
 
 struct folders {
-    char path[FOLDERS][PLACE_BYTES]; /* The bundled folder is first, and is "" if missing. */
-    char real[FOLDERS][PLACE_BYTES];
+    char path[MAX_SHELF_FOLDERS]
+             [CONTENT_PATH_BYTES]; /* The bundled folder is first, and is "" if missing. */
+    char real[MAX_SHELF_FOLDERS][CONTENT_PATH_BYTES];
     unsigned count;
 };
 
@@ -88,16 +89,16 @@ static void folder_add(struct folders *folders, const char *path)
     for (unsigned i = 0; i < folders->count; i++)
         if (strcmp(folders->real[i], real) == 0)
             return;
-    snprintf(folders->path[folders->count++], PLACE_BYTES, "%s", path);
+    snprintf(folders->path[folders->count++], CONTENT_PATH_BYTES, "%s", path);
 }
 
 static void folders_of(enum shelf shelf, struct folders *folders)
 {
-    char data[PLACE_BYTES], path[PLACE_BYTES + 16];
+    char data[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES + 16];
     folders->count = 1;
     if (!content_paths_home(shelf, folders->path[0]))
         folders->path[0][0] = 0;
-    memcpy(folders->real[0], folders->path[0], PLACE_BYTES);
+    memcpy(folders->real[0], folders->path[0], CONTENT_PATH_BYTES);
     folder_add(folders, getenv(variables[shelf]));
     folder_add(folders, shelf_folders[shelf]);
     if (content_paths_user_data(data)) {
@@ -134,26 +135,26 @@ struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t 
 {
     uint32_t found;
     char **names = folder_names(folder, &found);
-    struct content *places = calloc(found + 1, sizeof *places);
+    struct content *items = calloc(found + 1, sizeof *items);
     if (found > 0)
         qsort(names, found, sizeof(char *), compare_numbers);
     *count = 0;
-    for (uint32_t i = 0; places && i < found; i++) {
-        char path[PLACE_BYTES];
+    for (uint32_t i = 0; items && i < found; i++) {
+        char path[CONTENT_PATH_BYTES];
         snprintf(path, sizeof path, "%s/%s", folder, names[i]);
         if (belongs_to(shelf, names[i]) && is_folder(path) != shelf_has_files(shelf) &&
-            (places[*count].path = strdup(path)))
+            (items[*count].path = strdup(path)))
             ++*count;
     }
     folder_names_free(names, found);
-    return places;
+    return items;
 }
 
-void content_paths_free(struct content *places, uint32_t count)
+void content_paths_free(struct content *items, uint32_t count)
 {
-    for (uint32_t i = 0; places && i < count; i++)
-        free(places[i].path);
-    free(places);
+    for (uint32_t i = 0; items && i < count; i++)
+        free(items[i].path);
+    free(items);
 }
 
 static bool same_bytes(const char *a, const char *b)
@@ -175,10 +176,10 @@ static bool same_bytes(const char *a, const char *b)
 
 /* Returns whether an item is identical to the bundled one, as in a clone beside the installed
  * program. Such a copy is not listed separately. */
-static bool is_copy(const char *path, const char *home, enum shelf shelf)
+static bool is_copy_of_bundled(const char *path, const char *home, enum shelf shelf)
 {
     static const char *const files[] = {"/world.lab", "/en.md", "/ko.md"};
-    char a[PLACE_BYTES + 16], b[2 * PLACE_BYTES];
+    char a[CONTENT_PATH_BYTES + 16], b[2 * CONTENT_PATH_BYTES];
     const char *name = strrchr(path, '/');
     for (unsigned i = 0; i < (shelf_has_files(shelf) ? 1 : 3); i++) {
         const char *file = shelf_has_files(shelf) ? "" : files[i];
@@ -192,17 +193,17 @@ static bool is_copy(const char *path, const char *home, enum shelf shelf)
 
 /* Any unrelated folder may be called `lessons`, so a subfolder counts only if it has a
  * world.lab. */
-static bool is_place(const char *path, enum shelf shelf)
+static bool is_content_item(const char *path, enum shelf shelf)
 {
-    char world[PLACE_BYTES + 16];
+    char world[CONTENT_PATH_BYTES + 16];
     snprintf(world, sizeof world, "%s/world.lab", path);
     return shelf_has_files(shelf) || file_type_of(world) != FILE_TYPE_MISSING;
 }
 
-static bool is_taken(const struct content *places, uint32_t count, uint32_t number)
+static bool is_number_taken(const struct content *items, uint32_t count, uint32_t number)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (places[i].number == number)
+        if (items[i].number == number)
             return true;
     return false;
 }
@@ -210,22 +211,22 @@ static bool is_taken(const struct content *places, uint32_t count, uint32_t numb
 /* Gives each item the number of its folder. The user's items are numbered first, so that a new
  * bundled lesson never takes their number. Items whose number is taken get free numbers after
  * the bundled ones. */
-static void assign_numbers(struct content *places, uint32_t count)
+static void assign_numbers(struct content *items, uint32_t count)
 {
     uint32_t next = 1;
     for (int own = 1; own >= 0; own--)
         for (uint32_t i = 0; i < count; i++) {
-            uint32_t number = (uint32_t)strtoul(strrchr(places[i].path, '/') + 1, NULL, 10);
-            if (places[i].own == own && !is_taken(places, count, number))
-                places[i].number = number;
-            if (!places[i].own && number >= next)
+            uint32_t number = (uint32_t)strtoul(strrchr(items[i].path, '/') + 1, NULL, 10);
+            if (items[i].own == own && !is_number_taken(items, count, number))
+                items[i].number = number;
+            if (!items[i].own && number >= next)
                 next = number + 1;
         }
     for (uint32_t i = 0; i < count; i++) {
-        while (is_taken(places, count, next))
+        while (is_number_taken(items, count, next))
             next++;
-        if (places[i].number == 0)
-            places[i].number = next;
+        if (items[i].number == 0)
+            items[i].number = next;
     }
 }
 
@@ -243,8 +244,8 @@ struct content *content_paths_list(enum shelf shelf, uint32_t *count)
             abort();
         all = more;
         for (uint32_t k = 0; k < found; k++) {
-            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_place(some[k].path, shelf)) ||
-                (i > 0 && is_copy(some[k].path, folders->path[0], shelf)) ||
+            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_content_item(some[k].path, shelf)) ||
+                (i > 0 && is_copy_of_bundled(some[k].path, folders->path[0], shelf)) ||
                 (i == 0 && shelf == SHELF_WORLDS &&
                  content_paths_new_name(strrchr(some[k].path, '/') + 1))) {
                 free(some[k].path);

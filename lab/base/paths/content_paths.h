@@ -17,7 +17,7 @@
 
 #include "sim/engine/error.h"
 
-#define PLACE_BYTES 4096 /* The buffer size for a path. */
+#define CONTENT_PATH_BYTES 4096 /* The buffer size for a path. */
 
 enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELF_EXPERIMENTS, SHELVES };
 /* The folder name of each shelf, such as "lessons". */
@@ -74,18 +74,18 @@ struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t 
 void content_paths_free(struct content *places, uint32_t count);
 
 /* Finds the bundled folder of a shelf. Returns false if the program's data is missing. */
-bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES]);
+bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES]);
 /* Writes $XDG_DATA_HOME/outage, or else ~/.local/share/outage. Returns false if neither is
  * known. */
-bool content_paths_user_data(char path[PLACE_BYTES]);
+bool content_paths_user_data(char path[CONTENT_PATH_BYTES]);
 
 /* Appends the last component of a path. `.` and `..` are resolved first. */
-void place_name(const char *path, struct text *name);
+void content_base_name(const char *path, struct text *name);
 /* Appends an item's short name: plug for 01-plug, and one-redis for one-redis.lab. */
-void place_word(const char *path, struct text *word);
+void content_short_name(const char *path, struct text *word);
 /* Appends an id that distinguishes items with the same name: "01-plug" is the bundled lesson,
  * and "01-plug@course" is the one in course/lessons. The id of a file is just its name. */
-void place_id(const char *path, struct text *id);
+void content_id(const char *path, struct text *id);
 
 /* --- Lookup by name --------------------------------------------------------------------------- */
 
@@ -107,11 +107,11 @@ bool content_paths_collision(const char *word, enum language language, struct te
 
 /* Returns whether the word is the path of a file, or of a folder with a world.lab. Such a word
  * is not looked up as a name. */
-bool place_is_path(const char *word);
+bool content_is_path(const char *word);
 /* Expands a leading `~/` in a typed path to the home folder, as a shell does. */
-void place_typed(const char *word, char path[PLACE_BYTES]);
+void content_expand_tilde(const char *word, char path[CONTENT_PATH_BYTES]);
 /* Returns whether the word is an existing file or folder, or the name of an item. */
-bool place_is_known(const char *word);
+bool content_exists(const char *word);
 /* Returns the path of the world file that a word refers to: the file or folder with that path,
  * or else the item with that name. The caller frees it. On failure, returns NULL and sets an
  * error that suggests the most similar name. */

@@ -16,65 +16,65 @@
 #define NAME_LENGTH       256
 #define EXPERIMENT_SUFFIX ".explore"
 
-static const char *last_name(const char *path)
+static const char *path_base_name(const char *path)
 {
     const char *slash = strrchr(path, '/');
     return slash ? slash + 1 : path;
 }
 
 /* Removes trailing slashes, and resolves a path that ends in `.` or `..`. */
-static void plain_path(const char *path, char plain[PLACE_BYTES])
+static void normalize_content_path(const char *path, char plain[CONTENT_PATH_BYTES])
 {
-    char real[PLACE_BYTES];
+    char real[CONTENT_PATH_BYTES];
     size_t bytes = strlen(path);
     while (bytes > 1 && path[bytes - 1] == '/')
         bytes--;
-    snprintf(plain, PLACE_BYTES, "%.*s", (int)bytes, path);
-    const char *name = last_name(plain);
+    snprintf(plain, CONTENT_PATH_BYTES, "%.*s", (int)bytes, path);
+    const char *name = path_base_name(plain);
     if (!name[strspn(name, ".")] && realpath(plain, real))
         memcpy(plain, real, sizeof real);
 }
 
-void place_name(const char *path, struct text *name)
+void content_base_name(const char *path, struct text *name)
 {
-    char plain[PLACE_BYTES];
-    plain_path(path, plain);
-    text_add(name, last_name(plain));
+    char plain[CONTENT_PATH_BYTES];
+    normalize_content_path(path, plain);
+    text_add(name, path_base_name(plain));
 }
 
 /* Appends `@` and the name of the user's course folder, such as `course` for course/lessons.
  * Spaces become hyphens, so that the id stays one word. */
-static void course_add(struct text *id, char *folder)
+static void append_course_suffix(struct text *id, char *folder)
 {
     for (unsigned shelf = 0; shelf < SHELVES; shelf++)
-        if (strcmp(last_name(folder), shelf_folders[shelf]) == 0) {
+        if (strcmp(path_base_name(folder), shelf_folders[shelf]) == 0) {
             *strrchr(folder, '/') = 0;
             break;
         }
     for (char *blank = folder; (blank = strchr(blank, ' ')) != NULL;)
         *blank = '-';
-    text_printf(id, "@%s", last_name(folder));
+    text_printf(id, "@%s", path_base_name(folder));
 }
 
-void place_id(const char *path, struct text *id)
+void content_id(const char *path, struct text *id)
 {
-    char plain[PLACE_BYTES], real[PLACE_BYTES], home[PLACE_BYTES];
-    plain_path(path, plain);
-    text_add(id, last_name(plain));
+    char plain[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES];
+    normalize_content_path(path, plain);
+    text_add(id, path_base_name(plain));
     if (file_type_of(plain) != FILE_TYPE_FOLDER)
         return;
-    *(char *)(last_name(plain)) = 0;
+    *(char *)(path_base_name(plain)) = 0;
     if (!file_real_path(plain[0] ? plain : ".", real))
         return;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++)
         if (content_paths_home((enum shelf)shelf, home) && strcmp(home, real) == 0)
             return;
-    course_add(id, real);
+    append_course_suffix(id, real);
 }
 
 static void short_name(const char *path, char name[NAME_LENGTH])
 {
-    const char *whole = last_name(path);
+    const char *whole = path_base_name(path);
     const char *dash = *whole >= '0' && *whole <= '9' ? strchr(whole, '-') : NULL;
     size_t bytes = strlen(whole);
     bool world = bytes > 4 && strcmp(whole + bytes - 4, ".lab") == 0;
@@ -85,10 +85,10 @@ static void short_name(const char *path, char name[NAME_LENGTH])
     snprintf(name, NAME_LENGTH, "%.*s", (int)bytes, world || !dash ? whole : dash + 1);
 }
 
-void place_word(const char *path, struct text *word)
+void content_short_name(const char *path, struct text *word)
 {
-    char plain[PLACE_BYTES], name[NAME_LENGTH];
-    plain_path(path, plain);
+    char plain[CONTENT_PATH_BYTES], name[NAME_LENGTH];
+    normalize_content_path(path, plain);
     short_name(plain, name);
     text_add(word, name);
 }
@@ -105,44 +105,44 @@ static bool is_name_of_experiment(const char *word, const char *path)
 
 /* Ranks how well the word matches the item, or returns 0 if it does not match. A number or an id
  * ranks highest, followed by the name of a user's item and then the name of a bundled item. */
-static unsigned names(const char *word, enum shelf shelf, const struct content *place)
+static unsigned rank_name_match(const char *word, enum shelf shelf, const struct content *item)
 {
     if (shelf == SHELF_EXPERIMENTS)
-        return is_name_of_experiment(word, place->path);
+        return is_name_of_experiment(word, item->path);
     char name[NAME_LENGTH], id[NAME_LENGTH], *end;
     struct text text = TEXT_CLEARED(id);
     unsigned long number = strtoul(word, &end, 10);
     if (*word >= '0' && *word <= '9' && !*end)
-        return place->number && place->number == number ? 3 : 0;
+        return item->number && item->number == number ? 3 : 0;
     /* An id starts with the base name. Check that first, because computing the rest takes many
      * system calls. */
-    const char *last = last_name(place->path);
-    if ((place->number || strchr(word, '@')) && strncmp(word, last, strlen(last)) == 0)
-        place_id(place->path, &text);
+    const char *last = path_base_name(item->path);
+    if ((item->number || strchr(word, '@')) && strncmp(word, last, strlen(last)) == 0)
+        content_id(item->path, &text);
     if (id[0] && strcmp(id, word) == 0)
         return 3;
-    short_name(place->path, name);
-    if (strcmp(name, word) == 0 || strcmp(last_name(place->path), word) == 0)
-        return place->own ? 2 : 1;
-    return !place->own && content_paths_new_name(word) &&
-           strcmp(last_name(place->path), content_paths_new_name(word)) == 0;
+    short_name(item->path, name);
+    if (strcmp(name, word) == 0 || strcmp(path_base_name(item->path), word) == 0)
+        return item->own ? 2 : 1;
+    return !item->own && content_paths_new_name(word) &&
+           strcmp(path_base_name(item->path), content_paths_new_name(word)) == 0;
 }
 
 char *content_paths_named(enum shelf shelf, const char *word)
 {
     uint32_t count;
-    struct content *places = content_paths_list(shelf, &count);
+    struct content *items = content_paths_list(shelf, &count);
     unsigned best = 0;
     char *path = NULL;
     for (uint32_t i = 0; i < count; i++) {
-        unsigned rank = names(word, shelf, &places[i]);
+        unsigned rank = rank_name_match(word, shelf, &items[i]);
         if (rank <= best)
             continue;
         best = rank;
         free(path);
-        path = strdup(places[i].path);
+        path = strdup(items[i].path);
     }
-    content_paths_free(places, count);
+    content_paths_free(items, count);
     return path;
 }
 
@@ -174,11 +174,11 @@ void content_paths_append_unique_name(struct text *to, enum shelf shelf, const c
     if (shelf_has_files(shelf))
         short_name(path, plain);
     else
-        place_name(path, &TEXT(plain));
+        content_base_name(path, &TEXT(plain));
     if (shelf == SHELF_EXPERIMENTS)
         text_printf(&TEXT(qualified), "%s" EXPERIMENT_SUFFIX, plain);
     else
-        place_id(path, &TEXT(qualified));
+        content_id(path, &TEXT(qualified));
     if (!is_reserved && name_opens_path(plain, path))
         text_add(to, plain);
     else
@@ -191,16 +191,16 @@ bool content_paths_collision(const char *word, enum language language, struct te
     /* A number is expected to name both a lesson and an incident. */
     bool is_number = !word[strspn(word, "0123456789")];
     char *chosen =
-        is_number || place_is_path(word) ? NULL : content_paths_look_up(word, &chosen_shelf);
+        is_number || content_is_path(word) ? NULL : content_paths_look_up(word, &chosen_shelf);
     bool collides = false;
     for (unsigned shelf = 0; chosen && shelf < SHELVES && !collides; shelf++) {
         uint32_t count;
-        struct content *places = content_paths_list((enum shelf)shelf, &count);
+        struct content *items = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count && !collides; i++) {
-            if (shelf == SHELF_EXPERIMENTS && !places[i].own)
+            if (shelf == SHELF_EXPERIMENTS && !items[i].own)
                 continue; /* Most bundled experiments deliberately share their lesson's name. */
-            collides = names(word, (enum shelf)shelf, &places[i]) > 0 &&
-                       strcmp(places[i].path, chosen) != 0;
+            collides = rank_name_match(word, (enum shelf)shelf, &items[i]) > 0 &&
+                       strcmp(items[i].path, chosen) != 0;
             if (collides)
                 text_printf(
                     note,
@@ -208,9 +208,9 @@ bool content_paths_collision(const char *word, enum language language, struct te
                        "`%s` opens %s. The same name also matches %s; use its path to open it.",
                        "`%s` 이름으로는 %s 항목이 열립니다. 이름이 같은 %s 항목을 열려면 경로를 "
                        "지정하세요."),
-                    word, chosen, places[i].path);
+                    word, chosen, items[i].path);
         }
-        content_paths_free(places, count);
+        content_paths_free(items, count);
     }
     free(chosen);
     return collides;
@@ -223,31 +223,31 @@ static void nearest_name(const char *word, char near[NAME_LENGTH])
     near[0] = 0;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         uint32_t count;
-        struct content *places = content_paths_list((enum shelf)shelf, &count);
+        struct content *items = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count; i++) {
             char name[NAME_LENGTH];
             const char *best = NULL;
-            short_name(places[i].path, name);
+            short_name(items[i].path, name);
             nearest_try(word, name, &best, &distance);
             if (!shelf_has_files((enum shelf)shelf))
-                nearest_try(word, last_name(places[i].path), &best, &distance);
+                nearest_try(word, path_base_name(items[i].path), &best, &distance);
             if (best)
                 snprintf(near, NAME_LENGTH, "%s", best);
         }
-        content_paths_free(places, count);
+        content_paths_free(items, count);
     }
 }
 
-void places_nearest(const char *word, struct text *name)
+void content_paths_append_nearest(const char *word, struct text *name)
 {
     char near[NAME_LENGTH];
     nearest_name(word, near);
     text_add(name, near);
 }
 
-bool place_is_path(const char *word)
+bool content_is_path(const char *word)
 {
-    char world[PLACE_BYTES];
+    char world[CONTENT_PATH_BYTES];
     enum file_type type = file_type_of(word);
     if (type == FILE_TYPE_MISSING)
         return false;
@@ -255,31 +255,31 @@ bool place_is_path(const char *word)
     return type != FILE_TYPE_FOLDER || file_type_of(world) != FILE_TYPE_MISSING;
 }
 
-void place_typed(const char *word, char path[PLACE_BYTES])
+void content_expand_tilde(const char *word, char path[CONTENT_PATH_BYTES])
 {
     const char *home = strncmp(word, "~/", 2) == 0 ? getenv("HOME") : NULL;
-    snprintf(path, PLACE_BYTES, "%s%s", home ? home : "", home ? word + 1 : word);
+    snprintf(path, CONTENT_PATH_BYTES, "%s%s", home ? home : "", home ? word + 1 : word);
 }
 
 char *content_paths_find_versioned_world(const char *word)
 {
-    char lesson[PLACE_BYTES] = "", path[PLACE_BYTES] = "";
+    char lesson[CONTENT_PATH_BYTES] = "", path[CONTENT_PATH_BYTES] = "";
     const char *version = strrchr(word, '@');
     if (!version || version[1 + strspn(version + 1, "0123456789.")])
         return NULL;
     text_add_bytes(&TEXT(lesson), word, (size_t)(version - word));
     char *world =
-        place_is_path(lesson) ? strdup(lesson) : content_paths_named(SHELF_LESSONS, lesson);
+        content_is_path(lesson) ? strdup(lesson) : content_paths_named(SHELF_LESSONS, lesson);
     if (world && file_type_of(world) == FILE_TYPE_FOLDER)
         text_printf(&TEXT(path), "%s/world-%s.lab", world, version + 1);
-    else if (world && strcmp(last_name(world), "world.lab") == 0)
-        text_printf(&TEXT(path), "%.*sworld-%s.lab", (int)(last_name(world) - world), world,
+    else if (world && strcmp(path_base_name(world), "world.lab") == 0)
+        text_printf(&TEXT(path), "%.*sworld-%s.lab", (int)(path_base_name(world) - world), world,
                     version + 1);
     free(world);
     return path[0] && file_type_of(path) == FILE_TYPE_REGULAR ? strdup(path) : NULL;
 }
 
-bool place_is_known(const char *word)
+bool content_exists(const char *word)
 {
     enum shelf shelf;
     char *path = file_type_of(word) != FILE_TYPE_MISSING ? strdup(word)
@@ -290,7 +290,7 @@ bool place_is_known(const char *word)
     return path != NULL;
 }
 
-static char *world_in(const char *folder)
+static char *world_file_in_folder(const char *folder)
 {
     size_t bytes = strlen(folder) + sizeof "/world.lab";
     char *path = xmalloc(bytes);
@@ -300,9 +300,9 @@ static char *world_in(const char *folder)
 
 /* Returns whether the path's parent is a shelf folder, as in `lessons/slots`, whose real name is
  * 06-slots. */
-static bool in_a_shelf(const char *word)
+static bool is_in_shelf_folder(const char *word)
 {
-    const char *name = last_name(word);
+    const char *name = path_base_name(word);
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         size_t bytes = strlen(shelf_folders[shelf]);
         if (name > word + bytes && name[-1] == '/' &&
@@ -315,12 +315,12 @@ static bool in_a_shelf(const char *word)
 /* Sets the error for a word that was not found, and returns NULL. A path or a name with an
  * extension refers to a file, so it gets the system's error, unless a similar item can be
  * suggested. */
-static char *not_there(const char *word, int reason, struct error *error)
+static char *set_not_found_error(const char *word, int reason, struct error *error)
 {
     char near[NAME_LENGTH] = "";
     bool name = !strpbrk(word, "/.");
-    if (name || in_a_shelf(word))
-        nearest_name(last_name(word), near);
+    if (name || is_in_shelf_folder(word))
+        nearest_name(path_base_name(word), near);
     if (near[0])
         error_set(error, ERROR_UNKNOWN_PLACE, 0, word, near);
     else if (name && reason == ENOENT)
@@ -335,14 +335,14 @@ char *content_paths_world(const char *word, struct error *error)
     enum shelf shelf;
     bool folder = file_type_of(word) == FILE_TYPE_FOLDER;
     int reason = folder ? EISDIR : errno;
-    if (place_is_path(word))
-        return folder ? world_in(word) : strdup(word);
-    char *place = strchr(word, '/') ? NULL : content_paths_look_up(word, &shelf);
-    if (!place) {
+    if (content_is_path(word))
+        return folder ? world_file_in_folder(word) : strdup(word);
+    char *item = strchr(word, '/') ? NULL : content_paths_look_up(word, &shelf);
+    if (!item) {
         char *versioned = content_paths_find_versioned_world(word);
-        return versioned ? versioned : not_there(word, reason, error);
+        return versioned ? versioned : set_not_found_error(word, reason, error);
     }
-    char *path = shelf_has_files(shelf) ? strdup(place) : world_in(place);
-    free(place);
+    char *path = shelf_has_files(shelf) ? strdup(item) : world_file_in_folder(item);
+    free(item);
     return path;
 }

@@ -8,7 +8,7 @@
 #include "lab/base/files/input_file.h"
 #include "lab/base/paths/content_paths.h"
 
-static size_t order_bytes_most(const char *beginning)
+static size_t order_file_max_bytes(const char *beginning)
 {
     (void)beginning;
     return 65536;
@@ -16,12 +16,12 @@ static size_t order_bytes_most(const char *beginning)
 
 /* Returns the index of the bundled item with this short name, searching from `first`. Returns
  * `count` if there is none. */
-static uint32_t called(const struct content *places, uint32_t first, uint32_t count,
-                       const char *name)
+static uint32_t find_bundled_item(const struct content *places, uint32_t first, uint32_t count,
+                                  const char *name)
 {
     for (uint32_t i = first; i < count && !places[i].own; i++) {
-        char word[PLACE_BYTES];
-        place_word(places[i].path, &TEXT_CLEARED(word));
+        char word[CONTENT_PATH_BYTES];
+        content_short_name(places[i].path, &TEXT_CLEARED(word));
         if (strcmp(word, name) == 0)
             return i;
     }
@@ -64,7 +64,7 @@ static void add_topic(struct topics *topics, const char *heading)
 static void place_next(struct ordering *ordering, const char *id)
 {
     struct content *places = ordering->places;
-    uint32_t index = called(places, ordering->placed, ordering->count, id);
+    uint32_t index = find_bundled_item(places, ordering->placed, ordering->count, id);
     if (index == ordering->count)
         return;
     if (ordering->heading)
@@ -94,12 +94,12 @@ static void read_line(struct ordering *ordering, char *line)
 /* Returns NULL if the bundled folder has no such file. The caller frees the text. */
 static char *read_index(enum shelf shelf, const char *name)
 {
-    char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"];
+    char folder[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES + sizeof "/order"];
     size_t bytes;
     if (!content_paths_home(shelf, folder))
         return NULL;
     snprintf(path, sizeof path, "%s/%s", folder, name);
-    return input_file_read(path, order_bytes_most, &bytes);
+    return input_file_read(path, order_file_max_bytes, &bytes);
 }
 
 uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
@@ -152,7 +152,7 @@ static bool read_book_line(struct book *book, char *line, const struct content *
         line = colon + 1;
     }
     for (char *id = strtok_r(line, " \t", &rest); id; id = strtok_r(NULL, " \t", &rest)) {
-        uint32_t lesson = called(lessons, 0, count, id);
+        uint32_t lesson = find_bundled_item(lessons, 0, count, id);
         if (book->count && lesson < count)
             add_chapter_lesson(&book->chapters[book->count - 1], lesson);
     }

@@ -39,16 +39,17 @@ void outputs_every(struct outputs *outputs, struct session *session)
 {
 }
 
-const char *outputs_full(const struct outputs *outputs)
+const char *outputs_failed_path(const struct outputs *outputs)
 {
     return NULL;
 }
 
-bool outputs_end(struct outputs *outputs, struct session *session, bool held, struct error *error)
+bool outputs_end(struct outputs *outputs, struct session *session, bool completed,
+                 struct error *error)
 {
     return true;
 }
 
-void outputs_drop(struct outputs *outputs)
+void outputs_discard(struct outputs *outputs)
 {
 }

@@ -22,22 +22,22 @@ char *brief_copy(const char *words)
     return xstrdup(words ? words : "");
 }
 
-static char *file_read(const char *folder, const char *file, char path[PLACE_BYTES])
+static char *file_read(const char *folder, const char *file, char path[CONTENT_PATH_BYTES])
 {
     struct error error;
-    snprintf(path, PLACE_BYTES, "%s/%s", folder, file);
+    snprintf(path, CONTENT_PATH_BYTES, "%s/%s", folder, file);
     return reading_file(path, NULL, &error);
 }
 
-char *brief_known(const struct brief *brief, const char *file)
+char *brief_read_reference_design(const struct brief *brief, const char *file)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     return file ? file_read(brief->folder, file, path) : NULL;
 }
 
 bool brief_is_folder(const char *path)
 {
-    char name[PLACE_BYTES];
+    char name[CONTENT_PATH_BYTES];
     bool found = false;
     for (unsigned i = 0; i < LANGUAGES && !found; i++) {
         char *words = file_read(path, text_files[i], name);
@@ -110,7 +110,7 @@ static bool budget_read(struct brief *brief, const char *words)
 
 /* Loads the front matter keys from the English file, or checks that the Korean file has the same
  * values. */
-static bool keys_take(struct reading *reading, struct brief *brief, enum language which)
+static bool load_brief_keys(struct reading *reading, struct brief *brief, enum language which)
 {
     const struct front_line *lines = reading->more->lines;
     uint64_t budget = brief->budget;
@@ -136,7 +136,7 @@ static bool keys_take(struct reading *reading, struct brief *brief, enum languag
     return true;
 }
 
-static bool fences_are_whole(struct reading *reading, const struct fences *fences)
+static bool check_brief_fences(struct reading *reading, const struct fences *fences)
 {
     const struct brief *brief = fences->brief;
     uint32_t line = reading->to->step_line[SECTION_TRIALS];
@@ -151,7 +151,7 @@ static bool fences_are_whole(struct reading *reading, const struct fences *fence
 static bool text_read(struct brief *brief, enum language which, enum language language,
                       struct text *why)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     struct front_line lines[KEYS] = {{0}};
     struct fences fences = {.brief = brief, .which = which};
     const struct reading_more more = {keys, lines, brief_fence, sentence, &fences};
@@ -162,9 +162,10 @@ static bool text_read(struct brief *brief, enum language which, enum language la
                               .to = &brief->text[which],
                               .why = why};
     char *source = file_read(brief->folder, text_files[which], path);
-    bool read = source ? reading_text(&reading, source) && keys_take(&reading, brief, which) &&
-                             fences_are_whole(&reading, &fences)
-                       : reading_fail(&reading, 1, 1, ERROR_LESSON_FILE, text_files[which], NULL);
+    bool read = source
+                    ? reading_text(&reading, source) && load_brief_keys(&reading, brief, which) &&
+                          check_brief_fences(&reading, &fences)
+                    : reading_fail(&reading, 1, 1, ERROR_LESSON_FILE, text_files[which], NULL);
     if (read && !reading.to->asks)
         reading.to->asks = "";
     for (unsigned i = 0; i < KEYS; i++)
@@ -193,30 +194,32 @@ static void name_add(struct text *names, const char *name)
     text_printf(names, "%s ", name);
 }
 
-static void machine_note(const struct brief *brief, const struct command *add, struct text *names)
+static void collect_given_host(const struct brief *brief, const struct command *add,
+                               struct text *names)
 {
     if (word_is(add, 1, "client") || word_listed(command_word(add, 2), brief->given))
         name_add(names, command_word(add, 4));
 }
 
-static void part_note(const struct brief *brief, const struct command *add, struct text *names)
+static void collect_given_component(const struct brief *brief, const struct command *add,
+                                    struct text *names)
 {
     (void)brief;
     if (word_listed(command_word(add, 4), names->at))
         name_add(names, command_word(add, 2));
 }
 
-static bool world_read_in(struct brief *brief, enum language language, struct text *why)
+static bool load_brief_world(struct brief *brief, enum language language, struct text *why)
 {
-    char path[PLACE_BYTES], names[(BRIEF_MACHINES + BRIEF_PARTS) * 33] = "";
+    char path[CONTENT_PATH_BYTES], names[(BRIEF_MACHINES + BRIEF_PARTS) * 33] = "";
     struct text gives = TEXT(names);
     const struct reading_more more = {.sentence = sentence};
     struct reading reading = {.path = path, .language = language, .more = &more, .why = why};
     brief->world = file_read(brief->folder, "world.lab", path);
     if (!brief->world)
         return reading_fail(&reading, 1, 1, ERROR_LESSON_FILE, "world.lab", NULL);
-    adds_visit(brief, &gives, machine_note);
-    adds_visit(brief, &gives, part_note);
+    adds_visit(brief, &gives, collect_given_host);
+    adds_visit(brief, &gives, collect_given_component);
     brief->gives = brief_copy(names);
     return true;
 }
@@ -226,15 +229,15 @@ struct brief *brief_open(const char *folder, enum language language, struct text
     struct brief *brief = xcalloc(1, sizeof *brief);
     struct text id = TEXT(brief->id);
     brief->folder = brief_copy(folder);
-    place_id(folder, &id);
+    content_id(folder, &id);
     if (text_read(brief, LANGUAGE_EN, language, why) &&
-        text_read(brief, LANGUAGE_KO, language, why) && world_read_in(brief, language, why))
+        text_read(brief, LANGUAGE_KO, language, why) && load_brief_world(brief, language, why))
         return brief;
     brief_close(brief);
     return NULL;
 }
 
-bool brief_gives(const struct brief *brief, const char *name)
+bool brief_provides(const struct brief *brief, const char *name)
 {
     return word_listed(name, brief->gives);
 }

@@ -84,13 +84,13 @@ struct brief *brief_open(const char *folder, enum language language, struct text
 void brief_close(struct brief *brief);
 /* Returns the text of a reference design in the brief's folder, such as brief->cheaper, or NULL
  * if it does not exist. The caller frees it. */
-char *brief_known(const struct brief *brief, const char *file);
+char *brief_read_reference_design(const struct brief *brief, const char *file);
 
 /* --- Components that the brief provides ------------------------------------------------------- */
 
 /* Returns whether the name is a component or host that the brief provides, such as a client. It
  * costs nothing, and the learner cannot remove it. */
-bool brief_gives(const struct brief *brief, const char *name);
+bool brief_provides(const struct brief *brief, const char *name);
 /* Builds the design and checks it against the brief's constraints. On failure, returns false and
  * writes the reason to `why`. */
 bool brief_allows(const struct brief *brief, const char *design, enum language language,
@@ -196,7 +196,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
                        const struct brief_result *result, uint32_t need, enum language language);
 /* Returns why the requirement failed, or NULL if no reason is given. This is the brief's `miss`
  * text, unless a client could not start at all. */
-const char *brief_miss(const struct brief *brief, const struct brief_result *result, uint32_t need,
-                       enum language language);
+const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
+                                 uint32_t need, enum language language);
 
 #endif

@@ -14,20 +14,20 @@
 #include "lab/base/files/file_system.h"
 #include "lab/output/price/price.h"
 
-#define SAID_BYTES 65536
+#define DESIGN_TEXT_BYTES 65536
 
 struct checking {
     const struct brief *brief;
     struct check check;
-    struct text said;  /* The text of the designs, whose numbers the prose may use. */
-    struct text money; /* The prices that the prose may use. */
+    struct text design_text; /* The text of the designs, whose numbers the prose may use. */
+    struct text money;       /* The prices that the prose may use. */
     struct brief_result result;
 };
 
 static void report(struct checking *checking, const char *file, const char *en, const char *ko,
                    const char *a, const char *b)
 {
-    char line[2 * PLACE_BYTES] = "";
+    char line[2 * CONTENT_PATH_BYTES] = "";
     struct text text = TEXT(line);
     const struct saying saying = {&text, checking->check.language, NULL};
     if (file)
@@ -39,7 +39,7 @@ static void report(struct checking *checking, const char *file, const char *en, 
 
 /* --- Reference designs ------------------------------------------------------------------------ */
 
-static void broken_report(struct checking *checking, const char *file, const char *seed)
+static void report_failing_design(struct checking *checking, const char *file, const char *seed)
 {
     char words[1024] = "";
     struct text text = TEXT(words);
@@ -60,8 +60,8 @@ static void broken_report(struct checking *checking, const char *file, const cha
 
 /* Runs a design that is expected to fail, and stops after the first run that fails a
  * requirement. Returns false if the design is rejected. */
-static bool fails(struct checking *checking, const char *design,
-                  const struct brief_options *options, struct text *why)
+static bool run_until_first_failure(struct checking *checking, const char *design,
+                                    const struct brief_options *options, struct text *why)
 {
     struct brief_result *result = &checking->result;
     struct brief_trying *trying = brief_trying_open(checking->brief, design, options, result, why);
@@ -79,7 +79,7 @@ static bool fails(struct checking *checking, const char *design,
 static bool design_try(struct checking *checking, const char *file, const char *design,
                        unsigned seed, unsigned seeds)
 {
-    char path[PLACE_BYTES], words[PLACE_BYTES + 1024] = "", number[16];
+    char path[CONTENT_PATH_BYTES], words[CONTENT_PATH_BYTES + 1024] = "", number[16];
     struct text why = TEXT(words);
     const struct brief *brief = checking->brief;
     const struct brief_options options = {checking->check.language, path, seed > 1 ? seed : 0, 0};
@@ -91,11 +91,11 @@ static bool design_try(struct checking *checking, const char *file, const char *
     else if (passes)
         brief_try(brief, design, &options, &checking->result, &why);
     else
-        fails(checking, design, &options, &why);
+        run_until_first_failure(checking, design, &options, &why);
     if (why.used)
         report(checking, strstr(words, ":1: ") ? NULL : file, "{0}", "{0}", words, NULL);
     else if (seeds && passes && !checking->result.passed)
-        broken_report(checking, file, number);
+        report_failing_design(checking, file, number);
     else if (seeds && !passes && checking->result.passed)
         report(checking, file, "this design must fail, but passes with seed {0}",
                "실패해야 하는 설계인데 seed {0}에서 통과합니다", number, NULL);
@@ -104,7 +104,7 @@ static bool design_try(struct checking *checking, const char *file, const char *
     return false;
 }
 
-static void money_note(struct checking *checking, uint64_t amount)
+static void record_known_price(struct checking *checking, uint64_t amount)
 {
     brief_money_add(&checking->money, checking->brief, amount, LANGUAGE_EN);
     text_add_char(&checking->money, '\n');
@@ -112,19 +112,19 @@ static void money_note(struct checking *checking, uint64_t amount)
 
 static void design_check(struct checking *checking, const char *file, unsigned seeds)
 {
-    char *design = brief_known(checking->brief, file);
+    char *design = brief_read_reference_design(checking->brief, file);
     if (!design) {
         report(checking, file, "the file cannot be read", "파일을 읽을 수 없습니다", NULL, NULL);
         return;
     }
     for (unsigned seed = 1; design_try(checking, file, design, seed, seeds) && seed < seeds;)
         seed++;
-    text_add(&checking->said, design);
-    money_note(checking, checking->result.cost);
+    text_add(&checking->design_text, design);
+    record_known_price(checking, checking->result.cost);
     free(design);
 }
 
-static bool is_known(const char *name)
+static bool is_reference_design_file(const char *name)
 {
     const char *dot = strrchr(name, '.');
     return (strncmp(name, "pass-", 5) == 0 || strncmp(name, "fail-", 5) == 0) && dot &&
@@ -141,7 +141,7 @@ static void designs_check(struct checking *checking, unsigned seeds)
     char **names = folder_names(brief->folder, &count);
     for (uint32_t i = 0; i < count; i++) {
         const char *name = names[i];
-        if (!is_known(name))
+        if (!is_reference_design_file(name))
             continue;
         passes = passes || name[0] == 'p';
         cheaper = cheaper || (name[0] == 'p' && strcmp(name, brief->cheaper) == 0);
@@ -160,10 +160,10 @@ static void designs_check(struct checking *checking, unsigned seeds)
 
 /* --- Texts ------------------------------------------------------------------------------------ */
 
-static bool is_money(const char *begin, const char *behind, const struct number *number)
+static bool is_money(const char *begin, const char *after, const struct number *number)
 {
-    const char *before = behind - strlen(number->words);
-    return strncmp(behind, " won", 4) == 0 || strncmp(behind, "원", strlen("원")) == 0 ||
+    const char *before = after - strlen(number->words);
+    return strncmp(after, " won", 4) == 0 || strncmp(after, "원", strlen("원")) == 0 ||
            (before > begin && before[-1] == '$');
 }
 
@@ -176,7 +176,7 @@ static void numbers_check(struct checking *checking, enum language language,
     const char *other = checking->brief->text[!language].source, *at = block->words;
     struct number number;
     while (number_next(block->words, &at, &number)) {
-        char place[PLACE_BYTES + 32];
+        char place[CONTENT_PATH_BYTES + 32];
         snprintf(place, sizeof place, "%s:%u:1", text->path, block->line);
         if (is_money(block->words, at, &number) && !number_among(checking->money.at, &number))
             report(checking, NULL,
@@ -185,7 +185,7 @@ static void numbers_check(struct checking *checking, enum language language,
                    "{0}: 금액({1})이 예산, 참고 설계의 비용, 호스트 요금 중 어느 것과도 일치하지 "
                    "않습니다",
                    place, number.words);
-        else if (!number.known_word && !number_among(checking->said.at, &number) &&
+        else if (!number.known_word && !number_among(checking->design_text.at, &number) &&
                  !number_among(other, &number))
             check_fail(&checking->check, spot_text(text, block->line, number.words),
                        ERROR_INCIDENT_NUMBER, number.words, NULL, NULL);
@@ -203,7 +203,7 @@ static void front_check(struct checking *checking, const struct lesson_text *tex
     struct text folder = TEXT(id);
     struct check *check = &checking->check;
     const struct front_line *front = text->front, *first = checking->brief->text[0].front;
-    place_word(checking->brief->folder, &folder);
+    content_short_name(checking->brief->folder, &folder);
     if (!same_words(front[FRONT_ID].words, id))
         check_fail(check, spot_text(text, front[FRONT_ID].line, NULL), ERROR_LESSON_ID,
                    front[FRONT_ID].words, id, NULL);
@@ -250,7 +250,7 @@ static void keys_check(struct checking *checking, const char *list)
 {
     char word[SETTING_BYTES];
     while (text_list_next(&list, word, sizeof word)) {
-        bool known = brief_gives(checking->brief, word);
+        bool known = brief_provides(checking->brief, word);
         word[strcspn(word, "=")] = 0;
         const char *dot = strchr(word, '.');
         for (unsigned i = 1; i < KIND_COUNT; i++)
@@ -266,7 +266,7 @@ static void keys_check(struct checking *checking, const char *list)
 uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
                      void (*say)(void *user, const char *line), void *user)
 {
-    char words[PLACE_BYTES + 1024] = "", money[8192] = "";
+    char words[CONTENT_PATH_BYTES + 1024] = "", money[8192] = "";
     struct text why = TEXT(words);
     struct brief *brief = brief_open(folder, language, &why);
     if (!brief) {
@@ -274,13 +274,13 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
         return 1;
     }
     struct checking *checking = xcalloc(1, sizeof *checking);
-    char *said = xcalloc(SAID_BYTES, 1);
+    char *design_text = xcalloc(DESIGN_TEXT_BYTES, 1);
     checking->brief = brief;
     checking->check =
         (struct check){.folder = folder, .language = language, .report = say, .user = user};
-    checking->said = (struct text){said, SAID_BYTES, 0, false};
+    checking->design_text = (struct text){design_text, DESIGN_TEXT_BYTES, 0, false};
     checking->money = TEXT(money);
-    money_note(checking, brief->budget);
+    record_known_price(checking, brief->budget);
     const struct prices *prices = prices_used();
     for (uint32_t i = 0; i < prices->count; i++) {
         money_add(&checking->money, prices->rows[i].month, LANGUAGE_EN);
@@ -292,7 +292,7 @@ uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
     for (unsigned i = 0; i < LANGUAGES; i++)
         text_check(checking, (enum language)i);
     uint32_t failed = checking->check.failed;
-    free(said);
+    free(design_text);
     free(checking);
     brief_close(brief);
     return failed;

@@ -13,12 +13,12 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/language/script.h"
 
-#define DESIGN_BYTES 262144
-#define LINES_MOST   1000 /* Counts only the lines that build the system. */
+#define DESIGN_BYTES     262144
+#define MAX_DESIGN_LINES 1000 /* Counts only the lines that build the system. */
 
-enum line_use { LINE_BUILDS, LINE_LOOKS, LINE_BREAKS, LINE_REFUSED };
+enum line_use { LINE_BUILDS, LINE_QUERIES, LINE_INJECTS_FAULT, LINE_REFUSED };
 
-unsigned brief_scheduled(const struct command *command)
+unsigned brief_skip_schedule_words(const struct command *command)
 {
     unsigned first = 0;
     while (word_listed(command_word(command, first), "at after every"))
@@ -27,23 +27,23 @@ unsigned brief_scheduled(const struct command *command)
 }
 
 /* Returns whether a `tell` command changes a setting. */
-static bool tells_setting(const struct command *line, unsigned first)
+static bool is_config_admin_command(const struct command *line, unsigned first)
 {
     const char *word = command_word(line, first + 2);
     return text_same_key(word, "config") || text_same_key(word, "replicaof");
 }
 
-static bool builds(const struct command *line, unsigned first)
+static bool is_build_command(const struct command *line, unsigned first)
 {
     const struct verb *verb = verb_find(command_word(line, first));
     return (verb && verb->effect == EFFECT_BUILD) ||
-           (word_is(line, first, "tell") && tells_setting(line, first));
+           (word_is(line, first, "tell") && is_config_admin_command(line, first));
 }
 
 /* Returns whether the command refers to a component that the brief provides, and copies its
  * name. One word may contain two names, as in a~b or people.rate. */
-static bool names_given(const struct brief *brief, const struct command *line, unsigned first,
-                        char name[NAME_BYTES])
+static bool refers_to_given_component(const struct brief *brief, const struct command *line,
+                                      unsigned first, char name[NAME_BYTES])
 {
     for (unsigned i = first + 1; i < line->count; i++)
         for (const char *at = command_word(line, i); *at; at += *at != 0) {
@@ -51,7 +51,7 @@ static bool names_given(const struct brief *brief, const struct command *line, u
             size_t bytes = strcspn(at, "~.");
             text_clear(&text);
             text_add_bytes(&text, at, bytes);
-            if (brief_gives(brief, name))
+            if (brief_provides(brief, name))
                 return true;
             at += bytes;
         }
@@ -66,58 +66,61 @@ static bool is_one_way(const struct command *line)
     return false;
 }
 
-struct sorting {
+struct line_filter {
     const struct brief *brief;
     const struct saying *saying;
     bool own, ran;
     uint32_t lines;
 };
 
-static enum line_use refuse(const struct sorting *sorting, const struct command *line,
-                            const char *en, const char *ko, const char *word)
+static enum line_use reject_design_line(const struct line_filter *line_filter,
+                                        const struct command *line, const char *en, const char *ko,
+                                        const char *word)
 {
-    brief_say_line(sorting->saying, line->line);
-    SAY(sorting->saying, en, ko, word);
+    brief_say_line(line_filter->saying, line->line);
+    SAY(line_filter->saying, en, ko, word);
     return LINE_REFUSED;
 }
 
-static enum line_use line_use(const struct sorting *sorting, const struct command *line)
+static enum line_use line_use(const struct line_filter *line_filter, const struct command *line)
 {
     char name[NAME_BYTES];
-    unsigned first = brief_scheduled(line);
+    unsigned first = brief_skip_schedule_words(line);
     const char *verb = command_word(line, first);
     const struct lab_command *row = lab_command_find(verb);
-    bool changes = builds(line, first) || word_is(line, first, "ramp");
-    if (!first && !sorting->ran && builds(line, 0))
-        return !is_one_way(line) || script_has_line(sorting->brief->world, line)
+    bool changes = is_build_command(line, first) || word_is(line, first, "ramp");
+    if (!first && !line_filter->ran && is_build_command(line, 0))
+        return !is_one_way(line) || script_has_line(line_filter->brief->world, line)
                    ? LINE_BUILDS
-                   : refuse(sorting, line, "the network is fixed by the brief",
-                            "네트워크는 과제에서 정한 조건입니다", NULL);
+                   : reject_design_line(line_filter, line, "the network is fixed by the brief",
+                                        "네트워크는 과제에서 정한 조건입니다", NULL);
     bool forks = row ? (row->flags & COMMAND_TIMED) && strcmp(verb, "run") != 0 : !verb_find(verb);
     if (forks)
-        return refuse(
-            sorting, line,
+        return reject_design_line(
+            line_filter, line,
             "`{0}` is not allowed in a design, which describes a single system at startup",
             "설계에는 `{0}` 줄을 쓸 수 없습니다. 설계에는 시스템 하나의 초기 구성만 작성하세요",
             verb);
     if (row && !changes)
-        return LINE_LOOKS;
-    if (!sorting->own && names_given(sorting->brief, line, first, name))
-        return refuse(sorting, line, "{0} is fixed by the brief, so a design cannot modify it",
-                      "{0}: 과제에서 정한 조건이므로 설계에서 바꿀 수 없습니다", name);
+        return LINE_QUERIES;
+    if (!line_filter->own && refers_to_given_component(line_filter->brief, line, first, name))
+        return reject_design_line(line_filter, line,
+                                  "{0} is fixed by the brief, so a design cannot modify it",
+                                  "{0}: 과제에서 정한 조건이므로 설계에서 바꿀 수 없습니다", name);
     if (changes)
-        return refuse(sorting, line,
-                      "a design cannot change at run time; put `{0}` before the first run, without "
-                      "at or every",
-                      "실행 중에는 설계를 바꿀 수 없습니다. `{0}` 줄은 at이나 every 없이 첫 run "
-                      "앞에 작성하세요",
-                      word_is(line, first, "ramp") ? "set" : verb);
-    return LINE_BREAKS;
+        return reject_design_line(
+            line_filter, line,
+            "a design cannot change at run time; put `{0}` before the first run, without "
+            "at or every",
+            "실행 중에는 설계를 바꿀 수 없습니다. `{0}` 줄은 at이나 every 없이 첫 run "
+            "앞에 작성하세요",
+            word_is(line, first, "ramp") ? "set" : verb);
+    return LINE_INJECTS_FAULT;
 }
 
 /* Without a file, a column would refer to text that the user never sees. */
-static void say_error(const struct saying *saying, const struct command *line,
-                      const struct error *error)
+static void report_design_error(const struct saying *saying, const struct command *line,
+                                const struct error *error)
 {
     if (saying->file)
         language_error(saying->to, saying->file, line, error, saying->language);
@@ -131,7 +134,7 @@ static bool line_split(struct command *line, const char *words, uint32_t number,
 {
     struct error error = {0};
     if (language_split(line, words, number, &error)) {
-        const char *verb = command_word(line, brief_scheduled(line));
+        const char *verb = command_word(line, brief_skip_schedule_words(line));
         if (!line->count || verb_find(verb) || lab_command_find(verb) || strchr(verb, ':'))
             return true;
         const struct session_options options = {.language = saying->language};
@@ -141,11 +144,11 @@ static bool line_split(struct command *line, const char *words, uint32_t number,
             return true;
         error.line = number;
     }
-    say_error(saying, line, &error);
+    report_design_error(saying, line, &error);
     return false;
 }
 
-static bool lines_sort(struct design *design, struct sorting *sorting, char *text)
+static bool filter_design_lines(struct design *design, struct line_filter *line_filter, char *text)
 {
     struct command line;
     char *to = design->script;
@@ -155,21 +158,21 @@ static bool lines_sort(struct design *design, struct sorting *sorting, char *tex
         char *next = text + bytes + (text[bytes] != 0);
         bytes -= bytes && text[bytes - 1] == '\r';
         text[bytes] = 0;
-        if (!line_split(&line, text, number, sorting->saying))
+        if (!line_split(&line, text, number, line_filter->saying))
             return false;
-        enum line_use use = line.count ? line_use(sorting, &line) : LINE_BUILDS;
+        enum line_use use = line.count ? line_use(line_filter, &line) : LINE_BUILDS;
         if (use == LINE_REFUSED)
             return false;
         if (use == LINE_BUILDS) {
             memcpy(to, text, bytes);
             to += bytes;
-            sorting->lines += line.count > 0;
+            line_filter->lines += line.count > 0;
         }
         *to++ = '\n';
-        if (use == LINE_BREAKS && !design->left_out)
+        if (use == LINE_INJECTS_FAULT && !design->left_out)
             design->left_out = number;
         design->seeded = design->seeded || word_is(&line, 0, "seed");
-        sorting->ran = sorting->ran || word_is(&line, 0, "run");
+        line_filter->ran = line_filter->ran || word_is(&line, 0, "run");
         text = next;
     }
     return true;
@@ -182,7 +185,7 @@ static bool too_large(const struct saying *saying)
                NULL);
 }
 
-static bool is_small(const struct world *world)
+static bool is_within_design_limits(const struct world *world)
 {
     uint32_t machines = 0, parts = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
@@ -199,30 +202,31 @@ static bool design_build(struct design *design, const struct saying *saying)
     struct error error = {0};
     design->session = session_open(design->script, strlen(design->script), &options, &error);
     if (!design->session) {
-        say_error(saying, NULL, &error);
+        report_design_error(saying, NULL, &error);
         return false;
     }
     if (session_build(design->session) == SESSION_FAILED) {
-        say_error(saying, session_failed_command(design->session), session_error(design->session));
+        report_design_error(saying, session_failed_command(design->session),
+                            session_error(design->session));
         return false;
     }
     design->world = session_variant(design->session, 0)->world;
-    return is_small(design->world) || too_large(saying);
+    return is_within_design_limits(design->world) || too_large(saying);
 }
 
 bool design_open(struct design *design, const struct brief *brief, const char *text, bool own,
                  const struct saying *saying)
 {
-    struct sorting sorting = {.brief = brief, .saying = saying, .own = own};
+    struct line_filter line_filter = {.brief = brief, .saying = saying, .own = own};
     size_t bytes = strlen(text);
     *design = (struct design){0};
     if (bytes > DESIGN_BYTES)
         return too_large(saying);
     design->script = xcalloc(bytes + 2, 1);
     char *copy = brief_copy(text);
-    bool sorted = lines_sort(design, &sorting, copy);
+    bool sorted = filter_design_lines(design, &line_filter, copy);
     free(copy);
-    return sorted && (sorting.lines <= LINES_MOST || too_large(saying)) &&
+    return sorted && (line_filter.lines <= MAX_DESIGN_LINES || too_large(saying)) &&
            design_build(design, saying);
 }
 

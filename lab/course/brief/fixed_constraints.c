@@ -20,13 +20,13 @@ bool design_is_given(const struct brief *brief, const struct world *world, uint3
 {
     uint32_t machine = component_at(world, id)->machine;
     for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;)
-        if (component_is_process(world, part) && brief_gives(brief, name_of(world, part)) &&
+        if (component_is_process(world, part) && brief_provides(brief, name_of(world, part)) &&
             (part == id || (component_at(world, part)->machine == id && machine == id)))
             return true;
     return false;
 }
 
-bool brief_leaves(const struct brief *brief, const char *part, const char *key)
+bool brief_allows_setting(const struct brief *brief, const char *part, const char *key)
 {
     char word[2 * NAME_BYTES];
     size_t bytes = strlen(part);
@@ -62,8 +62,8 @@ const char *design_setting(char to[SETTING_BYTES], const struct world *world, ui
     return to;
 }
 
-bool design_differs(const struct comparing *both, uint32_t id, unsigned parameter,
-                    const char *given)
+bool design_report_mismatch(const struct comparing *both, uint32_t id, unsigned parameter,
+                            const char *given)
 {
     char found[SETTING_BYTES];
     design_setting(found, both->design, id, parameter);
@@ -76,7 +76,8 @@ bool design_differs(const struct comparing *both, uint32_t id, unsigned paramete
 
 /* Returns whether a setting only follows from a choice that the learner made. For example,
  * op=produce sets its own timeout. */
-static bool follows(const struct comparing *both, uint32_t given, uint32_t id, unsigned parameter)
+static bool is_implied_by_preset(const struct comparing *both, uint32_t given, uint32_t id,
+                                 unsigned parameter)
 {
     uint64_t preset;
     if (design_preset(both->design, id, parameter, &preset))
@@ -85,7 +86,7 @@ static bool follows(const struct comparing *both, uint32_t given, uint32_t id, u
     return false;
 }
 
-static bool is_same(const struct comparing *both, uint32_t given, uint32_t id)
+static bool has_same_settings(const struct comparing *both, uint32_t given, uint32_t id)
 {
     const struct kind *kind = component_kind(both->given, given);
     const char *name = name_of(both->given, given);
@@ -93,17 +94,18 @@ static bool is_same(const struct comparing *both, uint32_t given, uint32_t id)
         char was[SETTING_BYTES], is[SETTING_BYTES], whole[2 * NAME_BYTES];
         const char *key = kind->parameters[i].name;
         snprintf(whole, sizeof whole, "%s.%s", name, key);
-        bool left = kind->role == ROLE_USER
-                        ? brief_leaves(both->brief, name, key) || follows(both, given, id, i)
-                        : word_listed(whole, both->brief->yours);
+        bool is_adjustable = kind->role == ROLE_USER
+                                 ? brief_allows_setting(both->brief, name, key) ||
+                                       is_implied_by_preset(both, given, id, i)
+                                 : word_listed(whole, both->brief->yours);
         design_setting(was, both->given, given, i);
-        if (!left && strcmp(was, design_setting(is, both->design, id, i)) != 0)
-            return design_differs(both, id, i, was);
+        if (!is_adjustable && strcmp(was, design_setting(is, both->design, id, i)) != 0)
+            return design_report_mismatch(both, id, i, was);
     }
     return true;
 }
 
-static bool writes(const struct world *world, uint32_t id)
+static bool client_sends_writes(const struct world *world, uint32_t id)
 {
     char op[SETTING_BYTES];
     const struct kind *kind = component_kind(world, id);
@@ -113,35 +115,36 @@ static bool writes(const struct world *world, uint32_t id)
     return (kind->asks(world, id) & ASKS_WRITES) && strcmp(op, "del") != 0;
 }
 
-static bool is_gone(const struct comparing *both, const char *name)
+static bool report_removed_component(const struct comparing *both, const char *name)
 {
     return SAY(both->saying, "{0} is part of the brief and cannot be removed",
                "{0}: 과제에 포함된 구성 요소이므로 삭제할 수 없습니다", name);
 }
 
-static bool is_kept(const struct comparing *both, uint32_t given)
+static bool check_component_kept(const struct comparing *both, uint32_t given)
 {
     const struct component *was = component_at(both->given, given);
     uint32_t id = component_find(both->design, was->name);
     if (!id || component_at(both->design, id)->kind != was->kind)
-        return is_gone(both, was->name);
-    if (!is_same(both, given, id))
+        return report_removed_component(both, was->name);
+    if (!has_same_settings(both, given, id))
         return false;
-    if (writes(both->given, given) && !writes(both->design, id))
+    if (client_sends_writes(both->given, given) && !client_sends_writes(both->design, id))
         return SAY(both->saying, "the brief requires {0} to send writes; choose a write operation",
                    "{0}: 이 과제에서는 쓰기 요청을 보내야 합니다. 쓰기 op를 선택하세요", was->name);
-    return !was->machine || is_same(both, was->machine, component_at(both->design, id)->machine);
+    return !was->machine ||
+           has_same_settings(both, was->machine, component_at(both->design, id)->machine);
 }
 
 /* Returns whether the design may contain this component or link. */
-static bool may_be_there(const struct comparing *both, uint32_t id)
+static bool is_allowed_in_design(const struct comparing *both, uint32_t id)
 {
     const struct component *part = component_at(both->design, id);
     if (part->kind == KIND_LINK && !component_find(both->given, part->name))
         return SAY(both->saying, "the network is fixed by the brief, so you cannot add link {0}",
                    "네트워크는 과제에서 정한 조건입니다. {0} 링크는 추가할 수 없습니다",
                    part->name);
-    if (!component_is_process(both->design, id) || brief_gives(both->brief, part->name))
+    if (!component_is_process(both->design, id) || brief_provides(both->brief, part->name))
         return true;
     if (component_kind(both->design, id)->role == ROLE_USER)
         return SAY(both->saying, "the clients are fixed by the brief, so you cannot add {0}",
@@ -156,7 +159,7 @@ static bool may_be_there(const struct comparing *both, uint32_t id)
 
 /* Checks that the design keeps every component of world.lab that a trial names. Otherwise, the
  * trial would not affect the design. */
-static bool has_what_trials_name(const struct comparing *both)
+static bool has_trial_targets(const struct comparing *both)
 {
     char word[2 * NAME_BYTES];
     for (uint32_t i = 0; i < both->brief->trial_count; i++)
@@ -166,7 +169,7 @@ static bool has_what_trials_name(const struct comparing *both)
             snprintf(word, sizeof word, "%.*s", (int)bytes, at);
             if (!verb && !verb_find(word) && component_find(both->given, word) &&
                 !component_find(both->design, word))
-                return is_gone(both, word);
+                return report_removed_component(both, word);
             at += bytes;
         }
     return true;
@@ -179,18 +182,19 @@ static bool worlds_compare(const struct comparing *both, bool seeded)
     snprintf(was, sizeof was, "%llu", (unsigned long long)given->seed);
     snprintf(is, sizeof is, "%llu", (unsigned long long)design->seed);
     for (uint32_t id = 0; (id = component_next(given, id, KIND_NONE)) != 0;) {
-        bool part = component_is_process(given, id) && brief_gives(both->brief, name_of(given, id));
-        if ((part || component_at(given, id)->kind == KIND_LINK) && !is_kept(both, id))
+        bool part =
+            component_is_process(given, id) && brief_provides(both->brief, name_of(given, id));
+        if ((part || component_at(given, id)->kind == KIND_LINK) && !check_component_kept(both, id))
             return false;
     }
     if (seeded && given->seed != design->seed)
         return SAY(both->saying, "the brief requires seed {0}, but the design uses seed {1}",
                    "seed 값은 과제에서 정한 조건입니다: {0} (이 설계에서는 {1})", was, is);
     for (uint32_t id = 0; (id = component_next(design, id, KIND_NONE)) != 0;)
-        if (!may_be_there(both, id))
+        if (!is_allowed_in_design(both, id))
             return false;
-    return is_same(both, given->network, design->network) && has_what_trials_name(both) &&
-           design_speeds(both);
+    return has_same_settings(both, given->network, design->network) && has_trial_targets(both) &&
+           design_check_performance(both);
 }
 
 /* Designs that were saved before permessage-deflate existed do not mention it, so their clients
@@ -224,7 +228,7 @@ static bool design_inherit_compression(struct design *design, const struct brief
 bool design_admit(struct design *design, const struct brief *brief, const char *text,
                   const struct saying *saying)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     struct design given;
     const struct saying of_world = {saying->to, saying->language, path};
     snprintf(path, sizeof path, "%s/world.lab", brief->folder);

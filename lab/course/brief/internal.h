@@ -32,7 +32,7 @@ static inline bool word_is(const struct command *command, unsigned i, const char
 }
 /* Returns the index of the command's first word after any `at`, `after` or `every` prefixes. It
  * is 0 if the command is not scheduled. */
-unsigned brief_scheduled(const struct command *command);
+unsigned brief_skip_schedule_words(const struct command *command);
 
 /* The state for parsing a brief's `lab` code fences, passed as reading->more->user
  * (lab_blocks.c). The English file is read first. */
@@ -71,7 +71,7 @@ bool design_cost(const struct brief *brief, const struct world *world, struct br
                  const struct saying *saying);
 
 /* Fills result->unfit (messages.c). */
-void design_unfit(const struct world *world, struct brief_result *result);
+void design_find_startup_error(const struct world *world, struct brief_result *result);
 
 /* The brief's world and the design's world, which are being compared. */
 struct comparing {
@@ -83,7 +83,7 @@ struct comparing {
  * regardless of the host's name. */
 bool design_is_given(const struct brief *brief, const struct world *world, uint32_t id);
 /* Returns whether `yours` allows a design to change this setting of a component in world.lab. */
-bool brief_leaves(const struct brief *brief, const char *part, const char *key);
+bool brief_allows_setting(const struct brief *brief, const char *part, const char *key);
 /* Gets the value that one of the component's choices (stack=, op=) presets for this parameter.
  * Returns false if no choice does. */
 bool design_preset(const struct world *world, uint32_t id, unsigned parameter, uint64_t *value);
@@ -92,11 +92,11 @@ const char *design_setting(char to[SETTING_BYTES], const struct world *world, ui
                            unsigned parameter);
 /* Reports that a setting differs from the `given` value that the brief requires. Always returns
  * false. */
-bool design_differs(const struct comparing *both, uint32_t id, unsigned parameter,
-                    const char *given);
+bool design_report_mismatch(const struct comparing *both, uint32_t id, unsigned parameter,
+                            const char *given);
 /* Checks that none of the learner's components is faster, or does less work, than those in
  * world.lab (performance_constraints.c). */
-bool design_speeds(const struct comparing *both);
+bool design_check_performance(const struct comparing *both);
 
 /* --- A single run (run.c) --------------------------------------------------------------------- */
 

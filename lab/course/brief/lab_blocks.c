@@ -34,7 +34,7 @@ static bool fail_with(struct fence *fence, const struct error *error)
     return false;
 }
 
-static bool misused(struct fence *fence, const char *usage)
+static bool report_fence_usage(struct fence *fence, const char *usage)
 {
     const struct reading *reading = fence->reading;
     const struct saying saying = {reading->why, reading->language, reading->path};
@@ -44,10 +44,10 @@ static bool misused(struct fence *fence, const char *usage)
                "여기에는 쓸 수 없습니다. 이렇게 작성하세요: {0}", usage);
 }
 
-static bool too_many(struct fence *fence, const char *what, unsigned most)
+static bool too_many(struct fence *fence, const char *what, unsigned max_count)
 {
     char number[16];
-    snprintf(number, sizeof number, "%u", most);
+    snprintf(number, sizeof number, "%u", max_count);
     return fail(fence, ERROR_LESSON_MOST, what, number);
 }
 
@@ -58,7 +58,7 @@ static bool need_read(struct fence *fence)
     struct error error = {0};
     uint16_t operator;
     if (line->count != 5 || !line->words[1].quoted || fence->now_ns == fence->mark_ns)
-        return misused(fence, "run D, need \"SENTENCE\" METRIC[+METRIC] OP VALUE");
+        return report_fence_usage(fence, "run D, need \"SENTENCE\" METRIC[+METRIC] OP VALUE");
     if (!language_operator(line, 3, &operator, & error))
         return fail_with(fence, &error);
     if (all->needs == BRIEF_NEEDS)
@@ -85,7 +85,7 @@ static bool miss_read(struct fence *fence)
 {
     struct fences *all = fence->all;
     if (fence->command.count != 2 || all->needs == fence->first_need)
-        return misused(fence, "need ..., miss \"SENTENCE\"");
+        return report_fence_usage(fence, "need ..., miss \"SENTENCE\"");
     char **miss = &all->brief->needs[all->needs - 1].miss[all->which];
     if (*miss)
         return fail(fence, ERROR_LESSON_TWICE, "miss", NULL);
@@ -95,22 +95,22 @@ static bool miss_read(struct fence *fence)
 
 static bool run_read(struct fence *fence)
 {
-    uint64_t ns, most_ns = BRIEF_SECONDS * SECOND_NS;
+    uint64_t ns, max_ns = BRIEF_SECONDS * SECOND_NS;
     struct error error = {0};
     if (fence->command.count != 2)
-        return misused(fence, "run 30s");
+        return report_fence_usage(fence, "run 30s");
     if (!value_parse(command_word(&fence->command, 1), UNIT_DURATION, NULL, &ns, &error))
         return fail_with(fence, &error);
-    if (ns > most_ns - fence->now_ns)
+    if (ns > max_ns - fence->now_ns)
         return too_many(fence, "run", BRIEF_SECONDS);
     fence->now_ns += ns;
     return true;
 }
 
 /* Returns whether the command is allowed in a trial, which may act only on its own world. */
-static bool acts(const struct command *line)
+static bool is_trial_command(const struct command *line)
 {
-    unsigned first = brief_scheduled(line);
+    unsigned first = brief_skip_schedule_words(line);
     return verb_find(command_word(line, first)) || word_is(line, first, "ramp") ||
            word_is(line, first, "stop-every");
 }
@@ -132,8 +132,8 @@ static bool line_read(struct fence *fence, const char *words, uint32_t number)
         text_add(&fence->lines, "mark counted\n");
         return true;
     }
-    if (!word_is(line, 0, "run") && !acts(line))
-        return misused(fence, "run | mark | need | miss | at 20s kill EACH | set ...");
+    if (!word_is(line, 0, "run") && !is_trial_command(line))
+        return report_fence_usage(fence, "run | mark | need | miss | at 20s kill EACH | set ...");
     if (word_is(line, 0, "run") && !run_read(fence))
         return false;
     language_join(&fence->lines, line);
@@ -157,7 +157,7 @@ static bool head_read(struct fence *fence, struct brief_trial *trial)
     const char *each = head->count == 4 ? command_word(head, 2) : "";
     if (head->count != 3 + (each[0] != 0) || !head->words[head->count - 1].quoted ||
         (each[0] && (strncmp(each, "each=", 5) != 0 || !is_kind(each + 5))))
-        return misused(fence, "```lab trial [each=machine|server] \"TITLE\"");
+        return report_fence_usage(fence, "```lab trial [each=machine|server] \"TITLE\"");
     const char *kind = each[0] ? each + 5 : "";
     trial->title[fence->all->which] = brief_copy(command_word(head, head->count - 1u));
     if (fence->all->which != LANGUAGE_EN)
@@ -190,7 +190,7 @@ static bool trial_read(struct fence *fence, char *lines)
     if (all->needs == fence->first_need)
         return fail(fence, ERROR_INCIDENT_LACKS, "need", "1");
     if ((strstr(fence->lines.at, "EACH") != NULL) != (trial->each != EACH_ONCE))
-        return misused(fence, "```lab trial each=server \"TITLE\", at 20s kill EACH");
+        return report_fence_usage(fence, "```lab trial each=server \"TITLE\", at 20s kill EACH");
     all->trials++;
     if (all->which != LANGUAGE_EN)
         return strcmp(trial->lines, fence->lines.at) == 0 ||
@@ -206,7 +206,7 @@ static bool cheaper_read(struct fence *fence)
     struct brief *brief = fence->all->brief;
     const char *file = command_word(&fence->command, 2);
     if (fence->command.count != 3 || strchr(file, '/'))
-        return misused(fence, "```lab cheaper pass-2.lab");
+        return report_fence_usage(fence, "```lab cheaper pass-2.lab");
     if (fence->all->cheaper)
         return fail(fence, ERROR_LESSON_TWICE, "cheaper", NULL);
     fence->all->cheaper = true;
@@ -230,5 +230,6 @@ bool brief_fence(struct reading *reading, unsigned heading, const char *info, ch
         return trial_read(&fence, lines);
     if (heading == SECTION_PASSED && word_is(&fence.command, 1, "cheaper"))
         return cheaper_read(&fence);
-    return misused(&fence, "## trials, ```lab trial \"TITLE\" | ## passed, ```lab cheaper FILE");
+    return report_fence_usage(&fence,
+                              "## trials, ```lab trial \"TITLE\" | ## passed, ```lab cheaper FILE");
 }

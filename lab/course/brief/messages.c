@@ -92,12 +92,12 @@ static void fault_add(struct text *to, const struct brief_run *run, enum languag
     TEXT_TEMPLATE(to, past, run->broken, run->fault);
 }
 
-void design_unfit(const struct world *world, struct brief_result *result)
+void design_find_startup_error(const struct world *world, struct brief_result *result)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         if (!produce_is_wanted(world, id) ||
-            producing_fits(parameter_get(world, id, CLIENT_TIMEOUT),
-                           parameter_get(world, id, CLIENT_LINGER)))
+            producing_config_is_valid(parameter_get(world, id, CLIENT_TIMEOUT),
+                                      parameter_get(world, id, CLIENT_LINGER)))
             continue;
         for (unsigned i = 0; i < LANGUAGES; i++)
             SAY(&((struct saying){&TEXT(result->unfit[i]), (enum language)i, NULL}),
@@ -108,8 +108,8 @@ void design_unfit(const struct world *world, struct brief_result *result)
     }
 }
 
-const char *brief_miss(const struct brief *brief, const struct brief_result *result, uint32_t need,
-                       enum language language)
+const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
+                                 uint32_t need, enum language language)
 {
     return result->unfit[language][0] ? result->unfit[language] : brief->needs[need].miss[language];
 }
@@ -130,18 +130,18 @@ static void duration_add_apart(struct text *to, int64_t ns, int64_t limit_ns)
 
 /* Appends the measured value, with extra digits if rounding would make a failing value look
  * equal to the limit. */
-static void unrounded_add(struct text *to, const struct brief_need *need,
-                          const struct brief_finding *finding)
+static void append_measured_value(struct text *to, const struct brief_need *need,
+                                  const struct brief_finding *finding)
 {
-    char rounded[80] = "", asked[80] = "";
+    char rounded[80] = "", rounded_limit[80] = "";
     struct value limit = finding->found;
     struct error error;
     value_add_screen(&TEXT(rounded), &finding->found);
     if (!finding->held &&
         language_number(need->value, (enum unit)limit.unit, &limit.number, &error) &&
         limit.number != finding->found.number)
-        value_add_screen(&TEXT(asked), &limit);
-    if (strcmp(rounded, asked) != 0)
+        value_add_screen(&TEXT(rounded_limit), &limit);
+    if (strcmp(rounded, rounded_limit) != 0)
         text_add(to, rounded);
     else if (limit.unit == UNIT_DURATION)
         duration_add_apart(to, finding->found.number, limit.number);
@@ -153,7 +153,7 @@ void brief_measured_add(struct text *to, const struct brief *brief,
                         const struct brief_result *result, uint32_t need, enum language language)
 {
     if (result->needs[need].known)
-        unrounded_add(to, &brief->needs[need], &result->needs[need]);
+        append_measured_value(to, &brief->needs[need], &result->needs[need]);
     else
         text_add(to, tr(language, "no value", "없음"));
 }
@@ -206,8 +206,8 @@ void brief_measured_cell_add(struct text *to, const struct brief *brief,
         text_add(to, value);
 }
 
-static void found_say(const struct saying *saying, const struct brief_need *need, bool known,
-                      const char *found)
+static void append_measurement_sentence(const struct saying *saying, const struct brief_need *need,
+                                        bool known, const char *found)
 {
     const struct subject *subject = known ? subject_of(need) : NULL;
     SAY(saying, subject ? subject->en : "Measured {0}.", subject ? subject->ko : "측정값: {0}.",
@@ -228,7 +228,7 @@ void brief_finding_add(struct text *to, const struct brief *brief,
         return;
     }
     brief_measured_add(&TEXT(found), brief, result, need, language);
-    found_say(&saying, &brief->needs[need], finding->known, found);
+    append_measurement_sentence(&saying, &brief->needs[need], finding->known, found);
     if (finding->held)
         return;
     text_add_decimal(&TEXT(since), (int64_t)(finding->since_ns / MS_NS), 3);

@@ -11,7 +11,7 @@ enum rule {
     RULE_NO_LESS,
     RULE_NO_MORE,
     RULE_SAME,
-    RULE_SAME_IF_SAID, /* Only if world.lab sets it explicitly. */
+    RULE_SAME_IF_EXPLICIT, /* Only if world.lab sets it explicitly. */
     RULE_STAYS_ON
 };
 
@@ -25,7 +25,7 @@ static const struct {
      "base_memory thread_memory connection_memory alloc gc_pause_base gc_pause_per_mb cold "
      "connection_leak http_conn_memory"},
     {RULE_NO_MORE, "recovery_speed"},
-    {RULE_SAME_IF_SAID, "service_distribution calls_op calls_keys table"},
+    {RULE_SAME_IF_EXPLICIT, "service_distribution calls_op calls_keys table"},
     {RULE_SAME, "calls_optional"},
     {RULE_STAYS_ON, "sessions calls gc"}};
 
@@ -43,7 +43,7 @@ struct pair {
 
 /* Returns whether world.lab sets the model's parameter explicitly, rather than through the
  * preset of a stack. */
-static bool is_said(const struct pair *pair)
+static bool is_set_explicitly(const struct pair *pair)
 {
     const struct world *given = pair->both->given;
     uint64_t preset;
@@ -62,37 +62,40 @@ static uint64_t initial(const struct parameter *row)
 
 /* Returns the parameter's value, or the maximum if it is a list. This allows a 0ms call in
  * addition to the call that takes the required time. */
-static uint64_t most_of(const struct world *world, uint32_t id, unsigned parameter)
+static uint64_t parameter_max_value(const struct world *world, uint32_t id, unsigned parameter)
 {
-    uint64_t value = parameter_get(world, id, parameter), most = 0, item;
+    uint64_t value = parameter_get(world, id, parameter), max_value = 0, item;
     if (!parameter_is_list(value))
         return value;
     for (unsigned count = 1; count <= PARAMETER_LIST_MOST; count++)
         for (unsigned i = 0; i < count; i++)
-            if (parameter_item(world, value, i, count, &item) && item > most)
-                most = item;
-    return most;
+            if (parameter_item(world, value, i, count, &item) && item > max_value)
+                max_value = item;
+    return max_value;
 }
 
-static bool bound_holds(const struct pair *pair, enum rule rule)
+static bool meets_bound(const struct pair *pair, enum rule rule)
 {
     char words[SETTING_BYTES] = "";
     const struct comparing *both = pair->both;
-    uint64_t model = pair->model ? most_of(both->given, pair->model, pair->of_model) : UINT64_MAX;
-    uint64_t bound = initial(pair->row), value = most_of(both->design, pair->id, pair->parameter);
+    uint64_t model =
+        pair->model ? parameter_max_value(both->given, pair->model, pair->of_model) : UINT64_MAX;
+    uint64_t bound = initial(pair->row),
+             value = parameter_max_value(both->design, pair->id, pair->parameter);
     /* A value that `set NAME stack=` leaves over from the previous stack is also allowed. */
-    if (is_said(pair) || (!design_preset(both->design, pair->id, pair->parameter, &bound) &&
-                          rule == RULE_NO_LESS && model < bound))
+    if (is_set_explicitly(pair) ||
+        (!design_preset(both->design, pair->id, pair->parameter, &bound) && rule == RULE_NO_LESS &&
+         model < bound))
         bound = model;
     if (rule == RULE_NO_LESS ? value >= bound : value <= bound)
         return true;
     value_add_exact(&TEXT(words), bound, pair->row->unit, pair->row->named);
-    return design_differs(both, pair->id, pair->parameter, words);
+    return design_report_mismatch(both, pair->id, pair->parameter, words);
 }
 
 /* Counts the items in a list setting. For `calls`, a target that is reached through Sentinels
  * counts too. */
-static unsigned things(const struct world *world, uint32_t id, unsigned parameter)
+static unsigned count_list_items(const struct world *world, uint32_t id, unsigned parameter)
 {
     char words[SETTING_BYTES], word[NAME_BYTES];
     const struct kind *kind = component_kind(world, id);
@@ -105,48 +108,48 @@ static unsigned things(const struct world *world, uint32_t id, unsigned paramete
     return count;
 }
 
-static bool rule_holds(const struct pair *pair, enum rule rule)
+static bool meets_rule(const struct pair *pair, enum rule rule)
 {
     char was[SETTING_BYTES], is[SETTING_BYTES];
     const struct comparing *both = pair->both;
     if (rule == RULE_NO_LESS || rule == RULE_NO_MORE)
-        return bound_holds(pair, rule);
-    if (!pair->model || (rule == RULE_SAME_IF_SAID && !is_said(pair)))
+        return meets_bound(pair, rule);
+    if (!pair->model || (rule == RULE_SAME_IF_EXPLICIT && !is_set_explicitly(pair)))
         return true;
     design_setting(was, both->given, pair->model, pair->of_model);
     if (rule != RULE_STAYS_ON)
         return strcmp(was, design_setting(is, both->design, pair->id, pair->parameter)) == 0 ||
-               design_differs(both, pair->id, pair->parameter, was);
-    return things(both->design, pair->id, pair->parameter) >=
-               things(both->given, pair->model, pair->of_model) ||
+               design_report_mismatch(both, pair->id, pair->parameter, was);
+    return count_list_items(both->design, pair->id, pair->parameter) >=
+               count_list_items(both->given, pair->model, pair->of_model) ||
            SAY(both->saying, "the brief requires {0}.{1}: you may replace {2}, but not remove it",
                "{0}.{1} 설정은 과제에서 정한 조건입니다: {2} 항목은 교체할 수 있지만 삭제할 수는 "
                "없습니다",
                component_at(both->design, pair->id)->name, pair->row->name, was);
 }
 
-static bool setting_holds(const struct pair *pair)
+static bool setting_meets_constraints(const struct pair *pair)
 {
     const struct comparing *both = pair->both;
     const char *key = pair->row->name, *of = component_kind(both->design, pair->id)->name;
     bool machine = component_at(both->design, pair->id)->kind == KIND_MACHINE;
     if (word_listed(key, both->brief->given))
-        return rule_holds(pair, RULE_SAME);
-    if (brief_leaves(both->brief, of, key) ||
+        return meets_rule(pair, RULE_SAME);
+    if (brief_allows_setting(both->brief, of, key) ||
         (pair->model &&
-         brief_leaves(both->brief, component_at(both->given, pair->model)->name, key)))
+         brief_allows_setting(both->brief, component_at(both->given, pair->model)->name, key)))
         return true;
     if (machine)
-        return !word_listed(key, hardware) || rule_holds(pair, RULE_SAME);
+        return !word_listed(key, hardware) || meets_rule(pair, RULE_SAME);
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         if (word_listed(key, rules[i].keys))
-            return rule_holds(pair, rules[i].rule);
+            return meets_rule(pair, rules[i].rule);
     return true;
 }
 
 /* Checks constraints such as `given: worker.work=200ms`, which can apply to a kind that
  * world.lab does not contain. */
-static bool stated_holds(const struct comparing *both, uint32_t id)
+static bool meets_stated_constraints(const struct comparing *both, uint32_t id)
 {
     char word[SETTING_BYTES], is[SETTING_BYTES];
     const struct kind *kind = component_kind(both->design, id);
@@ -162,31 +165,32 @@ static bool stated_holds(const struct comparing *both, uint32_t id)
             continue;
         const struct parameter *row = &kind->parameters[i];
         if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error) ||
-            number != most_of(both->design, id, (unsigned)i))
-            return design_differs(both, id, (unsigned)i, value);
+            number != parameter_max_value(both->design, id, (unsigned)i))
+            return design_report_mismatch(both, id, (unsigned)i, value);
     }
     return true;
 }
 
-static bool is_like(const struct comparing *both, uint32_t id, uint32_t model)
+static bool matches_model(const struct comparing *both, uint32_t id, uint32_t model)
 {
     const struct kind *kind = component_kind(both->design, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         const struct parameter *row = &kind->parameters[i];
         int of_model = model ? parameter_find(component_kind(both->given, model), row->name) : -1;
-        if (!setting_holds(
+        if (!setting_meets_constraints(
                 &(struct pair){both, id, of_model < 0 ? 0 : model, i, (unsigned)of_model, row}))
             return false;
     }
     return true;
 }
 
-static bool is_quietly_like(const struct comparing *both, uint32_t id, uint32_t model)
+static bool matches_model_silently(const struct comparing *both, uint32_t id, uint32_t model)
 {
     char nothing[1];
     struct text text = TEXT(nothing);
     const struct saying quiet = {&text, LANGUAGE_EN, NULL};
-    return is_like(&(struct comparing){both->brief, both->given, both->design, &quiet}, id, model);
+    return matches_model(&(struct comparing){both->brief, both->given, both->design, &quiet}, id,
+                         model);
 }
 
 /* Returns whether `model` can be the model for this component. Any database may replace another. */
@@ -199,19 +203,19 @@ static bool is_model(const struct comparing *both, uint32_t id, uint32_t model)
            !design_is_given(both->brief, both->given, model);
 }
 
-static bool part_holds(const struct comparing *both, uint32_t id)
+static bool component_meets_constraints(const struct comparing *both, uint32_t id)
 {
     uint32_t first = 0, model = component_find(both->given, component_at(both->design, id)->name);
     if (model && is_model(both, id, model))
-        return is_like(both, id, model);
+        return matches_model(both, id, model);
     for (model = 0; (model = component_next(both->given, model, KIND_NONE)) != 0;) {
         if (!is_model(both, id, model))
             continue;
-        if (is_quietly_like(both, id, model))
+        if (matches_model_silently(both, id, model))
             return true;
         first = first ? first : model;
     }
-    return is_like(both, id, first);
+    return matches_model(both, id, first);
 }
 
 /* Checks that some component of the design does the work of this server or worker in world.lab. */
@@ -219,7 +223,8 @@ static bool work_is_done(const struct comparing *both, uint32_t model)
 {
     const struct component *part = component_at(both->given, model);
     for (uint32_t id = 0; (id = component_next(both->design, id, (enum kind_id)part->kind)) != 0;)
-        if (!design_is_given(both->brief, both->design, id) && is_quietly_like(both, id, model))
+        if (!design_is_given(both->brief, both->design, id) &&
+            matches_model_silently(both, id, model))
             return true;
     return SAY(both->saying,
                "the brief requires {0} or a replacement for it, but the design has no matching {1} "
@@ -228,14 +233,14 @@ static bool work_is_done(const struct comparing *both, uint32_t model)
                part->name, component_kind(both->given, model)->name);
 }
 
-bool design_speeds(const struct comparing *both)
+bool design_check_performance(const struct comparing *both)
 {
     const struct world *given = both->given, *design = both->design;
     for (uint32_t id = 0; (id = component_next(design, id, KIND_NONE)) != 0;) {
         bool part =
             component_is_process(design, id) || component_at(design, id)->kind == KIND_MACHINE;
         if (part && !design_is_given(both->brief, design, id) &&
-            !(stated_holds(both, id) && part_holds(both, id)))
+            !(meets_stated_constraints(both, id) && component_meets_constraints(both, id)))
             return false;
     }
     for (uint32_t id = 0; (id = component_next(given, id, KIND_NONE)) != 0;) {

@@ -9,14 +9,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define TERMS_MOST 64 /* The maximum number of metrics in one sum. */
+#define MAX_SUM_TERMS 64 /* The maximum number of metrics in one sum. */
 /* Event limits per simulated second and per run, which reject a design that sends requests in a
  * tight loop. A run of the chat for 50,000 users has about 8 million events. */
-#define EVENTS_A_SECOND 2000000
-#define EVENTS_A_RUN    50000000
+#define MAX_EVENTS_PER_SECOND 2000000
+#define MAX_EVENTS_PER_RUN    50000000
 
 struct watch {
-    struct metric_ref terms[TERMS_MOST];
+    struct metric_ref terms[MAX_SUM_TERMS];
     uint32_t count;
     bool peak;
     enum unit unit;
@@ -30,12 +30,12 @@ struct running_trial {
     struct session *session;
     struct world *world; /* NULL while the world is being built. */
     uint32_t design_lines;
-    uint64_t looked_ns, looked_events;
+    uint64_t sampled_ns, sampled_events;
     struct watch watches[BRIEF_NEEDS];
 };
 
 /* Appends the text with a component's name substituted for EACH. */
-static void each_add(struct text *to, const char *words, const char *part)
+static void append_with_each_replaced(struct text *to, const char *words, const char *part)
 {
     for (const char *each; (each = strstr(words, "EACH")) != NULL; words = each + strlen("EACH")) {
         text_add_bytes(to, words, (size_t)(each - words));
@@ -50,7 +50,7 @@ char *run_script(const struct brief *brief, const char *design, const struct bri
     size_t bytes = strlen(design) + strlen(lines) * (NAME_BYTES / 4) + 1;
     struct text script = {xcalloc(bytes, 1), bytes, 0, false};
     text_add(&script, design);
-    each_add(&script, lines, run->part);
+    append_with_each_replaced(&script, lines, run->part);
     return script.at;
 }
 
@@ -68,7 +68,7 @@ static bool term_add(struct world *world, struct watch *watch, const char *name,
     if (watch->count && unit_family(unit) != unit_family(watch->unit))
         return error_set(error, ERROR_UNLIKE_UNITS, 0,
                          world_metric_row(world, watch->terms[0])->name, name);
-    if (watch->count == TERMS_MOST)
+    if (watch->count == MAX_SUM_TERMS)
         return error_set(error, ERROR_LESSON_MOST, 0, "+", "64");
     if (metric.form == METRIC_PEAK) { /* Track the peak of the sum, rather than of each term. */
         watch->peak = true;
@@ -82,7 +82,8 @@ static bool term_add(struct world *world, struct watch *watch, const char *name,
 
 /* Expands *.METRIC to all servers or, if servers have no such metric, to all components that
  * have it. */
-static bool all_add(struct world *world, struct watch *watch, const char *rest, struct error *error)
+static bool add_wildcard_terms(struct world *world, struct watch *watch, const char *rest,
+                               struct error *error)
 {
     char metric[64], name[4 * NAME_BYTES];
     bool exists = false;
@@ -106,9 +107,9 @@ static bool watch_read(struct running_trial *trial, const struct brief_need *nee
                        struct watch *watch, struct error *error)
 {
     char sum[COMMAND_BYTES] = "", *rest = NULL;
-    each_add(&TEXT(sum), need->metrics, trial->run->part);
+    append_with_each_replaced(&TEXT(sum), need->metrics, trial->run->part);
     for (char *term = strtok_r(sum, "+", &rest); term; term = strtok_r(NULL, "+", &rest))
-        if (!(strncmp(term, "*.", 2) == 0 ? all_add(trial->world, watch, term + 2, error)
+        if (!(strncmp(term, "*.", 2) == 0 ? add_wildcard_terms(trial->world, watch, term + 2, error)
                                           : term_add(trial->world, watch, term, error)))
             return false;
     watch->condition.operator= need->operator;
@@ -123,7 +124,8 @@ bool need_is_worse(const struct brief_need *need, int64_t a, int64_t b)
     return need->operator== OP_GREATER || need->operator== OP_GREATER_EQUAL ? a < b : a> b;
 }
 
-static void need_look(struct world *world, const struct watch *watch, struct brief_finding *finding)
+static void sample_requirement(struct world *world, const struct watch *watch,
+                               struct brief_finding *finding)
 {
     struct value value, sum = {.unit = watch->unit};
     bool known = false;
@@ -144,20 +146,20 @@ static void need_look(struct world *world, const struct watch *watch, struct bri
         finding->since_ns = world->now_ns;
 }
 
-static void look(struct running_trial *trial)
+static void sample_requirements(struct running_trial *trial)
 {
     uint64_t now_ns = trial->world->now_ns;
-    if (now_ns == trial->looked_ns)
+    if (now_ns == trial->sampled_ns)
         return;
-    trial->looked_ns = now_ns;
-    trial->looked_events = trial->world->events;
+    trial->sampled_ns = now_ns;
+    trial->sampled_events = trial->world->events;
     trial->run->broke_ns = TIME_NEVER;
     for (uint32_t i = 0; i < trial->brief->need_count; i++) {
         const struct brief_need *need = &trial->brief->needs[i];
         if (need->trial != trial->run->trial)
             continue;
         if (now_ns > need->from_ns && now_ns <= need->when_ns)
-            need_look(trial->world, &trial->watches[i], &trial->findings[i]);
+            sample_requirement(trial->world, &trial->watches[i], &trial->findings[i]);
         if (trial->findings[i].since_ns < trial->run->broke_ns)
             trial->run->broke_ns = trial->findings[i].since_ns;
     }
@@ -168,7 +170,7 @@ static bool before_line(void *user, const struct command *command)
 {
     struct running_trial *trial = user;
     if (trial->world && (word_is(command, 0, "mark") || word_is(command, 0, "run")))
-        look(trial);
+        sample_requirements(trial);
     return false;
 }
 
@@ -189,8 +191,8 @@ static void acted(void *user, uint64_t time_ns, const struct command *command)
 
 /* --- Running ---------------------------------------------------------------------------------- */
 
-static bool say_error(const struct running_trial *trial, uint32_t line, const struct error *error,
-                      const struct saying *saying)
+static bool report_trial_error(const struct running_trial *trial, uint32_t line,
+                               const struct error *error, const struct saying *saying)
 {
     const struct saying at = {saying->to, saying->language, trial->brief->text[LANGUAGE_EN].path};
     brief_say_line(&at, line);
@@ -212,16 +214,16 @@ static bool run_build(struct running_trial *trial, const char *script, uint64_t 
     struct error error = {0};
     trial->session = session_open(script, strlen(script), &options, &error);
     if (!trial->session)
-        return say_error(trial, line, &error, saying);
+        return report_trial_error(trial, line, &error, saying);
     if (session_build(trial->session) == SESSION_FAILED)
-        return say_error(trial, line, session_error(trial->session), saying);
+        return report_trial_error(trial, line, session_error(trial->session), saying);
     trial->world = session_variant(trial->session, 0)->world;
     for (uint32_t i = 0; i < brief->need_count; i++) {
         if (brief->needs[i].trial != trial->run->trial)
             continue;
         trial->findings[i] = (struct brief_finding){.since_ns = TIME_NEVER};
         if (!watch_read(trial, &brief->needs[i], &trial->watches[i], &error))
-            return say_error(trial, brief->needs[i].line, &error, saying);
+            return report_trial_error(trial, brief->needs[i].line, &error, saying);
     }
     return true;
 }
@@ -247,7 +249,7 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
 
 /* Returns whether a trial's command failed only because its target was already in that state:
  * the design had already stopped what the trial stops, or started what it starts. */
-static bool came_too_late(const struct running_trial *trial)
+static bool is_redundant_trial_command(const struct running_trial *trial)
 {
     const struct command *command = session_failed_command(trial->session);
     uint32_t id = component_find(trial->world, command_word(command, 1));
@@ -258,9 +260,9 @@ static bool came_too_late(const struct running_trial *trial)
     return starts || !component_at(trial->world, id)->up;
 }
 
-static uint64_t next_look(const struct running_trial *trial)
+static uint64_t next_sample_ns(const struct running_trial *trial)
 {
-    uint64_t next_ns = (trial->looked_ns / SECOND_NS + 1) * SECOND_NS;
+    uint64_t next_ns = (trial->sampled_ns / SECOND_NS + 1) * SECOND_NS;
     return next_ns < trial->run->end_ns ? next_ns : trial->run->end_ns;
 }
 
@@ -268,14 +270,14 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget, const str
 {
     struct brief_run *run = trial->run;
     const struct brief_trial *of = &trial->brief->trials[run->trial];
-    bool there = session_advance(trial->session, next_look(trial), budget);
+    bool reached_sample_time = session_advance(trial->session, next_sample_ns(trial), budget);
     run->now_ns = trial->world->now_ns;
-    if (session_state(trial->session) == SESSION_FAILED && !came_too_late(trial)) {
-        say_error(trial, of->line, session_error(trial->session), saying);
+    if (session_state(trial->session) == SESSION_FAILED && !is_redundant_trial_command(trial)) {
+        report_trial_error(trial, of->line, session_error(trial->session), saying);
         return BRIEF_REFUSED;
     }
-    if (trial->world->events - trial->looked_events > EVENTS_A_SECOND ||
-        trial->world->events > EVENTS_A_RUN) {
+    if (trial->world->events - trial->sampled_events > MAX_EVENTS_PER_SECOND ||
+        trial->world->events > MAX_EVENTS_PER_RUN) {
         SAY(saying,
             "trial \"{0}\" would take too long; check for a component that retries without a delay",
             "\"{0}\" 테스트가 너무 오래 걸립니다. 대기 없이 재시도를 반복하는 구성 요소가 있는지 "
@@ -283,9 +285,9 @@ enum brief_step run_step(struct running_trial *trial, uint64_t budget, const str
             of->title[saying->language]);
         return BRIEF_REFUSED;
     }
-    if (there)
-        look(trial);
-    run->done = trial->looked_ns >= run->end_ns;
+    if (reached_sample_time)
+        sample_requirements(trial);
+    run->done = trial->sampled_ns >= run->end_ns;
     return run->done ? BRIEF_DONE : BRIEF_MORE;
 }
 

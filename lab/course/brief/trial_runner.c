@@ -30,7 +30,7 @@ struct brief_trying {
     const char *refusal; /* The reason for the first rejected run, or NULL. */
 };
 
-static bool is_meant(const struct brief_trial *trial, const struct kind *kind)
+static bool trial_targets_kind(const struct brief_trial *trial, const struct kind *kind)
 {
     if (strcmp(trial->kind, "database") == 0)
         return parameter_find(kind, "statement_cost") >= 0;
@@ -56,27 +56,28 @@ static void runs_plan(struct brief_result *result, const struct brief *brief,
             continue;
         }
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            if (is_meant(trial, component_kind(world, id)) && !design_is_given(brief, world, id))
+            if (trial_targets_kind(trial, component_kind(world, id)) &&
+                !design_is_given(brief, world, id))
                 run_add(result, brief, i, component_at(world, id)->name);
     }
 }
 
 /* Combines a requirement's findings from all runs. If its trial has no component to test, the
  * requirement has no value and fails. */
-static struct brief_finding need_sum(const struct brief_trying *trying, uint32_t need)
+static struct brief_finding combine_findings(const struct brief_trying *trying, uint32_t need)
 {
-    const struct brief_need *asked = &trying->brief->needs[need];
+    const struct brief_need *requirement = &trying->brief->needs[need];
     const struct brief_result *result = trying->result;
     struct brief_finding sum = {.since_ns = TIME_NEVER};
     bool done = true, any = false;
     for (uint32_t i = 0; i < result->run_count; i++) {
         const struct brief_finding *one = &trying->outcomes[i].findings[need];
-        if (result->runs[i].trial != asked->trial)
+        if (result->runs[i].trial != requirement->trial)
             continue;
         done = done && result->runs[i].done;
         if (!result->runs[i].done ||
-            (any && (!sum.held ||
-                     (one->held && !need_is_worse(asked, one->found.number, sum.found.number)))))
+            (any && (!sum.held || (one->held && !need_is_worse(requirement, one->found.number,
+                                                               sum.found.number)))))
             continue;
         sum = *one;
         sum.run = i;
@@ -93,7 +94,7 @@ static void result_sum(const struct brief_trying *trying)
     result->held = result->within_budget;
     result->of = trying->brief->need_count + 1;
     for (uint32_t i = 0; i < trying->brief->need_count; i++) {
-        result->needs[i] = need_sum(trying, i);
+        result->needs[i] = combine_findings(trying, i);
         result->done = result->done && result->needs[i].done;
         result->held += result->needs[i].done && result->needs[i].held;
     }
@@ -113,7 +114,7 @@ struct brief_trying *brief_trying_open(const struct brief *brief, const char *de
         return NULL;
     }
     result->left_out = built.left_out;
-    design_unfit(built.world, result);
+    design_find_startup_error(built.world, result);
     runs_plan(result, brief, built.world);
     struct brief_trying *trying = xcalloc(1, sizeof *trying);
     trying->outcomes = xcalloc(result->run_count + 1, sizeof *trying->outcomes);
@@ -174,7 +175,7 @@ static const struct runner_ops trial_ops = {.worker_bytes = sizeof(struct brief_
                                             .release = trial_release};
 
 /* Updates the result.  No step may be in progress, because steps write to the runs. */
-static enum brief_step conclude(const struct brief_trying *trying, struct text *why)
+static enum brief_step update_brief_result(const struct brief_trying *trying, struct text *why)
 {
     if (trying->refusal) {
         text_add(why, trying->refusal);
@@ -189,7 +190,7 @@ enum brief_step brief_trying_step(struct brief_trying *trying, uint64_t budget, 
     if (!trying->runner)
         trying->runner = runner_open(&trial_ops, trying, 1);
     runner_slice(trying->runner, budget ? budget : RUNNER_SLICE_EVENTS);
-    return conclude(trying, why);
+    return update_brief_result(trying, why);
 }
 
 void brief_trying_close(struct brief_trying *trying)
@@ -210,7 +211,7 @@ bool brief_try(const struct brief *brief, const char *design, const struct brief
         return false;
     trying->runner = runner_open(&trial_ops, trying, options->jobs);
     runner_run(trying->runner, NULL);
-    bool done = conclude(trying, why) == BRIEF_DONE;
+    bool done = update_brief_result(trying, why) == BRIEF_DONE;
     brief_trying_close(trying);
     return done;
 }

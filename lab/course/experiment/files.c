@@ -12,7 +12,8 @@
 
 static bool is_built_in_path(const char *path)
 {
-    char home[PLACE_BYTES], built_in[PLACE_BYTES], given[PLACE_BYTES], own[PLACE_BYTES];
+    char home[CONTENT_PATH_BYTES], built_in[CONTENT_PATH_BYTES], given[CONTENT_PATH_BYTES],
+        own[CONTENT_PATH_BYTES];
     const char *slash = strrchr(path, '/');
     if (!content_paths_home(SHELF_EXPERIMENTS, home))
         return false;
@@ -65,7 +66,7 @@ static void append_front_matter_error(struct text *why, const struct lesson *les
 static struct experiment *open_named_by_lesson(const struct lesson *lesson, const char *name,
                                                enum language language, struct text *why)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     text_printf(&TEXT(path), "%.*s%s", (int)(strlen(lesson->world_path) - strlen("world.lab")),
                 lesson->world_path, name);
     if (file_type_of(path) == FILE_TYPE_REGULAR)
@@ -190,7 +191,7 @@ struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language)
 {
     const struct experiment_tour *tour;
-    char why[PLACE_BYTES] = "";
+    char why[CONTENT_PATH_BYTES] = "";
     struct experiment *experiment = open_tradeoffs_option(lesson, language, &TEXT(why));
     if (!experiment)
         experiment = experiment_open_lesson(lesson, &tour, language, &TEXT(why));
@@ -223,7 +224,7 @@ struct experiment *experiment_open_by_name_or_path(const char *word, bool truste
                                                    const struct experiment_tour **tour,
                                                    enum language language, struct text *why)
 {
-    bool is_path = trusted && place_is_path(word);
+    bool is_path = trusted && content_is_path(word);
     struct experiment *experiment = NULL;
     enum shelf shelf = SHELF_EXPERIMENTS;
     char *place = is_path ? NULL : content_paths_named(shelf, word);

@@ -338,9 +338,9 @@ static struct experiment *parse_experiment(struct experiment_loader *loader, con
                                            const char *source, const struct script_fields *values)
 {
     struct experiment *experiment = loader->experiment = xcalloc(1, sizeof *experiment);
-    char name[PLACE_BYTES] = "";
+    char name[CONTENT_PATH_BYTES] = "";
     loader->owner.control = loader->owner.action = EXPERIMENT_NONE;
-    place_word(path, &TEXT(name));
+    content_short_name(path, &TEXT(name));
     experiment->path = loader_copy_string(loader, path, strlen(path));
     experiment->name = experiment->title.in[LANGUAGE_EN] =
         loader_copy_string(loader, name, strlen(name));

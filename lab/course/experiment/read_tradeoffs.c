@@ -82,7 +82,7 @@ static bool open_included_file(struct experiment_loader *loader, const char *nam
                                struct experiment_question *question)
 {
     const char *parent = loader->experiment->path, *slash = strrchr(parent, '/');
-    char path[PLACE_BYTES] = "";
+    char path[CONTENT_PATH_BYTES] = "";
     if (loader->is_included || name[0] == '/' || strstr(name, ".."))
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_INCLUDE, name, NULL);
     text_printf(&TEXT(path), "%.*s%s", slash ? (int)(slash + 1 - parent) : 0, parent, name);

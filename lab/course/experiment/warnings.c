@@ -37,7 +37,7 @@ struct build_warnings {
 static void report_experiment_warning(const struct warning_search *search,
                                       const struct warning *warning)
 {
-    char line[PLACE_BYTES] = "";
+    char line[CONTENT_PATH_BYTES] = "";
     text_printf(&TEXT(line), "%s:%u:%u: %s: %s", search->experiment->path, warning->line,
                 warning->column, tr(search->output.language, "warning", "경고"), warning->text);
     search->output.report(search->output.user, line);

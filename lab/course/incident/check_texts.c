@@ -32,7 +32,7 @@ static void parts_check(struct incident_check *check, enum language language)
     const char *id = text->front[FRONT_ID].words;
     char own[256] = "";
     struct text word = TEXT(own);
-    place_word(check->check.folder, &word);
+    content_short_name(check->check.folder, &word);
     if (!id || strcmp(id, own) != 0)
         fail(check, language, text->front[FRONT_ID].line, id, ERROR_LESSON_ID, id ? id : "", own);
     for (unsigned part = 0; part < INCIDENT_PARTS; part++)
@@ -44,13 +44,13 @@ static void parts_check(struct incident_check *check, enum language language)
 static void hints_check(struct incident_check *check, enum language language)
 {
     const struct lesson_text *text = &check->incident->text[language];
-    char number[8], most[8];
+    char number[8], max_hints[8];
     text_add_u64(&TEXT(number), text->block_count[INCIDENT_HINTS]);
-    text_add_u64(&TEXT(most), INCIDENT_HINT_COUNT);
+    text_add_u64(&TEXT(max_hints), INCIDENT_HINT_COUNT);
     if (text->block_count[INCIDENT_HINTS] != INCIDENT_HINT_COUNT ||
         !check->incident->hints[language][INCIDENT_HINT_COUNT - 1])
         fail(check, language, line_of_part(text, INCIDENT_HINTS), NULL, ERROR_INCIDENT_HINTS,
-             number, most);
+             number, max_hints);
 }
 
 static bool names_a_way(const struct incident *incident, const char *item,
@@ -105,17 +105,17 @@ static void numbers_check(struct incident_check *check, enum language language)
     const struct lesson_text *text = &check->incident->text[language];
     const struct lesson_text *other = &check->incident->text[1 - language];
     for (unsigned part = 0; part < INCIDENT_PARTS; part++) {
-        char *there = part_words(other, part);
+        char *other_text = part_words(other, part);
         for (uint32_t i = 0; i < text->block_count[part]; i++) {
             const struct block *block = &text->blocks[part][i];
             const char *at = block->words;
             struct number number;
             while (number_next(block->words, &at, &number))
-                if (!number.known_word && !number_among(there, &number))
+                if (!number.known_word && !number_among(other_text, &number))
                     fail(check, language, block->line, number.words, ERROR_INCIDENT_NUMBER,
                          number.words, NULL);
         }
-        free(there);
+        free(other_text);
     }
 }
 
@@ -133,8 +133,8 @@ static const char *secret_in(const char *words, const char *secret)
     return NULL;
 }
 
-static void told(struct incident_check *check, enum language language, uint32_t line,
-                 const char *words)
+static void report_revealed_secrets(struct incident_check *check, enum language language,
+                                    uint32_t line, const char *words)
 {
     for (uint32_t i = 0; i < check->incident->secret_count; i++) {
         char found[64];
@@ -152,11 +152,12 @@ static void secrets_check(struct incident_check *check, enum language language)
     const struct lesson_text *text = &check->incident->text[language];
     for (unsigned key = 0; key < FRONT_KEYS; key++)
         if (text->front[key].words)
-            told(check, language, text->front[key].line, text->front[key].words);
+            report_revealed_secrets(check, language, text->front[key].line, text->front[key].words);
     /* Skip the `ways` section, because like the cause, it is shown only after the questions. */
     for (unsigned part = 0; part < INCIDENT_WAYS; part++)
         for (uint32_t i = 0; i < text->block_count[part]; i++)
-            told(check, language, text->blocks[part][i].line, text->blocks[part][i].words);
+            report_revealed_secrets(check, language, text->blocks[part][i].line,
+                                    text->blocks[part][i].words);
 }
 
 void incident_check_texts(struct incident_check *check)

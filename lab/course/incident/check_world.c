@@ -29,7 +29,7 @@ static void lines_check(struct incident_check *check)
         wrong += !way->right && way->act_count > 0;
     }
     const struct {
-        const char *name, *least;
+        const char *name, *min_count;
         bool enough;
     } rows[] = {{"mark fault", "1", incident->fault_line != 0},
                 {"goal", "1", incident->goal_count >= 1},
@@ -41,11 +41,11 @@ static void lines_check(struct incident_check *check)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (!rows[i].enough)
             fail(check, first_way(incident), NULL, ERROR_INCIDENT_LACKS, rows[i].name,
-                 rows[i].least);
+                 rows[i].min_count);
 }
 
 /* Extracts the component that a command inspects, as in `tell NAME` or `print NAME.METRIC`. */
-static void part_of(const char *line, char part[NAME_BYTES])
+static void inspected_component(const char *line, char part[NAME_BYTES])
 {
     struct command command;
     struct error error;
@@ -76,7 +76,7 @@ static void signs_check(struct incident_check *check)
     char first[NAME_BYTES] = "", part[NAME_BYTES];
     bool differ = incident->sign_count < 2;
     for (uint32_t i = 0; i < incident->sign_count; i++) {
-        part_of(incident->signs[i].command, i ? part : first);
+        inspected_component(incident->signs[i].command, i ? part : first);
         differ = differ || (i && strcmp(first, part) != 0);
         if (is_watched(incident, incident->signs[i].command))
             fail(check, incident->signs[i].line, NULL, ERROR_INCIDENT_FIRST_SCREEN,
@@ -88,7 +88,7 @@ static void signs_check(struct incident_check *check)
 
 /* Checks that the correct mitigations do not all start with the same command, which would make
  * them a single mitigation. */
-static void beginnings_check(struct incident_check *check)
+static void check_distinct_first_commands(struct incident_check *check)
 {
     const struct incident *incident = check->incident;
     const struct incident_way *first = NULL;
@@ -139,6 +139,6 @@ void incident_check_world(struct incident_check *check)
 {
     lines_check(check);
     signs_check(check);
-    beginnings_check(check);
+    check_distinct_first_commands(check);
     names_check(check);
 }

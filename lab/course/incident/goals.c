@@ -12,14 +12,15 @@
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language)
 {
     char max[40];
-    value_add_screen(&TEXT(max), &(struct value){.unit = goal->loss == INCIDENT_DARK ? UNIT_DURATION
-                                                                                     : UNIT_COUNT,
-                                                 .number = goal->most});
+    value_add_screen(
+        &TEXT(max),
+        &(struct value){.unit = goal->loss == INCIDENT_DOWNTIME ? UNIT_DURATION : UNIT_COUNT,
+                        .number = goal->most});
     if (goal->words[language])
         text_add(to, goal->words[language]);
     else if (goal->condition)
         text_printf(to, tr(language, "%s at the end", "종료 시점에 %s"), goal->condition);
-    else if (goal->loss == INCIDENT_DARK)
+    else if (goal->loss == INCIDENT_DOWNTIME)
         text_printf(to, tr(language, "At most %s of downtime", "다운타임 %s 이하"), max);
     else if (goal->loss == INCIDENT_FAILED)
         text_printf(to, tr(language, "At most %s failed requests", "실패한 요청 %s건 이하"), max);
@@ -47,7 +48,7 @@ static bool word_begins(const char *word, const char *with)
 }
 
 /* Returns whether the command starts with the words of `with`. */
-static bool begins(const struct command *command, const struct command *with)
+static bool command_starts_with(const struct command *command, const struct command *with)
 {
     for (unsigned i = 0; i < with->count; i++)
         if (!word_begins(command_word(command, i), command_word(with, i)))
@@ -57,7 +58,7 @@ static bool begins(const struct command *command, const struct command *with)
 
 /* Returns the component that a `set` command changes, or 0 for another command or an unknown
  * component. */
-static uint32_t set_part(const struct world *world, const struct command *command)
+static uint32_t set_command_target(const struct world *world, const struct command *command)
 {
     char name[NAME_BYTES];
     const char *words = command_word(command, 1);
@@ -68,7 +69,7 @@ static uint32_t set_part(const struct world *world, const struct command *comman
 }
 
 /* Returns whether increasing this setting requires a larger host. */
-static bool is_size(const char *key)
+static bool is_host_size_setting(const char *key)
 {
     static const char *const keys[] = {"cores",     "ram",      "disk",    "fsync",
                                        "bandwidth", "baseline", "network", "cpu-speed"};
@@ -81,25 +82,25 @@ static bool is_size(const char *key)
 static bool is_resize(const struct command *command)
 {
     const char *dot = strchr(command_word(command, 1), '.');
-    bool size = dot && is_size(dot + 1);
+    bool size = dot && is_host_size_setting(dot + 1);
     for (unsigned i = 2; i < command->count; i++)
-        size = size || is_size(command_word(command, i));
+        size = size || is_host_size_setting(command_word(command, i));
     return size;
 }
 
-uint64_t incident_takes(const struct incident *incident, const struct world *world,
-                        const struct command *command)
+uint64_t incident_command_delay(const struct incident *incident, const struct world *world,
+                                const struct command *command)
 {
     const char *verb = command_word(command, 0);
     for (uint32_t i = 0; i < incident->price_count; i++)
-        if (begins(command, &incident->prices[i].words))
+        if (command_starts_with(command, &incident->prices[i].words))
             return incident->prices[i].time_ns;
     if (strcmp(verb, "power-on") == 0)
         return 15 * MINUTE_NS;
     if (strcmp(verb, "machine") == 0 || strcmp(verb, "add") == 0 || strcmp(verb, "edit") == 0 ||
         strcmp(verb, "route") == 0)
         return 3 * MINUTE_NS;
-    uint32_t part = set_part(world, command);
+    uint32_t part = set_command_target(world, command);
     if (part && component_kind(world, part)->role == ROLE_USER)
         return 10 * MINUTE_NS; /* A client change needs a new app release. */
     bool machine = part && strcmp(component_kind(world, part)->name, "machine") == 0;

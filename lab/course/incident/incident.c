@@ -46,7 +46,8 @@ static char *plain_words(const char *from, const char *end)
 
 /* Parses a "NAME: sentence" item of the list under `## ways`. NAME is a variant or a goal's
  * metric. */
-static void way_words(struct incident *incident, enum language language, const char *item)
+static void parse_way_description(struct incident *incident, enum language language,
+                                  const char *item)
 {
     const char *colon = strchr(item, ':');
     if (!colon)
@@ -69,7 +70,7 @@ static void way_words(struct incident *incident, enum language language, const c
     free(name);
 }
 
-static void lists_take(struct incident *incident, enum language language)
+static void parse_hints_and_ways(struct incident *incident, enum language language)
 {
     const struct lesson_text *text = &incident->text[language];
     uint32_t hints = 0;
@@ -81,7 +82,7 @@ static void lists_take(struct incident *incident, enum language language)
     }
     for (uint32_t i = 0; i < text->block_count[INCIDENT_WAYS]; i++)
         if (text->blocks[INCIDENT_WAYS][i].kind == BLOCK_ITEM)
-            way_words(incident, language, text->blocks[INCIDENT_WAYS][i].words);
+            parse_way_description(incident, language, text->blocks[INCIDENT_WAYS][i].words);
 }
 
 /* --- Loading and freeing ---------------------------------------------------------------------- */
@@ -100,7 +101,7 @@ struct incident *incident_read(const char *path, const struct incident_files *fi
         read = lesson_text_read(&incident->text[i], name, files->text[i], &incident_form, language,
                                 why);
         if (read)
-            lists_take(incident, (enum language)i);
+            parse_hints_and_ways(incident, (enum language)i);
     }
     if (read)
         return incident;
@@ -176,7 +177,7 @@ struct incident *incident_open(const char *path, enum language language, struct 
     if (!incident)
         return NULL;
     struct text id = TEXT(incident->id);
-    place_id(folder, &id);
+    content_id(folder, &id);
     return incident;
 }
 

@@ -33,7 +33,7 @@ enum incident_loss {
     /* Requests that were refused or timed out, and failed connection attempts of clients with
      * persistent connections. */
     INCIDENT_FAILED,
-    INCIDENT_DARK, /* Downtime in ns, during which fewer than half of the requests succeeded. */
+    INCIDENT_DOWNTIME, /* Downtime in ns, during which fewer than half of the requests succeeded. */
     INCIDENT_LOSSES
 };
 #define INCIDENT_GOALS 32
@@ -126,8 +126,8 @@ bool incident_is_folder(const char *path);
 /* Returns how long a command takes to apply. The world's `takes` lines have priority. The
  * defaults are 3 min for adding or resizing a host, adding a component or editing a route, 10
  * min for an app release, 15 min for powering on a host, and 0 for everything else. */
-uint64_t incident_takes(const struct incident *incident, const struct world *world,
-                        const struct command *command);
+uint64_t incident_command_delay(const struct incident *incident, const struct world *world,
+                                const struct command *command);
 
 /* Appends a goal as a sentence, such as "At most 500 failed requests". */
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language);
@@ -145,7 +145,7 @@ void incident_count(const struct incident *incident, struct session *session,
  * writes, because the mitigation decides which of them are recovered. */
 void incident_count_from(const struct incident *incident, struct session *session,
                          struct incident_losses *losses);
-void incident_since(struct incident_losses *losses, const struct incident_losses *before);
+void incident_losses_subtract(struct incident_losses *losses, const struct incident_losses *before);
 
 /* The result of one of the author's mitigations in a trial, which runs all of them from the same
  * instant. */
@@ -171,7 +171,7 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
 void incident_trial_verdicts(struct incident_trial *trial, const struct incident_losses *already);
 /* Advances by about `budget` events, or to the end if that is 0. Returns false when every
  * mitigation is done. */
-bool incident_trial_go_on(struct incident_trial *trial, uint64_t budget);
+bool incident_trial_advance(struct incident_trial *trial, uint64_t budget);
 unsigned incident_trial_percent(const struct incident_trial *trial);
 const struct incident_row *incident_trial_row(const struct incident_trial *trial, uint32_t way);
 /* May be called at any time, and aborts the mitigation that is running. */

@@ -9,12 +9,13 @@
 #include "lab/cli/batch.h"
 #include "sim/engine/hash.h"
 
-#define COLUMNS       76
-#define LINES_TO_READ 5
+#define COLUMNS           76
+#define SEAL_HEADER_LINES 5
 /* A typical world and its texts have a few tens of thousands of bytes. */
-#define SEAL_BYTES_MOST (4u << 20)
+#define MAX_SEAL_BYTES (4u << 20)
 
-static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+static const char base64_alphabet[] =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 static const char head[] = SEALED;
 static const char *const names[] = {"world.lab", "en.md", "ko.md"};
 
@@ -25,17 +26,17 @@ static char **file_at(struct incident_files *files, unsigned i)
 
 /* --- Sealing ---------------------------------------------------------------------------------- */
 
-static void letters_write(FILE *file, const char *at, size_t bytes)
+static void seal_write_base64(FILE *file, const char *at, size_t bytes)
 {
     unsigned column = 0;
     for (size_t i = 0; i < bytes; i += 3) {
         uint32_t three = (uint32_t)(unsigned char)at[i] << 16;
         three |= i + 1 < bytes ? (uint32_t)(unsigned char)at[i + 1] << 8 : 0;
         three |= i + 2 < bytes ? (uint32_t)(unsigned char)at[i + 2] : 0;
-        fputc(letters[three >> 18], file);
-        fputc(letters[three >> 12 & 63], file);
-        fputc(i + 1 < bytes ? letters[three >> 6 & 63] : '=', file);
-        fputc(i + 2 < bytes ? letters[three & 63] : '=', file);
+        fputc(base64_alphabet[three >> 18], file);
+        fputc(base64_alphabet[three >> 12 & 63], file);
+        fputc(i + 1 < bytes ? base64_alphabet[three >> 6 & 63] : '=', file);
+        fputc(i + 2 < bytes ? base64_alphabet[three & 63] : '=', file);
         column += 4;
         if (column == COLUMNS || i + 3 >= bytes)
             fputc('\n', file);
@@ -62,7 +63,7 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
         (unsigned long long)incident->seed,
         "This file is encoded to prevent spoilers, not encrypted. To extract it: outage open FILE",
         "스포일러 방지용 인코딩이며 암호화가 아닙니다. outage open FILE로 풀 수 있습니다.");
-    letters_write(file, packed, bytes);
+    seal_write_base64(file, packed, bytes);
     fprintf(file, "end %016llx\n", (unsigned long long)hash_add_bytes(HASH_START, packed, bytes));
     free(packed);
 }
@@ -70,14 +71,14 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
 /* --- Opening ---------------------------------------------------------------------------------- */
 
 /* Decodes the base64 text up to `end`. Returns NULL if it contains an invalid character. */
-static char *letters_read(const char *at, const char *end, size_t *bytes)
+static char *seal_read_base64(const char *at, const char *end, size_t *bytes)
 {
     char *packed = malloc((size_t)(end - at) + 1);
     uint32_t four = 0;
     unsigned count = 0, padding = 0;
     *bytes = 0;
     for (; packed && at < end; at++) {
-        const char *letter = *at ? strchr(letters, *at) : NULL;
+        const char *letter = *at ? strchr(base64_alphabet, *at) : NULL;
         if (*at == '\n' || *at == '\r' || *at == ' ')
             continue;
         if ((!letter && *at != '=') || (letter && padding)) {
@@ -85,7 +86,7 @@ static char *letters_read(const char *at, const char *end, size_t *bytes)
             return NULL;
         }
         padding += !letter;
-        four = four << 6 | (letter ? (uint32_t)(letter - letters) : 0);
+        four = four << 6 | (letter ? (uint32_t)(letter - base64_alphabet) : 0);
         if (++count % 4 != 0)
             continue;
         for (unsigned i = 0; i < 3 && i + padding < 3; i++)
@@ -96,7 +97,7 @@ static char *letters_read(const char *at, const char *end, size_t *bytes)
 
 /* Unpacks three files, each as "NAME BYTES" on a line followed by that many bytes. No data may
  * follow them. */
-static bool files_take(const char *packed, size_t bytes, struct incident_files *files)
+static bool unpack_sealed_files(const char *packed, size_t bytes, struct incident_files *files)
 {
     size_t at = 0;
     for (unsigned i = 0; i < 3; i++) {
@@ -116,9 +117,9 @@ static bool files_take(const char *packed, size_t bytes, struct incident_files *
 }
 
 /* Returns the position after the human-readable header lines, or NULL if they are truncated. */
-static const char *letters_find(const char *at, const char *end)
+static const char *skip_seal_header(const char *at, const char *end)
 {
-    for (unsigned line = 0; at && line < LINES_TO_READ; line++) {
+    for (unsigned line = 0; at && line < SEAL_HEADER_LINES; line++) {
         at = memchr(at, '\n', (size_t)(end - at));
         if (at)
             at++;
@@ -133,9 +134,9 @@ const struct error_code *seal_read(const char *words, size_t bytes, struct incid
     memset(files, 0, sizeof *files);
     if (bytes < strlen(head) || memcmp(words, head, strlen(head)) != 0)
         return ERROR_SEAL_NONE;
-    if (bytes > SEAL_BYTES_MOST)
+    if (bytes > MAX_SEAL_BYTES)
         return ERROR_SEAL_HUGE;
-    const char *at = letters_find(words, end);
+    const char *at = skip_seal_header(words, end);
     if (!at)
         return ERROR_SEAL_DAMAGED;
     if (strtoul(words + strlen(head), NULL, 10) != 1)
@@ -143,14 +144,14 @@ const struct error_code *seal_read(const char *words, size_t bytes, struct incid
     last = memmem(at, (size_t)(end - at), "\nend ", 5);
     if (!last || end - last < 5 + 16)
         return ERROR_SEAL_DAMAGED;
-    char *packed = letters_read(at, last, &packed_bytes);
+    char *packed = seal_read_base64(at, last, &packed_bytes);
     char digest[17] = "";
     memcpy(digest, last + 5, 16);
-    bool whole = packed &&
-                 hash_add_bytes(HASH_START, packed, packed_bytes) == strtoull(digest, NULL, 16) &&
-                 files_take(packed, packed_bytes, files);
+    bool is_valid =
+        packed && hash_add_bytes(HASH_START, packed, packed_bytes) == strtoull(digest, NULL, 16) &&
+        unpack_sealed_files(packed, packed_bytes, files);
     free(packed);
-    if (!whole)
+    if (!is_valid)
         incident_files_release(files);
-    return whole ? ERROR_NONE : ERROR_SEAL_DAMAGED;
+    return is_valid ? ERROR_NONE : ERROR_SEAL_DAMAGED;
 }

@@ -44,7 +44,7 @@ static struct output_file *file_new(const char *path, enum language language)
 static bool file_end(struct output_file *file, const char *path, enum language language)
 {
     struct error error;
-    if (output_file_keep(file, &error))
+    if (output_file_commit(file, &error))
         return true;
     batch_error(path, NULL, &error, language);
     return false;
@@ -56,7 +56,7 @@ static void name_of(const char *path, struct text *name)
 {
     char last[256] = "";
     struct text whole = TEXT(last);
-    place_name(path, &whole);
+    content_base_name(path, &whole);
     const char *dot = strrchr(last, '.');
     text_add_bytes(name, last, dot && dot > last ? (size_t)(dot - last) : whole.used);
 }
@@ -64,12 +64,12 @@ static void name_of(const char *path, struct text *name)
 /* --- Sealing ---------------------------------------------------------------------------------- */
 
 /* Loads a world that has no texts, and generates texts that contain only its title. */
-static bool world_alone(const char *path, struct incident_files *files, enum language language)
+static bool load_bare_world(const char *path, struct incident_files *files, enum language language)
 {
     char title[200] = "", words[400];
     struct command command;
     struct error error;
-    bool rings = false;
+    bool has_alert = false;
     files->world = reading_file(path, NULL, &error);
     if (!files->world) {
         batch_error(path, NULL, &error, language);
@@ -80,11 +80,11 @@ static bool world_alone(const char *path, struct incident_files *files, enum lan
         snprintf(line, sizeof line, "%.*s", (int)strcspn(at, "\n"), at);
         if (!language_split(&command, line, 0, &error))
             continue;
-        rings = rings || strcmp(command_word(&command, 0), "alert") == 0;
+        has_alert = has_alert || strcmp(command_word(&command, 0), "alert") == 0;
         if (strcmp(command_word(&command, 0), "world") == 0)
             snprintf(title, sizeof title, "%s", command_word(&command, 1));
     }
-    if (!rings)
+    if (!has_alert)
         return fail(path, ERROR_SEAL_NO_ALERT, NULL, language) == STATUS_HELD;
     snprintf(words, sizeof words, "---\nid: world\ntitle: %s\n---\n", title[0] ? title : "?");
     for (unsigned i = 0; i < LANGUAGES; i++)
@@ -104,7 +104,7 @@ static bool seal_files(const char *path, struct incident_files *files, enum lang
     struct text reason = TEXT(why);
     memset(files, 0, sizeof *files);
     if (file_type_of(path) != FILE_TYPE_FOLDER)
-        return world_alone(path, files, language);
+        return load_bare_world(path, files, language);
     if (incident_check(path, SEEDS, language, report_line, NULL) != 0)
         return false;
     return incident_files_read(path, files, language, &reason);
@@ -117,8 +117,9 @@ int seal_command(int argc, char **argv, enum language language)
     struct incident_files files;
     if (argc < 2 || argc > 3)
         return batch_usage(argc > 3 ? argv[3] : "", "seal", language);
-    char *place = place_is_path(argv[1]) ? NULL : content_paths_named(SHELF_ON_CALL, argv[1]);
-    const char *from = place ? place : argv[1];
+    char *content_path =
+        content_is_path(argv[1]) ? NULL : content_paths_named(SHELF_ON_CALL, argv[1]);
+    const char *from = content_path ? content_path : argv[1];
     name_of(from, &name);
     text_add(&name, ".txt");
     const char *path = argc == 3 ? argv[2] : to;
@@ -138,7 +139,7 @@ int seal_command(int argc, char **argv, enum language language)
         puts(PRINTABLE(path));
     incident_close(incident);
     incident_files_release(&files);
-    free(place);
+    free(content_path);
     return sealed ? batch_flush(STATUS_HELD, language) : STATUS_WRONG;
 }
 
@@ -160,7 +161,7 @@ static bool file_make(const char *folder, const char *name, const char *words,
 }
 
 /* Removes a partially extracted incident. */
-static void folder_unmake(const char *folder)
+static void remove_partial_folder(const char *folder)
 {
     static const char *const names[] = {"world.lab", "en.md", "ko.md"};
     char path[PATH_BYTES];
@@ -197,7 +198,7 @@ int open_command(int argc, char **argv, enum language language)
     else if (!file_make(folder, "world.lab", files.world, language) ||
              !file_make(folder, "en.md", files.text[LANGUAGE_EN], language) ||
              !file_make(folder, "ko.md", files.text[LANGUAGE_KO], language)) {
-        folder_unmake(folder);
+        remove_partial_folder(folder);
         made = false;
     }
     incident_files_release(&files);

@@ -74,7 +74,7 @@ void incident_count_from(const struct incident *incident, struct session *sessio
         losses->of[INCIDENT_LOST] = 0;
 }
 
-void incident_since(struct incident_losses *losses, const struct incident_losses *before)
+void incident_losses_subtract(struct incident_losses *losses, const struct incident_losses *before)
 {
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++) {
         losses->of[loss] -= before->of[loss];
@@ -96,7 +96,7 @@ static void row_end(struct incident_trial *trial)
     const struct incident *incident = trial->incident;
     struct incident_row *row = &trial->rows[trial->way];
     incident_count(incident, trial->run, &row->losses);
-    incident_since(&row->losses, &trial->before);
+    incident_losses_subtract(&row->losses, &trial->before);
     row->done = row->met = true;
     for (uint32_t i = 0; i < incident->goal_count; i++)
         row->met = row->met && incident_goal_met(&incident->goals[i], &row->losses);
@@ -125,12 +125,12 @@ static uint64_t next_act(const struct incident_trial *trial)
         return TIME_NEVER;
     const struct incident_act *act = &way->acts[trial->act];
     const struct world *world = session_variant(trial->run, 0)->world;
-    uint64_t due_ns =
-        trial->start_ns + act->after_ns + incident_takes(trial->incident, world, &act->command);
+    uint64_t due_ns = trial->start_ns + act->after_ns +
+                      incident_command_delay(trial->incident, world, &act->command);
     return due_ns > trial->acted_ns ? due_ns : trial->acted_ns;
 }
 
-static void acts_do(struct incident_trial *trial)
+static void run_due_way_commands(struct incident_trial *trial)
 {
     const struct incident_way *way = &trial->incident->ways[trial->way];
     for (; next_act(trial) <= session_now(trial->run); trial->act++) {
@@ -147,11 +147,11 @@ static void acts_do(struct incident_trial *trial)
 static uint64_t next_stop(const struct incident_trial *trial)
 {
     uint64_t act_ns = next_act(trial), end_ns = trial->start_ns + trial->length_ns;
-    uint64_t stop_ns = act_ns < end_ns ? act_ns : end_ns, look_ns = session_now(trial->run);
+    uint64_t stop_ns = act_ns < end_ns ? act_ns : end_ns, check_ns = session_now(trial->run);
     if (!trial->verdict_only)
         return stop_ns;
-    look_ns += VERDICT_EVERY_NS;
-    return look_ns < stop_ns ? look_ns : stop_ns;
+    check_ns += VERDICT_EVERY_NS;
+    return check_ns < stop_ns ? check_ns : stop_ns;
 }
 
 /* Returns whether the mitigation has irreversibly missed a goal. Failures and downtime are
@@ -166,7 +166,7 @@ static bool is_decided(const struct incident_trial *trial)
     if (!trial->verdict_only || way->right || trial->act < way->act_count)
         return false;
     incident_count(incident, trial->run, &losses);
-    incident_since(&losses, &trial->before);
+    incident_losses_subtract(&losses, &trial->before);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         const struct incident_goal *goal = &incident->goals[i];
         if (!goal->condition && goal->loss != INCIDENT_LOST &&
@@ -177,16 +177,16 @@ static bool is_decided(const struct incident_trial *trial)
 }
 
 /* Returns false if the event budget runs out. */
-static bool way_go_on(struct incident_trial *trial, uint64_t budget)
+static bool advance_way(struct incident_trial *trial, uint64_t budget)
 {
     while (session_now(trial->run) < trial->start_ns + trial->length_ns) {
-        acts_do(trial);
+        run_due_way_commands(trial);
         if (is_decided(trial))
             break;
         uint64_t stop_ns = next_stop(trial);
-        bool there = session_advance(trial->run, stop_ns, budget);
+        bool reached_stop = session_advance(trial->run, stop_ns, budget);
         enum session_state state = session_state(trial->run);
-        if (!there && state != SESSION_FAILED)
+        if (!reached_stop && state != SESSION_FAILED)
             return false;
         if (state == SESSION_FAILED && session_error(trial->run)->id == ERROR_NO_MEMORY)
             break; /* End the mitigation here, with the losses so far. */
@@ -224,7 +224,7 @@ void incident_trial_verdicts(struct incident_trial *trial, const struct incident
     trial->already = *already;
 }
 
-bool incident_trial_go_on(struct incident_trial *trial, uint64_t budget)
+bool incident_trial_advance(struct incident_trial *trial, uint64_t budget)
 {
     struct error error;
     while (trial->way < trial->incident->way_count) {
@@ -238,7 +238,7 @@ bool incident_trial_go_on(struct incident_trial *trial, uint64_t budget)
             trial->rows[trial->way++].refused = error;
             continue;
         }
-        if (!way_go_on(trial, budget))
+        if (!advance_way(trial, budget))
             return true;
         row_end(trial);
         if (budget)

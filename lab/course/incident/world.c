@@ -30,7 +30,8 @@ static const char *word(const struct world_reading *reading, unsigned i)
 /* --- Author-only lines ------------------------------------------------------------------------ */
 
 /* Parses a limit, which is `<= N` or `== 0`. */
-static bool read_most(struct world_reading *reading, unsigned at, enum unit unit, int64_t *most)
+static bool read_goal_limit(struct world_reading *reading, unsigned at, enum unit unit,
+                            int64_t *most)
 {
     const char *sign = word(reading, at);
     if (!language_number(word(reading, at + 1), unit, most, &reading->error)) {
@@ -88,7 +89,7 @@ static bool read_goal(struct world_reading *reading)
     if (loss == INCIDENT_LOSSES || strlen(metric) >= sizeof incident->counted[0])
         return error_set(&reading->error, ERROR_INCIDENT_GOAL, (uint16_t)at, metric);
     goal.loss = (enum incident_loss)loss;
-    if (!read_most(reading, at + 1, rows[loss].unit, &goal.most))
+    if (!read_goal_limit(reading, at + 1, rows[loss].unit, &goal.most))
         return false;
     strcpy(incident->counted[loss], metric);
     return goal_add(reading, &goal);
@@ -157,7 +158,7 @@ static const struct {
 
 /* Handles a line before the first variant. The fault is the commands between `mark fault` and
  * the next `run`, and the last `run` ends with the page. */
-static bool learners_line(struct world_reading *reading, struct text *script)
+static bool read_learner_line(struct world_reading *reading, struct text *script)
 {
     struct incident *incident = reading->incident;
     const char *name = word(reading, 0);
@@ -228,7 +229,7 @@ static bool way_begin(struct world_reading *reading)
     return reading->command.count == 2 || act_add(reading, way, 2);
 }
 
-static bool ways_line(struct world_reading *reading)
+static bool read_way_line(struct world_reading *reading)
 {
     struct incident *incident = reading->incident;
     const char *name = word(reading, 0);
@@ -258,7 +259,7 @@ static bool ways_line(struct world_reading *reading)
 
 /* Makes the mitigations start at the earliest command of any of them. The time before that is
  * for investigation, and belongs to none of them. */
-static void ways_begin_at_once(struct incident *incident, uint64_t length_ns)
+static void remove_investigation_time(struct incident *incident, uint64_t length_ns)
 {
     uint64_t first_ns = length_ns;
     for (uint32_t i = 0; i < incident->way_count; i++)
@@ -273,7 +274,7 @@ static void ways_begin_at_once(struct incident *incident, uint64_t length_ns)
     incident->length_ns = length_ns - first_ns;
 }
 
-static bool right_ways(struct world_reading *reading)
+static bool mark_right_ways(struct world_reading *reading)
 {
     reading->command = reading->right;
     for (unsigned i = 1; i < reading->right.count; i++) {
@@ -298,8 +299,8 @@ static bool line_read(struct world_reading *reading, const char *at, size_t byte
     if (reading->command.count == 0)
         return true;
     if (reading->incident->way_count || strcmp(word(reading, 0), "variant") == 0)
-        return ways_line(reading);
-    return learners_line(reading, script);
+        return read_way_line(reading);
+    return read_learner_line(reading, script);
 }
 
 bool incident_world_read(struct incident *incident, enum language language, struct text *why)
@@ -326,8 +327,8 @@ bool incident_world_read(struct incident *incident, enum language language, stru
         number += count;
         at += bytes + (at[bytes] == '\n');
     }
-    ways_begin_at_once(incident, reading.offset_ns);
-    if (!right_ways(&reading))
+    remove_investigation_time(incident, reading.offset_ns);
+    if (!mark_right_ways(&reading))
         return incident_fail(why, incident->path, &reading.command, &reading.error, language);
     return true;
 }

@@ -15,7 +15,7 @@ static const char *const names[] = {
     [ANNOTATION_CALLOUT] = "callout",    [ANNOTATION_REAL] = "real",
     [ANNOTATION_NAME] = "name"};
 
-static bool equivalent(const struct annotation *a, const struct annotation *b)
+static bool annotations_are_equivalent(const struct annotation *a, const struct annotation *b)
 {
     if (a->kind != b->kind || a->step != b->step || a->part != b->part || a->block != b->block ||
         a->time_ns != b->time_ns || !a->detail != !b->detail)
@@ -54,7 +54,8 @@ void check_annotation_parity(struct check *check)
     check_code_headings(check, en, ko);
     for (uint32_t i = 0; i < longer->annotation_count; i++) {
         const struct annotation *annotation = &longer->annotations[i];
-        if (i < other->annotation_count && equivalent(annotation, &other->annotations[i]))
+        if (i < other->annotation_count &&
+            annotations_are_equivalent(annotation, &other->annotations[i]))
             continue;
         check_fail(check, spot_text(longer, annotation->line, NULL), ERROR_LESSON_PARITY,
                    names[annotation->kind], NULL, NULL);

@@ -41,7 +41,7 @@ static void list_collision_parts(struct text *list, const struct race_replay *co
 {
     for (uint32_t row = 0; row < collision->row_count; row++) {
         char name[NAME_BYTES] = "";
-        race_replay_part_name_append(&TEXT(name), collision, row);
+        race_replay_append_row_name(&TEXT(name), collision, row);
         if (name[0])
             text_printf(list, "%s%s", list->used ? " " : "", name);
     }
@@ -53,7 +53,7 @@ static const struct lesson_callout *missing_step(const struct race_replay *colli
                                                  uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (race_replay_part_row(collision, callouts[i].part) < 0)
+        if (race_replay_find_row(collision, callouts[i].part) < 0)
             return &callouts[i];
     return NULL;
 }
@@ -147,7 +147,7 @@ static void check_part_callouts(struct check *check, uint32_t part)
          count++) {
         if (!case_exists(check, run, &callouts[count]))
             return;
-        in_collision = in_collision || race_replay_is_part_name(callouts[count].part);
+        in_collision = in_collision || race_replay_is_row_name(callouts[count].part);
     }
     if (in_collision)
         check_collision_parts(check, run, callouts, count);

@@ -13,14 +13,14 @@ static bool is_called(const char *folder, const char *id)
 {
     char own[256] = "";
     struct text word = TEXT(own);
-    place_word(folder, &word);
+    content_short_name(folder, &word);
     return strcmp(own, id) == 0;
 }
 
 /* Another lesson has the id: beside this one, or of those that the lab shows. */
 static bool lesson_there(const struct check *check, const char *id)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     bool there = false;
     text_printf(&TEXT(path), "%s/..", check->folder);
     for (unsigned all = 0; all < 2 && !there; all++) {
@@ -85,7 +85,7 @@ void check_front(struct check *check)
 {
     char id[256] = "";
     struct text word = TEXT(id);
-    place_word(check->folder, &word);
+    content_short_name(check->folder, &word);
     for (unsigned language = 0; language < 2; language++) {
         const struct lesson_text *text = &check->lesson->text[language];
         for (unsigned key = 0; key < FRONT_VIEW; key++) {

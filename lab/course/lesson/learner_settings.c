@@ -11,7 +11,7 @@
 
 /* --- Offered settings ------------------------------------------------------------------------- */
 
-static const struct question *number_asked(const struct lesson_text *text, uint32_t part)
+static const struct question *find_number_question(const struct lesson_text *text, uint32_t part)
 {
     for (uint32_t i = 0; i < text->question_count; i++) {
         const struct question *question = &text->questions[i];
@@ -40,7 +40,7 @@ struct own own_of(const struct lesson_text *text, uint32_t part)
     if (named) {
         named += sizeof counts - 1;
         text_add_bytes(&metric, named, strcspn(named, " "));
-    } else if (own.block && (own.question = number_asked(text, part))) {
+    } else if (own.block && (own.question = find_number_question(text, part))) {
         text_add(&metric, own.question->answer);
     }
     return own;
@@ -50,7 +50,7 @@ struct own own_of(const struct lesson_text *text, uint32_t part)
 
 /* A script line that assigns settings, with the component that receives them and the index of
  * the first setting. */
-struct giving {
+struct assignment {
     struct command command;
     char owner[2 * NAME_BYTES];
     unsigned first;
@@ -58,7 +58,7 @@ struct giving {
 
 /* Finds the start of the command after prefixes such as `at 20s`. Returns false for a variant's
  * command, because the lesson compares those settings. */
-static bool begins_at(const struct command *command, unsigned *word)
+static bool find_command_start(const struct command *command, unsigned *word)
 {
     static const char *const before[] = {"at", "after", "every"};
     for (*word = 0; *word < command->count;) {
@@ -75,35 +75,36 @@ static bool begins_at(const struct command *command, unsigned *word)
     return false;
 }
 
-static void owner_take(struct giving *giving, const char *a, size_t bytes, const char *b)
+static void set_assignment_owner(struct assignment *assignment, const char *a, size_t bytes,
+                                 const char *b)
 {
-    text_printf(&TEXT(giving->owner), "%.*s%s%s", (int)bytes, a, b ? "~" : "", b ? b : "");
+    text_printf(&TEXT(assignment->owner), "%.*s%s%s", (int)bytes, a, b ? "~" : "", b ? b : "");
 }
 
 /* Accepts these forms: network k=v | machine NAME k=v | add KIND NAME on M k=v | link A B k=v |
  * set NAME k=v | set NAME.k=v */
-static bool giving_read(struct giving *giving, const char *line)
+static bool parse_assignment(struct assignment *assignment, const char *line)
 {
     struct error error;
     unsigned at;
-    const struct command *command = &giving->command;
-    if (!language_split(&giving->command, line, 0, &error) || !begins_at(command, &at))
+    const struct command *command = &assignment->command;
+    if (!language_split(&assignment->command, line, 0, &error) || !find_command_start(command, &at))
         return false;
     const char *verb = command_word(command, at), *name = command_word(command, at + 1);
     const char *other = command_word(command, at + 2), *dot = strchr(name, '.');
-    giving->first = at + 2;
+    assignment->first = at + 2;
     if (strcmp(verb, "network") == 0) {
-        owner_take(giving, verb, strlen(verb), NULL);
-        giving->first = at + 1;
+        set_assignment_owner(assignment, verb, strlen(verb), NULL);
+        assignment->first = at + 1;
     } else if (strcmp(verb, "add") == 0) {
-        owner_take(giving, other, strlen(other), NULL);
+        set_assignment_owner(assignment, other, strlen(other), NULL);
     } else if (strcmp(verb, "link") == 0) {
-        owner_take(giving, name, strlen(name), other);
+        set_assignment_owner(assignment, name, strlen(name), other);
     } else if (strcmp(verb, "set") == 0 && dot && strchr(name, '=')) {
-        owner_take(giving, name, (size_t)(dot - name), NULL);
-        giving->first = at + 1;
+        set_assignment_owner(assignment, name, (size_t)(dot - name), NULL);
+        assignment->first = at + 1;
     } else if (strcmp(verb, "set") == 0 || strcmp(verb, "machine") == 0) {
-        owner_take(giving, name, strlen(name), NULL);
+        set_assignment_owner(assignment, name, strlen(name), NULL);
     } else {
         return false;
     }
@@ -112,13 +113,13 @@ static bool giving_read(struct giving *giving, const char *line)
 
 /* Finds the word that assigns this setting. `value` receives the offset of the value in that
  * word. */
-static bool gives(const struct giving *giving, const char *owner, const char *key, size_t bytes,
-                  unsigned *word, size_t *value)
+static bool find_assigned_word(const struct assignment *assignment, const char *owner,
+                               const char *key, size_t bytes, unsigned *word, size_t *value)
 {
-    if (strcmp(giving->owner, owner) != 0)
+    if (strcmp(assignment->owner, owner) != 0)
         return false;
-    for (unsigned i = giving->first; i < giving->command.count; i++) {
-        const char *words = command_word(&giving->command, i);
+    for (unsigned i = assignment->first; i < assignment->command.count; i++) {
+        const char *words = command_word(&assignment->command, i);
         size_t own = strlen(owner);
         size_t skip = strncmp(words, owner, own) == 0 && words[own] == '.' ? own + 1 : 0;
         if (strncmp(words + skip, key, bytes) != 0 || words[skip + bytes] != '=')
@@ -146,36 +147,38 @@ static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
 
 /* Returns the last line that assigns the setting. A later rate of zero is skipped, because it
  * only ends the load and is not the value that the lesson is about. */
-static struct place place_find(const char *script, const char *owner, const char *key,
-                               size_t key_bytes, struct giving *found)
+static struct place find_assignment_line(const char *script, const char *owner, const char *key,
+                                         size_t key_bytes, struct assignment *found)
 {
-    struct place place = {0, 0};
+    struct place line_span = {0, 0};
     for (size_t at = 0; script[at];) {
         size_t bytes = strcspn(script + at, "\n"), value;
         char line[COMMAND_BYTES];
-        struct giving giving;
+        struct assignment assignment;
         unsigned word;
         line_copy(line, script + at, bytes);
-        if (giving_read(&giving, line) && gives(&giving, owner, key, key_bytes, &word, &value) &&
-            !(place.bytes && strncmp(command_word(&giving.command, word) + value, "0/", 2) == 0)) {
-            place = (struct place){at, bytes};
-            *found = giving;
+        if (parse_assignment(&assignment, line) &&
+            find_assigned_word(&assignment, owner, key, key_bytes, &word, &value) &&
+            !(line_span.bytes &&
+              strncmp(command_word(&assignment.command, word) + value, "0/", 2) == 0)) {
+            line_span = (struct place){at, bytes};
+            *found = assignment;
         }
         at += bytes + (script[at + bytes] == '\n');
     }
-    return place;
+    return line_span;
 }
 
 /* Appends the command with the value of one word replaced. */
-static void giving_put(struct text *to, const struct giving *giving, unsigned word, size_t key,
-                       const char *value)
+static void append_changed_assignment(struct text *to, const struct assignment *assignment,
+                                      unsigned word, size_t key, const char *value)
 {
     char words[COMMAND_BYTES];
     struct command one;
-    for (unsigned i = 0; i < giving->command.count; i++) {
+    for (unsigned i = 0; i < assignment->command.count; i++) {
         struct text text = TEXT(words);
-        text_add_bytes(&text, command_word(&giving->command, i),
-                       i == word ? key : strlen(command_word(&giving->command, i)));
+        text_add_bytes(&text, command_word(&assignment->command, i),
+                       i == word ? key : strlen(command_word(&assignment->command, i)));
         text_add(&text, i == word ? value : "");
         command_of(&one, words, (const char *)NULL);
         text_add(to, i ? " " : "");
@@ -184,13 +187,13 @@ static void giving_put(struct text *to, const struct giving *giving, unsigned wo
 }
 
 /* Returns a copy of the script with one setting changed, and frees the original. */
-static char *setting_put(char *script, const char *owner, const char *key, size_t key_bytes,
-                         const char *value)
+static char *replace_script_setting(char *script, const char *owner, const char *key,
+                                    size_t key_bytes, const char *value)
 {
-    struct giving giving;
-    struct place place = place_find(script, owner, key, key_bytes, &giving);
+    struct assignment assignment;
+    struct place line_span = find_assignment_line(script, owner, key, key_bytes, &assignment);
     size_t room = strlen(script) + 2 * COMMAND_BYTES, built = lesson_script_built(script);
-    size_t before = place.bytes ? place.line : built, from = 0;
+    size_t before = line_span.bytes ? line_span.line : built, from = 0;
     unsigned word = 0;
     char *changed = malloc(room);
     struct text to = {changed, room, 0, false};
@@ -200,9 +203,9 @@ static char *setting_put(char *script, const char *owner, const char *key, size_
     }
     text_clear(&to);
     text_add_bytes(&to, script, before);
-    if (place.bytes) {
-        gives(&giving, owner, key, key_bytes, &word, &from);
-        giving_put(&to, &giving, word, from, value);
+    if (line_span.bytes) {
+        find_assigned_word(&assignment, owner, key, key_bytes, &word, &from);
+        append_changed_assignment(&to, &assignment, word, from, value);
     } else {
         char pair[COMMAND_BYTES];
         struct text words = TEXT(pair);
@@ -213,7 +216,7 @@ static char *setting_put(char *script, const char *owner, const char *key, size_
         language_join(&to, &set);
         text_add_char(&to, '\n');
     }
-    text_add(&to, script + before + place.bytes);
+    text_add(&to, script + before + line_span.bytes);
     free(script);
     return changed;
 }
@@ -236,18 +239,18 @@ const char *own_command(const char *line, char *command, size_t bytes)
 static char *own_script(const char *script, const char *line)
 {
     char words[COMMAND_BYTES], *changed = strdup(script);
-    struct giving giving;
+    struct assignment assignment;
     while (line && changed) {
         line = own_command(line, words, sizeof words);
-        if (!giving_read(&giving, words))
+        if (!parse_assignment(&assignment, words))
             continue;
-        for (unsigned i = giving.first; changed && i < giving.command.count; i++) {
-            const char *pair = command_word(&giving.command, i), *equals = strchr(pair, '=');
+        for (unsigned i = assignment.first; changed && i < assignment.command.count; i++) {
+            const char *pair = command_word(&assignment.command, i), *equals = strchr(pair, '=');
             const char *dot = strchr(pair, '.');
             const char *key = dot && dot < equals ? dot + 1 : pair;
             if (equals)
-                changed =
-                    setting_put(changed, giving.owner, key, (size_t)(equals - key), equals + 1);
+                changed = replace_script_setting(changed, assignment.owner, key,
+                                                 (size_t)(equals - key), equals + 1);
         }
     }
     return changed;
@@ -259,13 +262,13 @@ static char *own_script(const char *script, const char *line)
 static bool value_add(const char *script, struct session *built, const char *owner, const char *key,
                       struct text *to)
 {
-    struct giving giving;
+    struct assignment assignment;
     const struct world *world = session_variant(built, 0)->world;
     size_t value, bytes = strlen(key);
     unsigned word;
-    if (place_find(script, owner, key, bytes, &giving).bytes &&
-        gives(&giving, owner, key, bytes, &word, &value)) {
-        text_add(to, command_word(&giving.command, word) + value);
+    if (find_assignment_line(script, owner, key, bytes, &assignment).bytes &&
+        find_assigned_word(&assignment, owner, key, bytes, &word, &value)) {
+        text_add(to, command_word(&assignment.command, word) + value);
         return true;
     }
     uint32_t id = component_find(world, owner);
@@ -332,20 +335,20 @@ bool own_line(const struct lesson_run *run, const struct own *own, struct text *
 }
 
 /* Appends commands that give the other components the value of the one that is shown. */
-static void others_add(const struct giving *giving, const char *offered, struct text *to)
+static void others_add(const struct assignment *assignment, const char *offered, struct text *to)
 {
     char owner[2 * NAME_BYTES], other[NAME_BYTES];
     const char *others, *key;
     unsigned word;
     size_t value;
     if (!offered_read(offered, owner, &others, &key) ||
-        !gives(giving, owner, key, strlen(key), &word, &value))
+        !find_assigned_word(assignment, owner, key, strlen(key), &word, &value))
         return;
     while (others && *others != '.') {
         size_t bytes = strcspn(others, ",.");
         text_add_bytes(&TEXT(other), others, bytes);
         text_printf(to, "; set %s", other);
-        pair_add(to, key, command_word(&giving->command, word) + value);
+        pair_add(to, key, command_word(&assignment->command, word) + value);
         others += bytes + (others[bytes] == ',');
     }
 }
@@ -360,10 +363,10 @@ static void line_expand(const struct own *own, const char *line, struct text *to
         return;
     while (line) {
         char words[COMMAND_BYTES];
-        struct giving giving;
+        struct assignment assignment;
         line = own_command(line, words, sizeof words);
-        for (unsigned i = 0; giving_read(&giving, words) && i < names.count; i++)
-            others_add(&giving, command_word(&names, i), to);
+        for (unsigned i = 0; parse_assignment(&assignment, words) && i < names.count; i++)
+            others_add(&assignment, command_word(&names, i), to);
     }
 }
 
@@ -375,27 +378,27 @@ static bool line_check(const struct lesson_run *run, const char *line, struct er
 {
     struct session *built = lesson_run_built(run, error);
     const char *at = line;
-    bool right = built != NULL;
-    while (right && at) {
+    bool is_valid = built != NULL;
+    while (is_valid && at) {
         char words[COMMAND_BYTES];
         struct command command;
         const char *next = own_command(at, words, sizeof words);
-        right = language_split(&command, words, 0, error);
+        is_valid = language_split(&command, words, 0, error);
         bool sets = strcmp(command_word(&command, 0), "set") == 0;
-        if (right && command.count && !sets)
-            right = error_set(error, ERROR_OWN_SETS, 0, command_word(&command, 0));
-        else if (right && command.count)
-            right = session_line(built, words, error);
-        if (!right)
+        if (is_valid && command.count && !sets)
+            is_valid = error_set(error, ERROR_OWN_SETS, 0, command_word(&command, 0));
+        else if (is_valid && command.count)
+            is_valid = session_line(built, words, error);
+        if (!is_valid)
             error->column = language_column(&command, error) + (uint32_t)(at - line);
         at = next;
     }
     session_close(built);
-    return right;
+    return is_valid;
 }
 
-struct session *own_built(const struct lesson_run *run, const struct own *own, const char *line,
-                          struct error *error)
+struct session *own_build_session(const struct lesson_run *run, const struct own *own,
+                                  const char *line, struct error *error)
 {
     char whole[COMMAND_BYTES];
     struct text expanded = TEXT(whole);
@@ -405,14 +408,14 @@ struct session *own_built(const struct lesson_run *run, const struct own *own, c
     char *script = own_script(run->script, whole);
     struct lesson_run with = *run;
     with.script = script ? script : "";
-    with.events_max = OWN_EVENTS_MOST;
+    with.events_max = OWN_MAX_EVENTS;
     struct session *session = lesson_run_built(&with, error);
     error->column = 0;
     free(script);
     return session;
 }
 
-bool own_counted(struct session *session, const struct own *own, struct value *counted,
+bool own_measure(struct session *session, const struct own *own, struct value *counted,
                  struct error *error)
 {
     enum session_state state = session_state(session);

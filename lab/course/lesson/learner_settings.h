@@ -9,7 +9,7 @@
 #include "lab/course/lesson/run.h"
 
 /* The event limit for a run with the learner's settings, which may take several seconds. */
-#define OWN_EVENTS_MOST 20000000
+#define OWN_MAX_EVENTS 20000000
 
 /* The settings that an explanation offers for editing, and what is measured. */
 struct own {
@@ -29,9 +29,9 @@ bool own_line(const struct lesson_run *run, const struct own *own, struct text *
 /* own_build_session returns a session with the line applied, which the caller runs to its end
  * and closes. own_measure reads its result. On failure, the error has a column if the line
  * itself is invalid. */
-struct session *own_built(const struct lesson_run *run, const struct own *own, const char *line,
-                          struct error *error);
-bool own_counted(struct session *session, const struct own *own, struct value *counted,
+struct session *own_build_session(const struct lesson_run *run, const struct own *own,
+                                  const char *line, struct error *error);
+bool own_measure(struct session *session, const struct own *own, struct value *counted,
                  struct error *error);
 
 /* Copies the next command of such a line, up to `;`. Returns the rest of the line, or NULL at

@@ -282,7 +282,7 @@ static struct lesson *open_some(const char *folder, enum language language, bool
         return NULL;
     size_t end = without_slashes(folder);
     struct text id = TEXT(lesson->id);
-    place_id(folder, &id);
+    content_id(folder, &id);
     lesson->number = (uint32_t)strtoul(lesson->id, NULL, 10);
     lesson->whole = whole;
     snprintf(path, sizeof path, "%.*s/world.lab", (int)end, folder);

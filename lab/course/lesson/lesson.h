@@ -171,7 +171,7 @@ struct lesson_text { /* one language */
 };
 
 struct lesson {
-    char id[48];     /* "01-plug": place_id */
+    char id[48];     /* "01-plug": content_id */
     uint32_t number; /* 1; a user's own may get another, so that all of a list differ */
     uint32_t minutes;
     char *world_path;

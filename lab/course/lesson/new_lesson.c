@@ -172,7 +172,7 @@ static void look_through(const struct making *making, struct content *places, ui
         const char *folder = strrchr(places[i].path, '/') + 1;
         long number = strtol(folder, NULL, 10);
         char name[PATH_BYTES] = "";
-        place_word(places[i].path, &TEXT(name));
+        content_short_name(places[i].path, &TEXT(name));
         if (strcmp(name, making->name) == 0 && !there[0])
             snprintf(there, PATH_BYTES, "%s", folder);
         *last = number > *last ? number : *last;
@@ -199,7 +199,7 @@ static bool folder_choose(struct making *making, bool elsewhere)
         !is_file || elsewhere || there[0] ? NULL : content_paths_look_up(making->name, &shelf);
     /* A lesson of this name would hide the file, but an experiment hides nothing. */
     if (other && shelf != SHELF_EXPERIMENTS)
-        place_name(other, &TEXT(there));
+        content_base_name(other, &TEXT(there));
     free(other);
     bool numbered = making->kind->shelf != SHELF_BRIEFS && !is_file;
     if (making->kind->shelf == SHELF_BRIEFS &&
@@ -238,7 +238,7 @@ static void put_word(const char *word)
 static void put_line(const char *subcommand, const char *folder)
 {
     fputs("    ", stdout);
-    put_word(program_called());
+    put_word(program_invoked_name());
     printf(" %s", subcommand);
     put_word(folder);
     putchar('\n');

@@ -54,10 +54,10 @@ static int output_close(struct output *output, int status, enum language languag
     if (!output->file)
         return batch_flush(status, language);
     if (status == STATUS_WRONG) {
-        output_file_drop(output->file);
+        output_file_discard(output->file);
         return status;
     }
-    if (output_file_keep(output->file, &error))
+    if (output_file_commit(output->file, &error))
         return status;
     batch_error("outage", NULL, &error, language);
     return STATUS_WRONG;

@@ -13,7 +13,7 @@ static struct progress *open_path(const char *path, uint64_t now_ms, bool make)
 {
     struct progress *progress = calloc(1, sizeof *progress);
     const char *named = path ? path : getenv("OUTAGE_PROGRESS");
-    char data[PLACE_BYTES];
+    char data[CONTENT_PATH_BYTES];
     if (!progress)
         return NULL;
     progress->now_ms = now_ms;
@@ -21,7 +21,8 @@ static struct progress *open_path(const char *path, uint64_t now_ms, bool make)
     if (named)
         snprintf(progress->path, sizeof progress->path, "%s", named);
     else if (content_paths_user_data(data))
-        snprintf(progress->path, sizeof progress->path, "%.*s/progress.db", PLACE_BYTES - 16, data);
+        snprintf(progress->path, sizeof progress->path, "%.*s/progress.db", CONTENT_PATH_BYTES - 16,
+                 data);
     else
         store_trouble(progress, TROUBLE_NO_HOME, NULL, NULL);
     store_open(progress);

@@ -14,7 +14,7 @@ void retro_heading(const struct retro *retro, enum retro_word word)
     fprintf(retro->file, "### %s\n\n", retro_say(retro->language, word));
 }
 
-static uint32_t notes_of(const struct retro_lesson *page, enum note_kind kind)
+static uint32_t count_notes_of_kind(const struct retro_lesson *page, enum note_kind kind)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < page->note_count; i++)
@@ -34,9 +34,9 @@ void retro_notes_write(const struct retro *retro, const struct saved_note *notes
     putc('\n', retro->file);
 }
 
-static void put_figures(const struct retro *retro, const struct retro_lesson *page)
+static void write_figure_notes(const struct retro *retro, const struct retro_lesson *page)
 {
-    if (!notes_of(page, NOTE_FIGURE))
+    if (!count_notes_of_kind(page, NOTE_FIGURE))
         return;
     retro_heading(retro, RETRO_FIGURES);
     retro_notes_write(retro, page->notes, page->note_count);
@@ -60,7 +60,7 @@ static void write_comparisons(const struct retro *retro, const struct retro_less
 }
 
 /* Older versions let a group note the commands that it wanted to try at work. */
-static void put_work(const struct retro *retro, const struct retro_lesson *page)
+static void write_work_notes(const struct retro *retro, const struct retro_lesson *page)
 {
     char lines[PAGE_NOTES * 64];
     struct text text = TEXT_CLEARED(lines);
@@ -76,7 +76,7 @@ static void put_work(const struct retro *retro, const struct retro_lesson *page)
 }
 
 /* Embeds the run's chart, if its file was written. */
-static void put_chart(const struct retro *retro, const struct retro_lesson *page)
+static void write_run_chart(const struct retro *retro, const struct retro_lesson *page)
 {
     char path[4096];
     char name[4096];
@@ -90,11 +90,11 @@ static void put_chart(const struct retro *retro, const struct retro_lesson *page
             page->lesson ? page->lesson->text[retro->language].title : page->attempt.lesson, name);
 }
 
-static void put_replay(const struct retro *retro, const struct retro_lesson *page)
+static void write_replay_hint(const struct retro *retro, const struct retro_lesson *page)
 {
     char words[4096];
     bool has_file = page->has_run && retro->path;
-    if (!has_file && !notes_of(page, NOTE_FILE) && !page->lesson)
+    if (!has_file && !count_notes_of_kind(page, NOTE_FILE) && !page->lesson)
         return;
     fprintf(retro->file, "%s: ", retro_say(retro->language, RETRO_REPLAY));
     if (has_file) {
@@ -107,7 +107,7 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
         text_printf(&TEXT(words), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
                     page->lesson->id);
         retro_write_block(retro->file, "", words, MARKDOWN_URL);
-    } else if (notes_of(page, NOTE_FILE)) {
+    } else if (count_notes_of_kind(page, NOTE_FILE)) {
         for (uint32_t i = 0; i < page->note_count; i++)
             if (page->notes[i].kind == NOTE_FILE)
                 retro_write_command(retro->file, page->notes[i].words, "");
@@ -119,9 +119,9 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
 
 void retro_appendix_write(const struct retro *retro, const struct retro_lesson *page)
 {
-    put_chart(retro, page);
+    write_run_chart(retro, page);
     write_comparisons(retro, page);
-    put_figures(retro, page);
-    put_work(retro, page);
-    put_replay(retro, page);
+    write_figure_notes(retro, page);
+    write_work_notes(retro, page);
+    write_replay_hint(retro, page);
 }

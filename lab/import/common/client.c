@@ -7,7 +7,7 @@
 
 /* Returns whether a user typed this command interactively. In a script, the shell leads the
  * process group, and a pipe means that another program reads the output. */
-static bool can_ask(const struct import *import)
+static bool is_interactive_import(const struct import *import)
 {
     struct stat out;
     return import->wrong == 0 && strcmp(import->file, "-") != 0 && isatty(STDIN_FILENO) &&
@@ -16,7 +16,7 @@ static bool can_ask(const struct import *import)
 }
 
 /* Enter means yes, and end of input means no. */
-static bool person_wants(const struct import *import)
+static bool confirm_add_client(const struct import *import)
 {
     char answer[16];
     fputs(tr(import->language, "Add a client? Without one, the system receives no traffic [Y/n] ",
@@ -33,8 +33,8 @@ void import_client_as(struct import *import, const char *name, const char *machi
                       const char *words)
 {
     if (import->clients++ == 0) {
-        if (!import->with_client && can_ask(import))
-            import->with_client = person_wants(import);
+        if (!import->with_client && is_interactive_import(import))
+            import->with_client = confirm_add_client(import);
         if (!import->with_client)
             fputs(tr(import->language, "# To send traffic, uncomment these lines:\n",
                      "# 트래픽을 보내려면 아래 주석을 해제하세요.\n"),

@@ -13,7 +13,7 @@ static const struct parameter *row_of(const struct given *given, const char *nam
     return row >= 0 && kind->parameters[row].unit != UNIT_TEXT ? &kind->parameters[row] : NULL;
 }
 
-static bool fits(const struct parameter *row, const char *value)
+static bool is_valid_setting_value(const struct parameter *row, const char *value)
 {
     struct error error;
     uint64_t number;
@@ -22,7 +22,8 @@ static bool fits(const struct parameter *row, const char *value)
 
 /* Converts a value to the lab's syntax. For example, ON becomes on, and MySQL's 256M becomes
  * 256MiB. */
-static void spell(const struct parameter *row, const char *value, struct text *words)
+static void convert_to_lab_syntax(const struct parameter *row, const char *value,
+                                  struct text *words)
 {
     size_t digits = strspn(value, "0123456789");
     if (row->unit == UNIT_SIZE && digits > 0 && value[digits] && !value[digits + 1] &&
@@ -34,7 +35,7 @@ static void spell(const struct parameter *row, const char *value, struct text *w
     } else {
         text_add_lower(words, value);
     }
-    if (fits(row, words->at) || strlen(value) > 5 ||
+    if (is_valid_setting_value(row, words->at) || strlen(value) > 5 ||
         (row->unit != UNIT_BOOLEAN && row->unit != UNIT_CHOICE))
         return;
     bool on = import_has_word(value, "true|yes|1"), off = import_has_word(value, "false|no|0");
@@ -48,14 +49,14 @@ bool given_try(struct given *given, const char *name, const char *value)
     char words[64] = "";
     struct text text = TEXT(words);
     if (row)
-        spell(row, value, &text);
-    if (!row || text.cut || !fits(row, words))
+        convert_to_lab_syntax(row, value, &text);
+    if (!row || text.cut || !is_valid_setting_value(row, words))
         return false;
     variables_add(&given->values, row->name, words);
     return true;
 }
 
-void given_take(struct given *given, uint32_t line, const char *name, const char *value)
+void given_import_setting(struct given *given, uint32_t line, const char *name, const char *value)
 {
     if (given_try(given, name, value)) {
         import_fact(given->import, row_of(given, name)->name, NULL,
@@ -63,13 +64,13 @@ void given_take(struct given *given, uint32_t line, const char *name, const char
         return;
     }
     if (row_of(given, name))
-        plan_say(given->plan, line, name, "the value is out of range; see `outage kinds`",
-                 "지원 범위를 벗어난 값입니다. 범위는 `outage kinds`로 확인하세요");
+        plan_skip_line_tr(given->plan, line, name, "the value is out of range; see `outage kinds`",
+                          "지원 범위를 벗어난 값입니다. 범위는 `outage kinds`로 확인하세요");
     else
-        plan_say(given->plan, line, name, "not simulated", "시뮬레이션하지 않음");
+        plan_skip_line_tr(given->plan, line, name, "not simulated", "시뮬레이션하지 않음");
 }
 
-void given_put(const struct given *given)
+void given_write_settings(const struct given *given)
 {
     const struct kind *kind = catalog[given->kind];
     for (unsigned i = 0; i < kind->parameter_count; i++) {
@@ -95,11 +96,12 @@ static char *value_cut(char *value)
     return value;
 }
 
-void given_lines(struct given *given, const char *text, const char *sections, given_taker *take)
+void given_lines(struct given *given, const char *text, const char *sections,
+                 given_setting_handler *take)
 {
     const char *at = text, *line;
     size_t bytes;
-    bool counts = true;
+    bool is_section_read = true;
     for (uint32_t number = 1; (line = import_line(&at, &bytes)) != NULL; number++) {
         char words[LINE_BYTES];
         snprintf(words, sizeof words, "%.*s", (int)bytes, line);
@@ -110,11 +112,11 @@ void given_lines(struct given *given, const char *text, const char *sections, gi
         value = value_cut(value);
         *end = 0;
         if (*name == '[' && sections) {
-            counts = import_has_word(name, sections) && !import_has(name, "_safe");
-            if (!counts)
-                plan_say(given->plan, number, name, "this section is not simulated",
-                         "시뮬레이션하지 않는 섹션입니다");
-        } else if (counts || *name == '!') {
+            is_section_read = import_has_word(name, sections) && !import_has(name, "_safe");
+            if (!is_section_read)
+                plan_skip_line_tr(given->plan, number, name, "this section is not simulated",
+                                  "시뮬레이션하지 않는 섹션입니다");
+        } else if (is_section_read || *name == '!') {
             take(given, number, name, value);
         }
     }

@@ -22,23 +22,26 @@ struct given {
  * or if the value is invalid. */
 bool given_try(struct given *given, const char *name, const char *value);
 /* Like given_try, but records a remark for the line if the setting is rejected. */
-void given_take(struct given *given, uint32_t line, const char *name, const char *value);
+void given_import_setting(struct given *given, uint32_t line, const char *name, const char *value);
 /* Writes the settings to the world, as in " max_connections=200 fsync=off". If a name occurs
  * twice, the last value is used. */
-void given_put(const struct given *given);
+void given_write_settings(const struct given *given);
 
 /* given_lines parses NAME = VALUE lines, as in postgresql.conf, my.cnf, pgbouncer.ini and
  * rabbitmq.conf. `sections` lists the sections to read, such as "mysqld|server", or is NULL if
  * the format has no sections. */
-typedef void given_taker(struct given *given, uint32_t line, const char *name, const char *value);
-void given_lines(struct given *given, const char *text, const char *sections, given_taker *take);
+typedef void given_setting_handler(struct given *given, uint32_t line, const char *name,
+                                   const char *value);
+void given_lines(struct given *given, const char *text, const char *sections,
+                 given_setting_handler *take);
 
 /* --- formats/database/conf.c ------------------------------------------------------------------ */
 
 /* These import a single database setting, and a whole configuration file. */
-void database_take(struct given *given, uint32_t line, const char *written, const char *value);
-void database_text_take(struct given *given, const char *text);
-void bouncer_text_take(struct given *given, const char *text);
+void database_import_setting(struct given *given, uint32_t line, const char *written,
+                             const char *value);
+void database_import_text(struct given *given, const char *text);
+void bouncer_import_text(struct given *given, const char *text);
 /* Extracts the host from host=db, -h db or SOURCE_HOST='db' in `text`, or writes "" if there is
  * none. */
 void database_host_read(const char *text, char host[128]);

@@ -12,14 +12,14 @@
 #include "lab/import/common/plan.h"
 #include "sim/engine/ascii.h"
 
-#define NAME_MOST  128
-#define GROWS_MOST 4096u
+#define MAX_VARIABLE_NAME_BYTES 128
+#define MAX_EXPANSION_GROWTH    4096u
 
 /* --- Variable lists --------------------------------------------------------------------------- */
 
 void variables_add(struct variables *variables, const char *name, const char *value)
 {
-    variables->rows = plan_more(variables->rows, variables->count, sizeof *variables->rows);
+    variables->rows = plan_grow_array(variables->rows, variables->count, sizeof *variables->rows);
     variables->rows[variables->count++] =
         (struct variable){.name = xstrdup(name), .value = xstrdup(value)};
 }
@@ -61,7 +61,7 @@ struct expansion {
 
 /* Writes output up to a size limit, because values that each refer twice to another could grow
  * exponentially. */
-static void put(struct expansion *expansion, const char *text, size_t bytes)
+static void write_expansion_bytes(struct expansion *expansion, const char *text, size_t bytes)
 {
     size_t used = bytes < expansion->room ? bytes : expansion->room;
     fwrite(text, 1, used, expansion->to);
@@ -87,13 +87,15 @@ static const char *brace_end(const char *at)
     return NULL;
 }
 
-static void text_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth);
+static void expand_variable_text(struct expansion *expansion, const char *text, size_t bytes,
+                                 unsigned depth);
 
 /* Expands NAME, NAME-default, NAME:-default, NAME+replacement, NAME:+replacement, NAME?error or
  * NAME:?error. Returns false if the variable is unset and there is no fallback. */
-static bool braces_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth)
+static bool expand_variable_reference(struct expansion *expansion, const char *text, size_t bytes,
+                                      unsigned depth)
 {
-    char name[NAME_MOST];
+    char name[MAX_VARIABLE_NAME_BYTES];
     size_t named = name_bytes(text), used = named < sizeof name ? named : sizeof name - 1;
     memcpy(name, text, used);
     name[used] = 0;
@@ -108,32 +110,33 @@ static bool braces_put(struct expansion *expansion, const char *text, size_t byt
     if (kind == '?' && !is_set && expansion->variables->missing)
         expansion->variables->missing(expansion->variables->user, name);
     if ((kind == '-' && !is_set) || (kind == '+' && is_set))
-        text_put(expansion, sign + 1, rest, depth + 1);
+        expand_variable_text(expansion, sign + 1, rest, depth + 1);
     else if (kind != '+' && value)
-        put(expansion, value, strlen(value));
+        write_expansion_bytes(expansion, value, strlen(value));
     return value || kind == '-' || kind == '+';
 }
 
-static void text_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth)
+static void expand_variable_text(struct expansion *expansion, const char *text, size_t bytes,
+                                 unsigned depth)
 {
     for (const char *at = text, *end = text + bytes; at < end;) {
         const char *close = at[0] == '$' && at + 1 < end && at[1] == '{' ? brace_end(at + 2) : NULL;
         size_t named = at[0] == '$' ? name_bytes(at + 1) : 0, taken = 0;
         bool good = true;
         if (close && close < end && depth < 8) {
-            good = braces_put(expansion, at + 2, (size_t)(close - at - 2), depth);
+            good = expand_variable_reference(expansion, at + 2, (size_t)(close - at - 2), depth);
             taken = (size_t)(close - at) + 1;
         } else if (named > 0) {
-            good = braces_put(expansion, at + 1, named, depth);
+            good = expand_variable_reference(expansion, at + 1, named, depth);
             taken = 1 + named;
         }
         if (!good && expansion->variables->keep_unknown)
-            put(expansion, at, taken);
+            write_expansion_bytes(expansion, at, taken);
         at += taken;
         if (taken > 0)
             continue;
         at += at[0] == '$' && at + 1 < end && at[1] == '$'; /* $$ is a literal $. */
-        put(expansion, at++, 1);
+        write_expansion_bytes(expansion, at++, 1);
     }
 }
 
@@ -144,10 +147,10 @@ char *variables_expand(const struct variables *variables, const char *text)
     if (!strchr(text, '$'))
         return NULL;
     struct expansion expansion = {variables, open_memstream(&expanded, &bytes),
-                                  strlen(text) + GROWS_MOST};
+                                  strlen(text) + MAX_EXPANSION_GROWTH};
     if (!expansion.to)
         abort();
-    text_put(&expansion, text, strlen(text), 0);
+    expand_variable_text(&expansion, text, strlen(text), 0);
     if (fclose(expansion.to) != 0)
         abort();
     return expanded;
@@ -214,7 +217,7 @@ void variables_read(struct variables *variables, const char *text)
     const char *counted = text;
     uint32_t line = 1;
     for (const char *at = text; *at; at += strcspn(at, "\n"), at += *at == '\n') {
-        char name[NAME_MOST];
+        char name[MAX_VARIABLE_NAME_BYTES];
         for (; counted < at; counted++)
             line += *counted == '\n';
         at += strspn(at, " \t\r");

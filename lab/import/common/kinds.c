@@ -13,9 +13,10 @@
 #include "lab/import/common/project.h"
 #include "lab/session/language/text_file.h"
 
-#define LINE_MOST (1 << 20)
+#define MAX_IMPORT_LINE_BYTES (1 << 20)
 
-void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error)
+void import_report_error(struct import *import, uint32_t line, uint32_t column,
+                         const struct error *error)
 {
     struct error placed = *error;
     placed.line = line;
@@ -31,7 +32,7 @@ void import_refuse(struct import *import, uint32_t line, const struct error_code
 {
     struct error error;
     error_set(&error, id, 0, what);
-    import_wrong(import, line, 1, &error);
+    import_report_error(import, line, 1, &error);
 }
 
 void import_empty(struct import *import, const char *example)
@@ -45,14 +46,14 @@ static void remark_add(struct import *import, enum remark_type type, uint32_t li
     struct remarks *remarks = &import->facts.remarks[type];
     char shown[2048];
     name_without_value_append(&TEXT_CLEARED(shown), name);
-    remarks->rows = plan_more(remarks->rows, remarks->count, sizeof *remarks->rows);
+    remarks->rows = plan_grow_array(remarks->rows, remarks->count, sizeof *remarks->rows);
     remarks->rows[remarks->count++] = (struct remark){.file = make_printable(xstrdup(import->file)),
                                                       .name = make_printable(xstrdup(shown)),
                                                       .reason = make_printable(xstrdup(reason)),
                                                       .line = line};
 }
 
-void import_left(struct import *import, uint32_t line, const char *name, const char *reason)
+void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason)
 {
     remark_add(import, REMARK_LEFT_OUT, line, name, reason);
 }
@@ -72,18 +73,18 @@ bool import_is_file(struct import *import, const char *path)
            (!import->project || path_is_below(import->project->root, path));
 }
 
-static bool text_wrong(struct import *import, const struct error_code *id, uint32_t line,
-                       uint32_t column, const char *limit)
+static bool report_text_error(struct import *import, const struct error_code *id, uint32_t line,
+                              uint32_t column, const char *limit)
 {
     struct error error;
     error_set(&error, id, 0, limit);
-    import_wrong(import, line, column, &error);
+    import_report_error(import, line, column, &error);
     return false;
 }
 
-bool import_text_good(struct import *import, char *text, size_t bytes)
+bool import_validate_text(struct import *import, char *text, size_t bytes)
 {
-    bool foreign = u8_check((const uint8_t *)text, bytes) != NULL;
+    bool is_invalid_utf8 = u8_check((const uint8_t *)text, bytes) != NULL;
     const char *begin = text;
     uint32_t line = 1;
     for (char *at = text; at < text + bytes; at++) {
@@ -92,10 +93,11 @@ bool import_text_good(struct import *import, char *text, size_t bytes)
             line++;
         }
         if (*at == 0)
-            return text_wrong(import, ERROR_ZERO_BYTE, line, (uint32_t)(at - begin) + 1, NULL);
-        if (at - begin == LINE_MOST)
-            return text_wrong(import, ERROR_LINE_HUGE, line, 1, "1 MiB");
-        if (foreign && (unsigned char)*at >= 0x80)
+            return report_text_error(import, ERROR_ZERO_BYTE, line, (uint32_t)(at - begin) + 1,
+                                     NULL);
+        if (at - begin == MAX_IMPORT_LINE_BYTES)
+            return report_text_error(import, ERROR_LINE_HUGE, line, 1, "1 MiB");
+        if (is_invalid_utf8 && (unsigned char)*at >= 0x80)
             *at = '?';
     }
     return true;
@@ -125,7 +127,7 @@ static bool is_letter(char c)
     return (c | 32) >= 'a' && (c | 32) <= 'z';
 }
 
-static bool has(const char *text, const char *words, bool whole)
+static bool contains_any_word(const char *text, const char *words, bool whole)
 {
     while (*words) {
         size_t bytes = strcspn(words, "|");
@@ -140,12 +142,12 @@ static bool has(const char *text, const char *words, bool whole)
 
 bool import_has(const char *text, const char *words)
 {
-    return has(text, words, false);
+    return contains_any_word(text, words, false);
 }
 
 bool import_has_word(const char *text, const char *words)
 {
-    return has(text, words, true);
+    return contains_any_word(text, words, true);
 }
 
 bool import_placeholder(const char *word, char initial[64])

@@ -61,7 +61,8 @@ bool compose_is_overlay(const char *text);
 /* Prints "FILE:LINE:COLUMN: problem; fix" on standard error. After an error, no world is shown
  * and the exit status is 2, but the importer should continue so that all errors are reported.
  * Columns count characters from 1. */
-void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error);
+void import_report_error(struct import *import, uint32_t line, uint32_t column,
+                         const struct error *error);
 
 /* Like import_report_error, but for a whole line and an error with at most one argument. */
 void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
@@ -71,7 +72,7 @@ void import_refuse(struct import *import, uint32_t line, const struct error_code
 void import_empty(struct import *import, const char *example);
 
 /* Records a line that was not imported, with the reason in the import's language. */
-void import_left(struct import *import, uint32_t line, const char *name, const char *reason);
+void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason);
 
 /* Records a line that was imported with a different value, and the reason. */
 void import_changed(struct import *import, uint32_t line, const char *name, const char *reason);
@@ -86,7 +87,7 @@ bool import_skips_link(struct import *import, const char *path);
 /* Checks that the input is text with lines of a reasonable length. Otherwise it reports an error
  * and returns false. If the text is not valid UTF-8, non-ASCII bytes become `?`, because they
  * normally occur only in comments. */
-bool import_text_good(struct import *import, char *text, size_t bytes);
+bool import_validate_text(struct import *import, char *text, size_t bytes);
 
 /* Returns the next line of a text without its LF or CR LF, or NULL at the end. `at` starts as
  * import->text. */

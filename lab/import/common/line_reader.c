@@ -32,8 +32,8 @@ void line_put(struct line_reader *reader, char c)
         command->bytes[command->used++] = c;
 }
 
-bool line_wrong(struct error *error, const struct error_code *id, uint32_t column, const char *a,
-                const char *b)
+bool line_set_error(struct error *error, const struct error_code *id, uint32_t column,
+                    const char *a, const char *b)
 {
     error_set(error, id, 0, a, b);
     error->column = column;
@@ -47,8 +47,8 @@ bool line_too_long(struct error *error)
     return false;
 }
 
-static bool word_take(struct line_reader *reader, const struct line_grammar *grammar,
-                      struct error *error)
+static bool read_config_word(struct line_reader *reader, const struct line_grammar *grammar,
+                             struct error *error)
 {
     struct command *command = reader->command;
     if (command->count == COMMAND_WORDS) {
@@ -79,7 +79,7 @@ bool line_split(struct command *command, const char *line, size_t bytes, uint32_
             line_step(&reader, 1);
         if (reader.at >= reader.end || grammar->is_comment(&reader))
             break;
-        good = word_take(&reader, grammar, error);
+        good = read_config_word(&reader, grammar, error);
     }
     if (good && reader.full)
         good = line_too_long(error);

@@ -33,8 +33,8 @@ bool line_split(struct command *command, const char *line, size_t bytes, uint32_
                 const struct line_grammar *grammar, struct error *error);
 
 /* Sets the error and returns false. */
-bool line_wrong(struct error *error, const struct error_code *id, uint32_t column, const char *a,
-                const char *b);
+bool line_set_error(struct error *error, const struct error_code *id, uint32_t column,
+                    const char *a, const char *b);
 bool line_too_long(struct error *error);
 
 #endif

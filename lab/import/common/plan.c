@@ -18,7 +18,7 @@ struct plan {
     uint32_t name_count, note_count, file_count;
 };
 
-void *plan_more(void *array, uint32_t count, size_t bytes)
+void *plan_grow_array(void *array, uint32_t count, size_t bytes)
 {
     bool full = (count & (count - 1)) == 0; /* The capacity doubles at each power of two. */
     size_t room = count == 0 ? 1 : (size_t)count * 2;
@@ -30,13 +30,13 @@ void *plan_more(void *array, uint32_t count, size_t bytes)
 }
 
 /* Returns the index of the file that is being read. Files are numbered in order of first use. */
-static uint32_t file_place(struct plan *plan)
+static uint32_t current_file_index(struct plan *plan)
 {
     const char *file = plan->import->file;
     for (uint32_t i = 0; i < plan->file_count; i++)
         if (strcmp(plan->files[i], file) == 0)
             return i;
-    plan->files = plan_more(plan->files, plan->file_count, sizeof *plan->files);
+    plan->files = plan_grow_array(plan->files, plan->file_count, sizeof *plan->files);
     plan->files[plan->file_count] = xstrdup(file);
     return plan->file_count++;
 }
@@ -45,7 +45,7 @@ struct plan *plan_open(struct import *import)
 {
     struct plan *plan = xcalloc(1, sizeof *plan);
     plan->import = import;
-    file_place(plan);
+    current_file_index(plan);
     return plan;
 }
 
@@ -60,7 +60,7 @@ static int by_line(const void *a, const void *b)
 }
 
 /* Returns whether the same remark was already recorded for this line. */
-static bool is_again(const struct note *notes, uint32_t i)
+static bool is_duplicate_note(const struct note *notes, uint32_t i)
 {
     for (uint32_t before = i; before > 0 && notes[before - 1].line == notes[i].line &&
                               notes[before - 1].file == notes[i].file;
@@ -79,8 +79,8 @@ void plan_close(struct plan *plan)
     const char *file = plan->import->file;
     for (uint32_t i = 0; i < plan->note_count; i++) {
         plan->import->file = plan->files[notes[i].file];
-        if (!is_again(notes, i))
-            import_left(plan->import, notes[i].line, notes[i].name, notes[i].reason);
+        if (!is_duplicate_note(notes, i))
+            import_skip_line(plan->import, notes[i].line, notes[i].name, notes[i].reason);
     }
     plan->import->file = file;
     for (uint32_t i = 0; i < plan->note_count; i++) {
@@ -111,7 +111,7 @@ void plan_name(struct plan *plan, char name[PLAN_NAME], const char *from, const 
     do
         import_name(name, from, otherwise, number++);
     while (is_taken(plan, name));
-    plan->names = plan_more(plan->names, plan->name_count, sizeof *plan->names);
+    plan->names = plan_grow_array(plan->names, plan->name_count, sizeof *plan->names);
     memcpy(plan->names[plan->name_count++], name, PLAN_NAME);
 }
 
@@ -120,25 +120,26 @@ uint32_t plan_names(const struct plan *plan)
     return plan->name_count;
 }
 
-void plan_names_back(struct plan *plan, uint32_t count)
+void plan_release_names(struct plan *plan, uint32_t count)
 {
     plan->name_count = count;
 }
 
-void plan_left(struct plan *plan, uint32_t line, const char *name, const char *reason)
+void plan_skip_line(struct plan *plan, uint32_t line, const char *name, const char *reason)
 {
-    plan->notes = plan_more(plan->notes, plan->note_count, sizeof *plan->notes);
-    plan->notes[plan->note_count] =
-        (struct note){file_place(plan), line, plan->note_count, xstrdup(name), xstrdup(reason)};
+    plan->notes = plan_grow_array(plan->notes, plan->note_count, sizeof *plan->notes);
+    plan->notes[plan->note_count] = (struct note){current_file_index(plan), line, plan->note_count,
+                                                  xstrdup(name), xstrdup(reason)};
     plan->note_count++;
 }
 
-void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko)
+void plan_skip_line_tr(struct plan *plan, uint32_t line, const char *name, const char *en,
+                       const char *ko)
 {
-    plan_left(plan, line, name, tr(plan->import->language, en, ko));
+    plan_skip_line(plan, line, name, tr(plan->import->language, en, ko));
 }
 
-void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit)
+void plan_write_setting(FILE *to, const char *name, uint64_t number, enum unit unit)
 {
     char words[40] = "";
     value_add_exact(&TEXT(words), number, unit, NULL);

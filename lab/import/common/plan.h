@@ -20,18 +20,19 @@ void plan_name(struct plan *plan, char name[PLAN_NAME], const char *from, const 
 /* plan_names returns the number of names so far, and plan_release_names releases those that were
  * added since. */
 uint32_t plan_names(const struct plan *plan);
-void plan_names_back(struct plan *plan, uint32_t count);
+void plan_release_names(struct plan *plan, uint32_t count);
 
 /* Records a line that was not imported. Both strings are copied, and duplicates are ignored. */
-void plan_left(struct plan *plan, uint32_t line, const char *name, const char *reason);
+void plan_skip_line(struct plan *plan, uint32_t line, const char *name, const char *reason);
 
 /* Like plan_skip_line, but takes the reason in both languages. */
-void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko);
+void plan_skip_line_tr(struct plan *plan, uint32_t line, const char *name, const char *en,
+                       const char *ko);
 
 /* Makes room for a zeroed item after the first `count`. Returns the array, which may have moved. */
-void *plan_more(void *array, uint32_t count, size_t bytes);
+void *plan_grow_array(void *array, uint32_t count, size_t bytes);
 
 /* Writes " NAME=VALUE", with the value formatted as a user would type it. */
-void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit);
+void plan_write_setting(FILE *to, const char *name, uint64_t number, enum unit unit);
 
 #endif

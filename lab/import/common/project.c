@@ -80,8 +80,8 @@ static bool is_readable_type(const char *name)
            strcmp(name, "pom.xml") == 0 || strncmp(name, "Dockerfile", 10) == 0;
 }
 
-static bool refuse(struct import *import, const char *folder, const struct error_code *id,
-                   const char *what)
+static bool report_project_error(struct import *import, const char *folder,
+                                 const struct error_code *id, const char *what)
 {
     struct error error;
     error_set(&error, id, 0, what);
@@ -99,7 +99,8 @@ static void file_add(struct project *project, struct import *import, const char 
                     import_short_path(import, path));
         return;
     }
-    project->paths = (char **)plan_more((void *)project->paths, project->count, sizeof(char *));
+    project->paths =
+        (char **)plan_grow_array((void *)project->paths, project->count, sizeof(char *));
     project->paths[project->count++] = xstrdup(path);
     project->bytes += bytes;
 }
@@ -184,8 +185,8 @@ bool project_scan(struct project *project, struct import *import, const char *fo
         project->prefix = xstrdup("");
     if (!walk(project, import, folder, 0))
         return project->bytes > PROJECT_BYTES_MAX
-                   ? refuse(import, folder, ERROR_PROJECT_LARGE, "256 MiB")
-                   : refuse(import, folder, ERROR_PROJECT_MANY, "50,000");
+                   ? report_project_error(import, folder, ERROR_PROJECT_LARGE, "256 MiB")
+                   : report_project_error(import, folder, ERROR_PROJECT_MANY, "50,000");
     if (project->count > 0)
         qsort((void *)project->paths, project->count, sizeof(char *), by_path);
     return true;

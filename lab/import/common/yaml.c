@@ -17,9 +17,9 @@
 #include "lab/import/common/quotes.h"
 #include "lab/import/common/yaml_mistakes.h"
 
-#define DEEPEST     64u    /* The maximum nesting of lists and maps. */
-#define VALUES_MOST 50000u /* Counted with every alias expanded. */
-#define MERGES_MOST 16u    /* The maximum length of a chain of merged maps. */
+#define MAX_YAML_DEPTH  64u    /* The maximum nesting of lists and maps. */
+#define MAX_YAML_VALUES 50000u /* Counted with every alias expanded. */
+#define MAX_YAML_MERGES 16u    /* The maximum length of a chain of merged maps. */
 
 struct yaml_node {
     char *text; /* NULL for a list, a map, an alias or a null. */
@@ -58,38 +58,38 @@ struct level {
 struct builder {
     struct yaml *yaml;
     const char *text;
-    struct level levels[DEEPEST + 1];
+    struct level levels[MAX_YAML_DEPTH + 1];
     uint32_t depth;
     uint32_t quotes_line; /* The first line with typographic quotes around a value, or 0. */
 };
 
 /* Reports the error, or instead the mistake that caused it, if one is found. */
-static bool refuse_at(const struct builder *builder, uint32_t line, uint32_t column,
-                      const struct error *error)
+static bool report_yaml_error_at(const struct builder *builder, uint32_t line, uint32_t column,
+                                 const struct error *error)
 {
     struct error cause;
     if (yaml_mistake_find(builder->text, line, &cause))
-        import_wrong(builder->yaml->import, cause.line, cause.column, &cause);
+        import_report_error(builder->yaml->import, cause.line, cause.column, &cause);
     else
-        import_wrong(builder->yaml->import, line, column, error);
+        import_report_error(builder->yaml->import, line, column, error);
     return false;
 }
 
-static bool refuse(const struct builder *builder, const yaml_event_t *event,
-                   const struct error_code *id, const char *what)
+static bool report_yaml_error(const struct builder *builder, const yaml_event_t *event,
+                              const struct error_code *id, const char *what)
 {
     struct error error;
     error_set(&error, id, 0, what);
-    return refuse_at(builder, (uint32_t)event->start_mark.line + 1,
-                     (uint32_t)event->start_mark.column + 1, &error);
+    return report_yaml_error_at(builder, (uint32_t)event->start_mark.line + 1,
+                                (uint32_t)event->start_mark.column + 1, &error);
 }
 
-static bool refuse_number(const struct builder *builder, const yaml_event_t *event,
-                          const struct error_code *id, uint32_t most)
+static bool report_yaml_limit(const struct builder *builder, const yaml_event_t *event,
+                              const struct error_code *id, uint32_t limit)
 {
     char number[12];
-    text_add_u64(&TEXT(number), most);
-    return refuse(builder, event, id, number);
+    text_add_u64(&TEXT(number), limit);
+    return report_yaml_error(builder, event, id, number);
 }
 
 static enum yaml_merge merge_of(const yaml_event_t *event)
@@ -109,7 +109,7 @@ static uint32_t value_add(struct builder *builder, const yaml_event_t *event)
 {
     struct yaml *yaml = builder->yaml;
     struct level *level = &builder->levels[builder->depth];
-    yaml->values = plan_more(yaml->values, yaml->value_count + 1, sizeof *yaml->values);
+    yaml->values = plan_grow_array(yaml->values, yaml->value_count + 1, sizeof *yaml->values);
     uint32_t id = ++yaml->value_count;
     struct yaml_node *value = &yaml->values[id];
     *value = (struct yaml_node){.line = (uint32_t)event->start_mark.line + 1,
@@ -138,11 +138,11 @@ static void anchor_add(struct yaml *yaml, const yaml_char_t *name, uint32_t valu
 {
     if (!name)
         return;
-    yaml->anchors = plan_more(yaml->anchors, yaml->anchor_count, sizeof *yaml->anchors);
+    yaml->anchors = plan_grow_array(yaml->anchors, yaml->anchor_count, sizeof *yaml->anchors);
     yaml->anchors[yaml->anchor_count++] = (struct anchor){xstrdup((const char *)name), value};
 }
 
-static void anchors_forget(struct yaml *yaml)
+static void free_yaml_anchors(struct yaml *yaml)
 {
     for (uint32_t i = 0; i < yaml->anchor_count; i++)
         free(yaml->anchors[i].name);
@@ -159,7 +159,7 @@ static bool is_open(const struct builder *builder, uint32_t value)
     return false;
 }
 
-static bool alias_take(struct builder *builder, const yaml_event_t *event)
+static bool handle_yaml_alias(struct builder *builder, const yaml_event_t *event)
 {
     struct yaml *yaml = builder->yaml;
     const char *name = (const char *)event->data.alias.anchor;
@@ -171,11 +171,11 @@ static bool alias_take(struct builder *builder, const yaml_event_t *event)
     /* An unquoted password that starts with `*` looks like an alias. */
     bool is_secret = level->key && import_has(level->key, "pass|pwd|secret|token|key");
     if (!named)
-        return refuse(builder, event, ERROR_YAML_ANCHOR, is_secret ? "..." : name);
+        return report_yaml_error(builder, event, ERROR_YAML_ANCHOR, is_secret ? "..." : name);
     if (builder->depth > 0 && yaml->values[level->value].is_map && !level->key)
-        return refuse(builder, event, ERROR_YAML_KEY, NULL);
+        return report_yaml_error(builder, event, ERROR_YAML_KEY, NULL);
     if (is_open(builder, named))
-        return refuse(builder, event, ERROR_YAML_ITSELF, name);
+        return report_yaml_error(builder, event, ERROR_YAML_ITSELF, name);
     uint32_t id = value_add(builder, event);
     yaml->values[id].alias = yaml->values[named].alias ? yaml->values[named].alias : named;
     yaml->values[id].count = yaml->values[named].count;
@@ -189,7 +189,7 @@ static int by_text(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-static void keys_forget(struct level *level)
+static void free_level_keys(struct level *level)
 {
     while (level->keys)
         tdelete(*(void **)level->keys, &level->keys, by_text);
@@ -208,7 +208,7 @@ static bool duplicate_tolerate(const struct builder *builder, const yaml_event_t
     return true;
 }
 
-static bool scalar_take(struct builder *builder, const yaml_event_t *event)
+static bool handle_yaml_scalar(struct builder *builder, const yaml_event_t *event)
 {
     struct level *level = &builder->levels[builder->depth];
     char *text = (char *)event->data.scalar.value;
@@ -221,7 +221,7 @@ static bool scalar_take(struct builder *builder, const yaml_event_t *event)
     if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key) {
         if (strcmp(text, "<<") != 0 && tfind(text, &level->keys, by_text) &&
             !duplicate_tolerate(builder, event))
-            return refuse(builder, event, ERROR_YAML_TWICE, text);
+            return report_yaml_error(builder, event, ERROR_YAML_TWICE, text);
         level->key = xstrdup(text);
         or_abort(tsearch(level->key, &level->keys, by_text));
         level->line = (uint32_t)event->start_mark.line + 1;
@@ -239,10 +239,10 @@ static bool level_begin(struct builder *builder, const yaml_event_t *event, bool
                         const yaml_char_t *anchor)
 {
     struct level *level = &builder->levels[builder->depth];
-    if (builder->depth == DEEPEST)
-        return refuse_number(builder, event, ERROR_YAML_DEEP, DEEPEST);
+    if (builder->depth == MAX_YAML_DEPTH)
+        return report_yaml_limit(builder, event, ERROR_YAML_DEEP, MAX_YAML_DEPTH);
     if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key)
-        return refuse(builder, event, ERROR_YAML_KEY, NULL);
+        return report_yaml_error(builder, event, ERROR_YAML_KEY, NULL);
     uint32_t id = value_add(builder, event);
     builder->yaml->values[id].is_map = is_map;
     builder->levels[++builder->depth] = (struct level){.value = id};
@@ -253,24 +253,24 @@ static bool level_begin(struct builder *builder, const yaml_event_t *event, bool
 static void level_end(struct builder *builder)
 {
     struct yaml_node *values = builder->yaml->values;
-    keys_forget(&builder->levels[builder->depth]);
+    free_level_keys(&builder->levels[builder->depth]);
     uint32_t id = builder->levels[builder->depth--].value;
     for (uint32_t i = values[id].first; i; i = values[i].next)
         values[id].count += values[i].count;
 }
 
 /* Returns false after reporting an error. Sets *end at the end of the text. */
-static bool event_take(struct builder *builder, const yaml_event_t *event, bool *end)
+static bool handle_yaml_event(struct builder *builder, const yaml_event_t *event, bool *end)
 {
-    if (++builder->yaml->total > VALUES_MOST)
-        return refuse_number(builder, event,
-                             builder->yaml->has_alias ? ERROR_YAML_LARGE : ERROR_IMPORT_MANY,
-                             VALUES_MOST);
+    if (++builder->yaml->total > MAX_YAML_VALUES)
+        return report_yaml_limit(builder, event,
+                                 builder->yaml->has_alias ? ERROR_YAML_LARGE : ERROR_IMPORT_MANY,
+                                 MAX_YAML_VALUES);
     switch (event->type) {
     case YAML_SCALAR_EVENT:
-        return scalar_take(builder, event);
+        return handle_yaml_scalar(builder, event);
     case YAML_ALIAS_EVENT:
-        return alias_take(builder, event);
+        return handle_yaml_alias(builder, event);
     case YAML_SEQUENCE_START_EVENT:
         return level_begin(builder, event, false, event->data.sequence_start.anchor);
     case YAML_MAPPING_START_EVENT:
@@ -280,7 +280,7 @@ static bool event_take(struct builder *builder, const yaml_event_t *event, bool 
         level_end(builder);
         return true;
     case YAML_DOCUMENT_END_EVENT:
-        anchors_forget(builder->yaml); /* Each document has its own anchors. */
+        free_yaml_anchors(builder->yaml); /* Each document has its own anchors. */
         return true;
     case YAML_STREAM_END_EVENT:
         *end = true;
@@ -291,8 +291,8 @@ static bool event_take(struct builder *builder, const yaml_event_t *event, bool 
 }
 
 /* Reports a parser error. libyaml's messages are only in English. */
-static bool refuse_text(const struct builder *builder, const yaml_parser_t *parser,
-                        const char *text)
+static bool report_yaml_parser_error(const struct builder *builder, const yaml_parser_t *parser,
+                                     const char *text)
 {
     struct error error;
     uint32_t line = (uint32_t)parser->problem_mark.line + 1;
@@ -306,7 +306,7 @@ static bool refuse_text(const struct builder *builder, const yaml_parser_t *pars
         }
     }
     error_set(&error, ERROR_YAML, 0, parser->problem ? parser->problem : "");
-    return refuse_at(builder, line, column, &error);
+    return report_yaml_error_at(builder, line, column, &error);
 }
 
 static bool document_read(struct builder *builder, const char *text)
@@ -320,15 +320,15 @@ static bool document_read(struct builder *builder, const char *text)
     while (good && !end) {
         yaml_event_t event;
         if (!yaml_parser_parse(&parser, &event)) {
-            good = refuse_text(builder, &parser, text);
+            good = report_yaml_parser_error(builder, &parser, text);
             break;
         }
-        good = event_take(builder, &event, &end);
+        good = handle_yaml_event(builder, &event, &end);
         yaml_event_delete(&event);
     }
     yaml_parser_delete(&parser);
     for (uint32_t i = 0; i <= builder->depth; i++) {
-        keys_forget(&builder->levels[i]);
+        free_level_keys(&builder->levels[i]);
         free(builder->levels[i].key); /* A key may still be waiting for its value. */
     }
     return good;
@@ -339,7 +339,7 @@ struct yaml *yaml_open(struct import *import, const char *text)
     struct yaml *yaml = xcalloc(1, sizeof *yaml);
     yaml_value root;
     yaml->import = import;
-    yaml->values = plan_more(NULL, 0, sizeof *yaml->values);
+    yaml->values = plan_grow_array(NULL, 0, sizeof *yaml->values);
     if (yaml_add(yaml, text, &root))
         return yaml;
     yaml_close(yaml);
@@ -374,7 +374,7 @@ void yaml_close(struct yaml *yaml)
         free(yaml->values[i].text);
         free(yaml->values[i].key);
     }
-    anchors_forget(yaml);
+    free_yaml_anchors(yaml);
     free(yaml->values);
     free(yaml);
 }
@@ -392,21 +392,22 @@ yaml_value yaml_root(const struct yaml *yaml)
     return yaml->value_count > 0 ? 1 : 0;
 }
 
-static yaml_value find(const struct yaml *yaml, yaml_value map, const char *key, unsigned merges)
+static yaml_value find_yaml_key(const struct yaml *yaml, yaml_value map, const char *key,
+                                unsigned merges)
 {
     if (!yaml_is_map(yaml, map))
         return 0;
     for (yaml_value i = value_of(yaml, map)->first; i; i = yaml->values[i].next)
         if (strcmp(yaml->values[i].key, key) == 0)
             return i;
-    for (yaml_value i = value_of(yaml, map)->first; i && merges < MERGES_MOST;
+    for (yaml_value i = value_of(yaml, map)->first; i && merges < MAX_YAML_MERGES;
          i = yaml->values[i].next) {
         if (strcmp(yaml->values[i].key, "<<") != 0)
             continue;
-        yaml_value found = find(yaml, i, key, merges + 1);
+        yaml_value found = find_yaml_key(yaml, i, key, merges + 1);
         bool list = yaml_is_list(yaml, i);
         for (yaml_value j = list ? yaml_first(yaml, i) : 0; j && !found; j = yaml_next(yaml, j))
-            found = find(yaml, j, key, merges + 1);
+            found = find_yaml_key(yaml, j, key, merges + 1);
         if (found)
             return found;
     }
@@ -415,7 +416,7 @@ static yaml_value find(const struct yaml *yaml, yaml_value map, const char *key,
 
 yaml_value yaml_at(const struct yaml *yaml, yaml_value map, const char *key)
 {
-    return find(yaml, map, key, 0);
+    return find_yaml_key(yaml, map, key, 0);
 }
 
 yaml_value yaml_path(const struct yaml *yaml, yaml_value map, const char *path)

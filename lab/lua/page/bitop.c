@@ -51,9 +51,9 @@ static uint32_t shifted(enum operation operation, uint32_t bits, uint32_t by)
 /* A negative number of digits selects uppercase letters. */
 static int to_hex(lua_State *lua, uint32_t bits)
 {
-    int64_t asked = lua_isnone(lua, 2) ? 8 : (int32_t)argument(lua, 2);
-    const char *digits = asked < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
-    size_t count = asked > 8 || asked < -8 ? 8 : (size_t)(asked < 0 ? -asked : asked);
+    int64_t width = lua_isnone(lua, 2) ? 8 : (int32_t)argument(lua, 2);
+    const char *digits = width < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
+    size_t count = width > 8 || width < -8 ? 8 : (size_t)(width < 0 ? -width : width);
     char text[8];
     for (size_t i = count; i-- > 0; bits >>= 4)
         text[i] = digits[bits & 15];

@@ -15,11 +15,11 @@ struct disk_files {
     struct session *session;
     struct folder folder;
     uint32_t files;
-    int why; /* The errno of the failed write. */
+    int write_errno; /* The errno of the failed write. */
     bool full;
 };
 
-static void take(void *user, const char *bytes, size_t count)
+static void write_exported_bytes(void *user, const char *bytes, size_t count)
 {
     fwrite(bytes, 1, count, user);
 }
@@ -34,17 +34,17 @@ static bool file_write(struct disk_files *files, const struct variant *variant, 
     text_printf(&text, "%s%s%s/", variant->name, variant->name[0] ? "/" : "",
                 component_at(world, store)->name);
     real_file_add_path(&text, world, file);
-    FILE *to = folder_file(&files->folder, path);
+    FILE *to = folder_create_file(&files->folder, path);
     if (to) {
         uint64_t now_ms = world->now_ns / MS_NS;
-        files->full = !real_file_write(world, file, wall_ms() - now_ms, take, to);
+        files->full = !real_file_write(world, file, wall_ms() - now_ms, write_exported_bytes, to);
         bool written = !ferror(to);
         if (fclose(to) == 0 && written && !files->full) {
             files->files++;
             return true;
         }
     }
-    files->why = errno;
+    files->write_errno = errno;
     return false;
 }
 
@@ -69,7 +69,7 @@ static bool variant_write(struct disk_files *files, const struct variant *varian
 static bool readme_write(struct disk_files *files)
 {
     char time[40] = "";
-    FILE *to = folder_file(&files->folder, "README.txt");
+    FILE *to = folder_create_file(&files->folder, "README.txt");
     value_add_exact(&TEXT(time), session_now(files->session), UNIT_DURATION, NULL);
     if (to) {
         fprintf(to,
@@ -92,12 +92,12 @@ static bool readme_write(struct disk_files *files)
         if (fclose(to) == 0 && written)
             return true;
     }
-    files->why = errno;
+    files->write_errno = errno;
     return false;
 }
 
 /* Returns the first Redis server's name, for the hint that is shown when no server has a file. */
-static const char *any_store(const struct session *session)
+static const char *first_redis_name(const struct session *session)
 {
     const struct world *world = session->variants[0].world;
     uint32_t store = component_next(world, 0, KIND_STORE);
@@ -113,8 +113,10 @@ static bool all_write(struct disk_files *files, struct error *error)
     if (files->full)
         return error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
     if (!written)
-        return error_set(error, ERROR_NO_FOLDER, 1, files->folder.path, strerror(files->why));
-    return files->files != 0 || error_set(error, ERROR_NO_STORE_FILES, 0, any_store(session));
+        return error_set(error, ERROR_NO_FOLDER, 1, files->folder.path,
+                         strerror(files->write_errno));
+    return files->files != 0 ||
+           error_set(error, ERROR_NO_STORE_FILES, 0, first_redis_name(session));
 }
 
 bool disk_files_write(struct session *session, const char *folder, struct error *error)

@@ -106,15 +106,15 @@ static double *row_add(struct openmetrics *metrics, struct table *table)
     return &table->values[(size_t)(table->rows - 1) * table->columns];
 }
 
-static void part_sample(struct openmetrics *metrics, const char *variant, struct world *world,
-                        uint32_t id)
+static void sample_component_metrics(struct openmetrics *metrics, const char *variant,
+                                     struct world *world, uint32_t id)
 {
     const struct component *part = component_at(world, id);
-    struct exported values[EXPORTED_MOST];
+    struct exported values[EXPORTED_VALUES_MAX];
     struct table *table = table_of(metrics, variant, part->name, component_kind(world, id));
     double *row = row_add(metrics, table);
-    bool answers = (part->up && !part->paused) || kind_is_scraped_by_name(table->kind);
-    uint32_t count = answers ? exporter_values(world, id, values) : 0;
+    bool is_responding = (part->up && !part->paused) || kind_is_scraped_by_name(table->kind);
+    uint32_t count = is_responding ? exporter_values(world, id, values) : 0;
     for (unsigned i = 0; table->outcomes && table->kind->own_metric(world, id, i); i++) {
         text_printf(&TEXT(table->outcomes[i]), "outcome=\"%s\"",
                     table->kind->own_metric(world, id, i));
@@ -141,7 +141,7 @@ void openmetrics_sample(struct openmetrics *metrics, struct session *session)
         struct world *world = variant->world;
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (kind_is_scraped(component_kind(world, id)))
-                part_sample(metrics, variant->name, world, id);
+                sample_component_metrics(metrics, variant->name, world, id);
     }
 }
 
@@ -151,8 +151,9 @@ void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
         metrics->time_count--;
     for (uint32_t i = 0; i < metrics->table_count; i++) {
         struct table *table = &metrics->tables[i];
-        uint32_t most = table->first < metrics->time_count ? metrics->time_count - table->first : 0;
-        table->rows = table->rows < most ? table->rows : most;
+        uint32_t max_rows =
+            table->first < metrics->time_count ? metrics->time_count - table->first : 0;
+        table->rows = table->rows < max_rows ? table->rows : max_rows;
         table->first = table->rows ? table->first : metrics->time_count;
     }
 }
@@ -160,7 +161,7 @@ void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
 /* --- Writing the file ------------------------------------------------------------------------- */
 
 /* Writes 15 significant digits, or 17 if that is needed to read back the same number. */
-static void number_put(FILE *file, double number)
+static void write_openmetrics_number(FILE *file, double number)
 {
     char words[32];
     snprintf(words, sizeof words, "%.15g", number);
@@ -169,8 +170,9 @@ static void number_put(FILE *file, double number)
     fputs(words, file);
 }
 
-static void sample_put(FILE *file, const struct table *table, const char *metric,
-                       const char *labels, unsigned bucket, double value, uint64_t time_ns)
+static void write_openmetrics_sample(FILE *file, const struct table *table, const char *metric,
+                                     const char *labels, unsigned bucket, double value,
+                                     uint64_t time_ns)
 {
     char time[32];
     text_add_decimal(&TEXT(time), (int64_t)time_ns, 9);
@@ -182,19 +184,20 @@ static void sample_put(FILE *file, const struct table *table, const char *metric
     if (bucket)
         fprintf(file, ",le=\"%s\"", bucket_bound(bucket));
     fputs("} ", file);
-    number_put(file, value);
+    write_openmetrics_number(file, value);
     fprintf(file, " %s\n", time);
 }
 
-static void column_put(const struct openmetrics *metrics, FILE *file, const struct table *table,
-                       uint32_t column, unsigned buckets, const char *metric, const char *labels)
+static void write_openmetrics_column(const struct openmetrics *metrics, FILE *file,
+                                     const struct table *table, uint32_t column, unsigned buckets,
+                                     const char *metric, const char *labels)
 {
     for (uint32_t row = 0; row < table->rows; row++)
         for (unsigned i = 0; i < (buckets ? buckets : 1); i++) {
             double value = table->values[(size_t)row * table->columns + column + i];
             if (!isnan(value))
-                sample_put(file, table, metric, labels, buckets ? i + 1 : 0, value,
-                           metrics->times_ns[table->first + row]);
+                write_openmetrics_sample(file, table, metric, labels, buckets ? i + 1 : 0, value,
+                                         metrics->times_ns[table->first + row]);
         }
 }
 
@@ -206,7 +209,7 @@ static bool ends_with(const char *words, const char *end)
 
 /* Writes the TYPE and HELP lines. OpenMetrics requires a counter's name to end with _total, so
  * other counters get the type "unknown". */
-static void head_put(FILE *file, const struct metric *row, const char *name)
+static void write_openmetrics_header(FILE *file, const struct metric *row, const char *name)
 {
     bool total = ends_with(name, "_total"), histogram = metric_is_histogram(row);
     const char *type = histogram                     ? "histogram"
@@ -227,8 +230,8 @@ static void head_put(FILE *file, const struct metric *row, const char *name)
 
 /* Builds the exported name. Returns false if an earlier metric has the same exported name,
  * because only the first is written. */
-static bool name_first(const struct kind *kind, unsigned metric, struct text *name,
-                       const char **labels)
+static bool build_unique_exported_name(const struct kind *kind, unsigned metric, struct text *name,
+                                       const char **labels)
 {
     char other[160];
     bool known;
@@ -242,30 +245,30 @@ static bool name_first(const struct kind *kind, unsigned metric, struct text *na
     return true;
 }
 
-static void metric_put(const struct openmetrics *metrics, FILE *file, const struct kind *kind,
-                       unsigned metric)
+static void write_openmetrics_metric(const struct openmetrics *metrics, FILE *file,
+                                     const struct kind *kind, unsigned metric)
 {
     const struct metric *row = &kind->metrics[metric];
     char words[160];
     struct text name = TEXT(words);
     const char *labels;
-    if (row->unit == UNIT_TEXT || !name_first(kind, metric, &name, &labels))
+    if (row->unit == UNIT_TEXT || !build_unique_exported_name(kind, metric, &name, &labels))
         return;
-    head_put(file, row, words);
+    write_openmetrics_header(file, row, words);
     bool is_outcome = metric == kind_metric_count(kind);
     for (const struct table *table = metrics->tables;
          table < metrics->tables + metrics->table_count; table++)
         for (unsigned i = 0; table->kind == kind && i < (is_outcome ? ROUTE_OUTCOMES_MAX : 1); i++)
-            column_put(metrics, file, table, table->column[metric + i],
-                       metric_is_histogram(row) ? BUCKETS : 0, words,
-                       is_outcome ? table->outcomes[i] : labels);
+            write_openmetrics_column(metrics, file, table, table->column[metric + i],
+                                     metric_is_histogram(row) ? BUCKETS : 0, words,
+                                     is_outcome ? table->outcomes[i] : labels);
 }
 
 void openmetrics_write(const struct openmetrics *metrics, FILE *file)
 {
     fputs("# TYPE up gauge\n# HELP up 1: its exporter answers\n", file);
     for (uint32_t i = 0; i < metrics->table_count; i++)
-        column_put(metrics, file, &metrics->tables[i], 0, 0, "up", NULL);
+        write_openmetrics_column(metrics, file, &metrics->tables[i], 0, 0, "up", NULL);
     for (unsigned id = 1; id < KIND_COUNT; id++) {
         bool any = false;
         for (uint32_t i = 0; i < metrics->table_count; i++)
@@ -273,7 +276,7 @@ void openmetrics_write(const struct openmetrics *metrics, FILE *file)
         for (unsigned metric = 0;
              any && metric < kind_metric_count(catalog[id]) + (catalog[id]->own_metric ? 1u : 0u);
              metric++)
-            metric_put(metrics, file, catalog[id], metric);
+            write_openmetrics_metric(metrics, file, catalog[id], metric);
     }
     fputs("# EOF\n", file);
 }

@@ -217,7 +217,7 @@ static bool variant_write(const struct pcap_file *pcap, const char *variant, FIL
     if (!output)
         return false;
     parts_put(pcap, output->stream, own);
-    return output_file_keep(output, error);
+    return output_file_commit(output, error);
 }
 
 static bool is_whole(const struct pcap_file *pcap)
@@ -234,9 +234,9 @@ static bool files_write(struct pcap_file *pcap, struct session *session, const c
     bool good = true;
     if (session_variant(session, 0)->name[0] == 0) {
         parts_put(pcap, pcap->output->stream, pcap->variants[0]);
-        return output_file_keep(pcap->output, error);
+        return output_file_commit(pcap->output, error);
     }
-    output_file_drop(pcap->output);
+    output_file_discard(pcap->output);
     for (uint32_t i = 0; i < session_variants(session) && good; i++)
         good =
             variant_write(pcap, session_variant(session, i)->name, pcap->variants[i], input, error);
@@ -251,7 +251,7 @@ bool pcap_file_close(struct pcap_file *pcap, struct session *session, const char
         good = files_write(pcap, session, input, error);
     } else {
         error_set(error, ERROR_NOT_WRITTEN, 0, strerror(errno ? errno : EIO));
-        output_file_drop(pcap->output);
+        output_file_discard(pcap->output);
     }
     for (uint32_t i = 0; i < VARIANTS_MAX; i++)
         if (pcap->variants[i])

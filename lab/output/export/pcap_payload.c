@@ -30,7 +30,7 @@ void pcap_payload(uint8_t *to, const struct pcap_piece *piece)
         return;
     }
     text_clear(&spelling.head);
-    message_spell(&spelling, &piece->message);
+    message_serialize(&spelling, &piece->message);
     uint32_t tail = (uint32_t)strlen(spelling.tail), used = (uint32_t)spelling.head.used;
     for (uint32_t i = 0; i < piece->bytes; i++) {
         uint32_t at = piece->offset + i;

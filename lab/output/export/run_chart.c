@@ -33,7 +33,7 @@ void run_chart_close(struct run_chart *chart)
 
 uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns)
 {
-    uint64_t times = (every_ns + RUN_CHART_MOST_NS - 1) / RUN_CHART_MOST_NS;
+    uint64_t times = (every_ns + RUN_CHART_MAX_STEP_NS - 1) / RUN_CHART_MAX_STEP_NS;
     chart->shared = true;
     for (uint64_t more = times; more && more < times + 1000; more++)
         if (every_ns % more == 0)
@@ -57,7 +57,8 @@ static void row_watch(struct run_chart *chart, const char *name)
     text_add(&TEXT(row->label), name);
 }
 
-static void row_of_part(struct run_chart *chart, const char *part, const struct over_time *figure)
+static void add_component_chart_row(struct run_chart *chart, const char *part,
+                                    const struct over_time *figure)
 {
     struct chart_row *row = &chart->rows[chart->row_count++];
     size_t first = strcspn(figure->metric, "+");
@@ -74,7 +75,7 @@ static void row_of_part(struct run_chart *chart, const char *part, const struct 
 
 /* Adds the first default metric of each component, then the second of each, and so on. `users`
  * selects either the clients or all other components. */
-static void rows_of_parts(struct run_chart *chart, const struct world *world, bool users)
+static void add_component_chart_rows(struct run_chart *chart, const struct world *world, bool users)
 {
     bool more = true;
     for (unsigned i = 0; more; i++) {
@@ -89,7 +90,7 @@ static void rows_of_parts(struct run_chart *chart, const struct world *world, bo
                 continue;
             if (chart->row_count == CHART_ROWS)
                 return;
-            row_of_part(chart, component_at(world, id)->name, &rows[i]);
+            add_component_chart_row(chart, component_at(world, id)->name, &rows[i]);
             more = true;
         }
     }
@@ -103,8 +104,8 @@ static void rows_choose(struct run_chart *chart, struct session *session)
         row_watch(chart, session_watched_name(session, chart->watched++));
     if (chart->row_count)
         return;
-    rows_of_parts(chart, world, true);
-    rows_of_parts(chart, world, false);
+    add_component_chart_rows(chart, world, true);
+    add_component_chart_rows(chart, world, false);
 }
 
 /* --- Sampling values -------------------------------------------------------------------------- */
@@ -121,12 +122,12 @@ static bool row_read(struct run_chart *chart, struct chart_row *row, struct worl
     bool known = false;
     *sum = 0;
     for (unsigned i = 0; i < 2 && row->metrics[i][0]; i++) {
-        struct metric_ref place;
+        struct metric_ref reference;
         struct error error;
         struct value value;
-        if (!world_metric(world, row->metrics[i], &place, &error))
+        if (!world_metric(world, row->metrics[i], &reference, &error))
             continue;
-        const struct metric *metric = world_metric_row(world, place);
+        const struct metric *metric = world_metric_row(world, reference);
         if (!row->known) {
             row->grows = !chart->watched && metric->type == METRIC_COUNTER;
             row->unit = row->grows ? UNIT_PER_SECOND : drawn_unit(metric->unit);
@@ -136,7 +137,8 @@ static bool row_read(struct run_chart *chart, struct chart_row *row, struct worl
                                                           : metric->en;
             row->known = true;
         }
-        if (row->unit == UNIT_TEXT || row->unit == UNIT_CHOICE || !world_read(world, place, &value))
+        if (row->unit == UNIT_TEXT || row->unit == UNIT_CHOICE ||
+            !world_read(world, reference, &value))
             continue;
         *sum += value.number;
         known = true;
@@ -194,7 +196,7 @@ static void track_sample(struct run_chart *chart, struct chart_track **track, st
     struct slot *slot = &(*track)->slots[now_ns ? (now_ns - 1) / chart->width_ns : 0];
     if (!known) {
         if (slot->least > slot->most)
-            *slot = SLOT_NOTHING;
+            *slot = SLOT_NO_VALUE;
         (*track)->counted = 0;
         return;
     }
@@ -214,7 +216,7 @@ static void track_widen(struct chart_track *track)
                 slot_add(&both, one->least);
                 slot_add(&both, one->most);
             } else if (both.least > both.most && one->most == 0) {
-                both = SLOT_NOTHING;
+                both = SLOT_NO_VALUE;
             }
         }
         track->slots[i] = both;
@@ -222,7 +224,7 @@ static void track_widen(struct chart_track *track)
 }
 
 /* Merges each pair of slots and doubles the sampling interval, up to its maximum. */
-static void widen(struct run_chart *chart, struct session *session)
+static void double_slot_width(struct run_chart *chart, struct session *session)
 {
     for (uint32_t i = 0; i < CHART_ROWS; i++) {
         track_widen(chart->base[i]);
@@ -231,8 +233,9 @@ static void widen(struct run_chart *chart, struct session *session)
     }
     chart->width_ns *= 2;
     if (!chart->shared)
-        session_sample_each(session, chart->width_ns < RUN_CHART_MOST_NS ? chart->width_ns
-                                                                         : RUN_CHART_MOST_NS);
+        session_sample_each(session, chart->width_ns < RUN_CHART_MAX_STEP_NS
+                                         ? chart->width_ns
+                                         : RUN_CHART_MAX_STEP_NS);
 }
 
 /* --- Variants --------------------------------------------------------------------------------- */
@@ -285,7 +288,7 @@ void run_chart_sample(struct run_chart *chart, struct session *session)
     while (forked && chart->lane_count < session_variants(session))
         lane_open(chart);
     while (session_now(session) > chart->width_ns * CHART_SLOTS)
-        widen(chart, session);
+        double_slot_width(chart, session);
     rows_choose(chart, session);
     for (uint32_t i = 0; i < session_variants(session); i++) {
         const struct variant *variant = session_variant(session, i);

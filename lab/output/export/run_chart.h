@@ -17,8 +17,8 @@ struct run_chart;
 
 /* Values are first sampled every RUN_CHART_STEP_NS. The interval grows during a long run, up to
  * RUN_CHART_MAX_STEP_NS. */
-#define RUN_CHART_STEP_NS (10 * MS_NS)
-#define RUN_CHART_MOST_NS (100 * MS_NS)
+#define RUN_CHART_STEP_NS     (10 * MS_NS)
+#define RUN_CHART_MAX_STEP_NS (100 * MS_NS)
 struct run_chart *run_chart_open(enum language language);
 void run_chart_close(struct run_chart *chart); /* Accepts NULL. */
 

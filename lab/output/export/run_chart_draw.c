@@ -9,19 +9,20 @@
 #include "lab/output/export/run_chart_world.h"
 #include "lab/output/export/svg.h"
 
-#define WIDTH        1280
-#define HEIGHT       720
-#define RIGHT        1220
-#define PLOT_LEAST   110 /* In pixels. If the panels need more room, the picture grows taller. */
-#define PANELS       8
-#define PANELS_CHOSE 3 /* The limit when the script watches no metric. */
-#define CURVES_CHOSE 4
-#define PANEL_GAP    10
-#define HEAD_GAP     6
-#define AXIS_WORDS   70 /* From the time axis to the baseline of the note below it. */
-#define AREA_SLOTS   8u /* The slots per step along an area's edge, which is a few pixels. */
-#define AREA_WAYS    60
-#define AXIS_ROOM    74 /* The space below the last panel. */
+#define WIDTH           1280
+#define HEIGHT          720
+#define RIGHT           1220
+#define MIN_PLOT_HEIGHT 110 /* In pixels. If the panels need more room, the picture grows taller.  \
+                             */
+#define PANELS              8
+#define MAX_DEFAULT_PANELS  3 /* The limit when the script watches no metric. */
+#define MAX_DEFAULT_CURVES  4
+#define PANEL_GAP           10
+#define HEAD_GAP            6
+#define AXIS_NOTE_OFFSET    70 /* From the time axis to the baseline of the note below it. */
+#define AREA_SLOTS          8u /* The slots per step along an area's edge, which is a few pixels. */
+#define AREA_TRAVEL_HEIGHTS 60
+#define AXIS_ROOM           74 /* The space below the last panel. */
 
 /* Colors for neutral metrics and for variants. They avoid the colors that mean safe, waiting or
  * lost. */
@@ -79,7 +80,7 @@ static bool is_drawn(const struct run_chart *chart, const struct chart_track *tr
 
 static struct panel *panel_add(struct picture *picture, enum unit unit)
 {
-    if (picture->panel_count == (picture->chart->watched ? PANELS : PANELS_CHOSE))
+    if (picture->panel_count == (picture->chart->watched ? PANELS : MAX_DEFAULT_PANELS))
         return NULL;
     struct panel *panel = &picture->panels[picture->panel_count++];
     panel->unit = unit;
@@ -88,7 +89,7 @@ static struct panel *panel_add(struct picture *picture, enum unit unit)
 
 static struct panel *panel_of(struct picture *picture, enum unit unit)
 {
-    uint32_t most = picture->chart->watched ? SVG_CURVES : CURVES_CHOSE;
+    uint32_t most = picture->chart->watched ? SVG_CURVES : MAX_DEFAULT_CURVES;
     for (uint32_t i = 0; i < picture->panel_count; i++)
         if (picture->panels[i].unit == unit && picture->panels[i].count < most)
             return &picture->panels[i];
@@ -108,7 +109,7 @@ static void describe(char *to, size_t bytes, const struct chart_row *row)
     }
 }
 
-static void take_row(struct picture *picture, uint32_t i)
+static void add_row_to_panel(struct picture *picture, uint32_t i)
 {
     const struct run_chart *chart = picture->chart;
     const struct chart_row *row = &chart->rows[i];
@@ -118,7 +119,7 @@ static void take_row(struct picture *picture, uint32_t i)
     if (!panel)
         return;
     panel->tracks[panel->count] = chart->base[i];
-    panel->colours[panel->count] = row->sense == SENSE_HARM      ? SVG_GONE
+    panel->colours[panel->count] = row->sense == SENSE_HARM      ? SVG_LOST
                                    : row->sense == SENSE_BACKLOG ? SVG_WAITS
                                                                  : plain_colours[panel->count];
     panel->names[panel->count] = row->label;
@@ -126,7 +127,7 @@ static void take_row(struct picture *picture, uint32_t i)
     panel->count++;
 }
 
-static void take_row_of_variants(struct picture *picture, uint32_t i)
+static void add_variant_row_panel(struct picture *picture, uint32_t i)
 {
     const struct run_chart *chart = picture->chart;
     bool any = false;
@@ -143,7 +144,7 @@ static void take_row_of_variants(struct picture *picture, uint32_t i)
 
 /* Scales the y axis from 0. A percentage that stays at or above 80% starts near its minimum
  * instead, so that a drop is visible. */
-static void scale(struct panel *panel, unsigned steps)
+static void scale_panel_axis(struct panel *panel, unsigned steps)
 {
     int64_t least = INT64_MAX, most = 0;
     for (uint32_t i = 0; i < panel->count; i++)
@@ -182,9 +183,9 @@ static void slot_points(struct points *points, int64_t x, const struct slot *slo
 }
 
 /* Returns true if the slot was sampled but had no value. */
-static bool is_nothing(const struct slot *slot)
+static bool slot_has_no_value(const struct slot *slot)
 {
-    return slot->least > slot->most && slot->most == SLOT_NOTHING.most;
+    return slot->least > slot->most && slot->most == SLOT_NO_VALUE.most;
 }
 
 static int64_t slot_x(const struct picture *picture, uint32_t i)
@@ -200,7 +201,8 @@ static void line_points(const struct picture *picture, const struct chart_track 
         const struct slot *slot = &track->slots[i];
         if (slot->least <= slot->most)
             slot_points(points, slot_x(picture, i), slot);
-        else if (is_nothing(slot) && points->count && points->at[points->count - 1].y != SVG_GAP)
+        else if (slot_has_no_value(slot) && points->count &&
+                 points->at[points->count - 1].y != SVG_GAP)
             point_add(points, slot_x(picture, i), SVG_GAP);
     }
 }
@@ -242,20 +244,20 @@ static void area_points(const struct picture *picture, const struct chart_track 
  * times the plot's height. */
 static bool is_area(const struct chart_track *track, const struct svg_axis *y)
 {
-    double way = 0, height = (double)y->to - (double)y->from;
+    double travel = 0, height = (double)y->to - (double)y->from;
     const struct slot *before = NULL;
     for (uint32_t i = 0; i < CHART_SLOTS; i++) {
         const struct slot *slot = &track->slots[i];
         if (slot->least > slot->most)
             continue;
-        way += (double)slot->most - (double)slot->least;
+        travel += (double)slot->most - (double)slot->least;
         if (before && slot->least > before->most)
-            way += (double)slot->least - (double)before->most;
+            travel += (double)slot->least - (double)before->most;
         if (before && before->least > slot->most)
-            way += (double)before->least - (double)slot->most;
+            travel += (double)before->least - (double)slot->most;
         before = slot;
     }
-    return way > AREA_WAYS * height;
+    return travel > AREA_TRAVEL_HEIGHTS * height;
 }
 
 static void draw_curve(struct picture *picture, const struct svg_plot *plot, uint32_t number,
@@ -284,7 +286,7 @@ static uint32_t head_rows(const struct picture *picture, const struct panel *pan
 
 /* Adds the metrics' descriptions to the legends where there is room. Returns the total number of
  * text rows above the panels. */
-static uint32_t heads(struct picture *picture)
+static uint32_t fit_panel_legends(struct picture *picture)
 {
     uint32_t rows = 0, more = picture->panel_count > 2 ? 1 : 2;
     for (uint32_t i = 0; i < picture->panel_count; i++) {
@@ -340,8 +342,8 @@ static void draw_panels(struct picture *picture, struct chart_flags *flags, doub
         y += height + PANEL_GAP;
     }
     if (picture->areas)
-        svg_text(&picture->svg, picture->left, y - PANEL_GAP + AXIS_WORDS, SVG_START, SVG_SIZE,
-                 SVG_DIM,
+        svg_text(&picture->svg, picture->left, y - PANEL_GAP + AXIS_NOTE_OFFSET, SVG_START,
+                 SVG_SIZE, SVG_DIM,
                  tr(language, "Shaded areas range from the minimum to the maximum.",
                     "음영은 최솟값과 최댓값 사이의 범위입니다."));
 }
@@ -373,7 +375,7 @@ static void name_variants(struct picture *picture, struct session *session)
     picture->variant_count = count;
 }
 
-static void take_all(struct picture *picture, struct session *session)
+static void collect_chart_panels(struct picture *picture, struct session *session)
 {
     const struct run_chart *chart = picture->chart;
     name_variants(picture, session);
@@ -381,14 +383,14 @@ static void take_all(struct picture *picture, struct session *session)
         if (chart->rows[i].hidden)
             continue;
         else if (chart->lane_count)
-            take_row_of_variants(picture, i);
+            add_variant_row_panel(picture, i);
         else
-            take_row(picture, i);
+            add_row_to_panel(picture, i);
     picture->time = svg_axis_of_time(session_now(session));
 }
 
 /* Captures the final state of each world, and returns their combined height. */
-static double worlds_take(struct picture *picture, struct session *session)
+static double capture_final_worlds(struct picture *picture, struct session *session)
 {
     enum language language = picture->chart->language;
     uint32_t count = chart_world_take ? session_variants(session) : 0;
@@ -422,7 +424,7 @@ static void draw(struct picture *picture, struct session *session, FILE *file,
     uint32_t count = picture->panel_count ? picture->panel_count : 1;
     double room = 0;
     for (uint32_t i = 0; i < picture->panel_count; i++) {
-        scale(&picture->panels[i], count > 2 ? 3 : 5);
+        scale_panel_axis(&picture->panels[i], count > 2 ? 3 : 5);
         double one = svg_axis_room(&picture->panels[i].y);
         room = one > room ? one : room;
     }
@@ -434,15 +436,16 @@ static void draw(struct picture *picture, struct session *session, FILE *file,
                                          .x = picture->time});
     uint32_t legend = svg_legend_rows(RIGHT - SVG_MARGIN, picture->legend, picture->variant_count);
     double top = 70 + legend * SVG_ROW;
-    double taken = top + heads(picture) * SVG_ROW + chart_flags_height(&flags) +
+    double taken = top + fit_panel_legends(picture) * SVG_ROW + chart_flags_height(&flags) +
                    count * (PANEL_GAP + HEAD_GAP) + AXIS_ROOM;
     double height = (HEIGHT - taken) / count;
-    height = height < PLOT_LEAST ? PLOT_LEAST : height;
+    height = height < MIN_PLOT_HEIGHT ? MIN_PLOT_HEIGHT : height;
     double end = taken + height * count;
     char title[160];
     title_add(session, picture->chart->language, &TEXT(title));
     double below = end + chart_flags_list_height(&flags);
-    svg_open(&picture->svg, file, WIDTH, (int)(below + worlds_take(picture, session)), title);
+    svg_open(&picture->svg, file, WIDTH, (int)(below + capture_final_worlds(picture, session)),
+             title);
     picture->svg.colours = plain_colours;
     svg_legend(&picture->svg, SVG_MARGIN, 70 + SVG_SIZE, RIGHT - SVG_MARGIN, picture->legend,
                picture->variant_count, SVG_LINE);
@@ -458,7 +461,7 @@ void run_chart_write(struct run_chart *chart, struct session *session, FILE *fil
     struct points *points = xmalloc(sizeof *points);
     run_chart_sample(chart, session);
     picture->chart = chart;
-    take_all(picture, session);
+    collect_chart_panels(picture, session);
     draw(picture, session, file, points);
     free(points);
     free(picture);

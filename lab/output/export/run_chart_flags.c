@@ -7,25 +7,25 @@
 #include <stdio.h>
 #include <string.h>
 
-#define FLAG_ROW    30
-#define FLAG_GAP    7   /* Between a flag's line and its label. */
-#define WORDS_MOST  520 /* In pixels. Longer labels are truncated. */
-#define LIST_ROW    32
-#define LIST_WIDTH  600 /* The width of one of the list's two columns. */
-#define LIST_INDENT 170 /* The offset of a label in the list, after its number and time. */
-#define EDGE        1270
+#define FLAG_ROW             30
+#define FLAG_GAP             7   /* Between a flag's line and its label. */
+#define MAX_FLAG_LABEL_WIDTH 520 /* In pixels. Longer labels are truncated. */
+#define LIST_ROW             32
+#define LIST_WIDTH           600 /* The width of one of the list's two columns. */
+#define LIST_INDENT          170 /* The offset of a label in the list, after its number and time. */
+#define EDGE                 1270
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 static const char *colour_of(const struct chart_flags *flags, uint32_t i, const char *usual)
 {
-    return flags->chart->marks[i].fault ? SVG_GONE : usual;
+    return flags->chart->marks[i].fault ? SVG_LOST : usual;
 }
 
 /* Builds a flag's label. If the mark applies to only some variants, their names come first, as
  * in "blue: kill cache". */
-static void words_of(struct chart_flag *flag, const struct chart_mark *mark,
-                     const char *const *variants, uint32_t variant_count)
+static void build_flag_label(struct chart_flag *flag, const struct chart_mark *mark,
+                             const char *const *variants, uint32_t variant_count)
 {
     struct text words = TEXT_CLEARED(flag->words);
     uint32_t all = (1u << variant_count) - 1;
@@ -40,7 +40,7 @@ static void words_of(struct chart_flag *flag, const struct chart_mark *mark,
 
 /* Assigns the flags to rows from last to first, so that a taller flag's line is left of all the
  * labels below it. Returns false if there are not enough rows. */
-static bool rows_find(struct chart_flags *flags)
+static bool assign_flag_rows(struct chart_flags *flags)
 {
     double begins[FLAG_ROWS];
     for (uint32_t row = 0; row < FLAG_ROWS; row++)
@@ -71,12 +71,12 @@ void chart_flags_place(struct chart_flags *flags, const struct run_chart *chart,
     for (uint32_t i = 0; i < chart->mark_count; i++) {
         struct chart_flag *flag = &flags->flags[flags->count++];
         char words[sizeof flag->words];
-        words_of(flag, &chart->marks[i], variants, variant_count);
-        svg_text_cut(words, sizeof words, flag->words, SVG_SIZE, WORDS_MOST);
+        build_flag_label(flag, &chart->marks[i], variants, variant_count);
+        svg_text_cut(words, sizeof words, flag->words, SVG_SIZE, MAX_FLAG_LABEL_WIDTH);
         memcpy(flag->words, words, sizeof words);
         flag->x = svg_plot_x(plot, (int64_t)chart->marks[i].time_ns);
     }
-    flags->listed = !rows_find(flags);
+    flags->listed = !assign_flag_rows(flags);
     flags->rows = flags->listed ? 1 : flags->rows;
 }
 
@@ -87,7 +87,7 @@ double chart_flags_height(const struct chart_flags *flags)
 
 /* --- Flags above the first plot --------------------------------------------------------------- */
 
-static void draw_words(const struct chart_flags *flags, struct svg *svg, double top)
+static void draw_flag_labels(const struct chart_flags *flags, struct svg *svg, double top)
 {
     for (uint32_t i = 0; i < flags->count; i++) {
         const struct chart_flag *flag = &flags->flags[i];
@@ -129,7 +129,7 @@ void chart_flags_draw(const struct chart_flags *flags, struct svg *svg, const st
     if (first && flags->listed)
         draw_numbers(flags, svg, plot->top);
     else if (first)
-        draw_words(flags, svg, plot->top);
+        draw_flag_labels(flags, svg, plot->top);
 }
 
 /* --- The list below the chart ----------------------------------------------------------------- */

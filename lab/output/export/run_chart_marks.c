@@ -61,7 +61,7 @@ void run_chart_record(struct run_chart *chart, int variant, const struct world *
 
 /* Removes the fault marks that a command has just caused, because the command's own mark
  * replaces them. */
-static void forget_results(struct run_chart *chart, uint64_t time_ns)
+static void drop_marks_caused_by_command(struct run_chart *chart, uint64_t time_ns)
 {
     while (chart->mark_count && chart->marks[chart->mark_count - 1].time_ns == time_ns &&
            !chart->marks[chart->mark_count - 1].did)
@@ -70,9 +70,9 @@ static void forget_results(struct run_chart *chart, uint64_t time_ns)
 
 void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct command *command)
 {
-    bool heard = chart->heard_ns == time_ns && chart->heard_records;
+    bool had_effect = chart->heard_ns == time_ns && chart->heard_records;
     uint32_t before = chart->mark_count;
-    forget_results(chart, time_ns);
+    drop_marks_caused_by_command(chart, time_ns);
     bool fault = before != chart->mark_count;
     if (!fault && !is_shown(command_word(command, 0), time_ns))
         return;
@@ -80,12 +80,12 @@ void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct com
     bool if_needed = strcmp(command_word(command, command->count - 1u), "if-needed") == 0;
     /* "if-needed" ends a fault that may already have been ended, and is not shown. */
     shown.count -= if_needed;
-    if (if_needed && !heard)
+    if (if_needed && !had_effect)
         return;
     struct chart_mark *last = chart->mark_count ? &chart->marks[chart->mark_count - 1] : NULL;
     char line[sizeof last->words];
     language_join(&TEXT_CLEARED(line), &shown);
-    uint32_t variants = heard ? chart->heard_variants : 0;
+    uint32_t variants = had_effect ? chart->heard_variants : 0;
     chart->heard_variants = 0;
     if (last && last->time_ns == time_ns && strcmp(last->words, line) == 0) {
         /* Each variant runs the same command at this time, so they share one mark. */
@@ -98,7 +98,7 @@ void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct com
     mark->did = true;
     mark->fault = fault;
     mark->variants = variants;
-    mark->records = heard ? chart->heard_records : 0;
+    mark->records = had_effect ? chart->heard_records : 0;
     memcpy(mark->words, line, sizeof line);
 }
 

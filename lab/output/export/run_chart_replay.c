@@ -39,7 +39,7 @@ static void on_closed(void *user, int variant)
 
 /* Selects the commands that only write output, which the replay skips. A `chart` inside the
  * replay would recurse forever. */
-static bool only_tells(void *user, const struct command *command)
+static bool is_output_only_command(void *user, const struct command *command)
 {
     (void)user;
     return word_listed(command_word(command, 0), "chart share files report trace-write");
@@ -55,7 +55,7 @@ static void rows_hide(struct run_chart *chart, const struct session *of)
 
 /* Replays up to the current time of `of`. A script with `rewind` can pass that time more than
  * once, so if the states differ there, the replay continues to the end. */
-static bool run_again(struct session *session, const struct session *of)
+static bool replay_chart_session(struct session *session, const struct session *of)
 {
     enum session_state state = session_finish(session, of ? session_now(of) : TIME_NEVER);
     if (of && state != SESSION_FAILED && strstr(session_script(session), "rewind") &&
@@ -70,7 +70,7 @@ bool run_chart_again(const char *script, size_t bytes, enum language language,
     struct run_chart *chart = run_chart_open(language);
     struct session_options options = {.language = language,
                                       .sample_ns = RUN_CHART_STEP_NS,
-                                      .leaves_out = only_tells,
+                                      .leaves_out = is_output_only_command,
                                       .output = {.user = chart,
                                                  .acted = on_acted,
                                                  .record = on_record,
@@ -78,7 +78,7 @@ bool run_chart_again(const char *script, size_t bytes, enum language language,
                                                  .closed = on_closed,
                                                  .sample = on_sample}};
     struct session *session = session_open(script, bytes, &options, error);
-    bool done = session && run_again(session, of);
+    bool done = session && replay_chart_session(session, of);
     if (done) {
         run_chart_sample(chart, session);
         rows_hide(chart, of);
@@ -94,7 +94,7 @@ bool run_chart_again(const char *script, size_t bytes, enum language language,
 
 /* --- The `chart` command ---------------------------------------------------------------------- */
 
-static void line_put(void *user, const char *line)
+static void write_script_line(void *user, const char *line)
 {
     fputs(line, user);
     putc('\n', user);
@@ -105,7 +105,7 @@ static bool chart_write(struct session *session, FILE *file, struct error *error
     char *script = NULL;
     size_t bytes = 0;
     FILE *to = open_memstream(&script, &bytes);
-    bool shared = to && session_share(session, line_put, to);
+    bool shared = to && session_share(session, write_script_line, to);
     if (to && fclose(to) != 0)
         shared = false;
     if (!shared)
@@ -126,10 +126,10 @@ bool act_chart(struct session *session, struct call *call)
     if (!output)
         return false;
     if (!chart_write(session, output->stream, call->error)) {
-        output_file_drop(output);
+        output_file_discard(output);
         return false;
     }
-    if (!output_file_keep(output, call->error))
+    if (!output_file_commit(output, call->error))
         return false;
     static const struct words written = {
         {"Saved the chart as %s. Open it in a browser.",

@@ -15,8 +15,8 @@
 struct slot {
     int64_t least, most;
 };
-#define SLOT_EMPTY   ((struct slot){INT64_MAX, INT64_MIN})
-#define SLOT_NOTHING ((struct slot){INT64_MAX, 0})
+#define SLOT_EMPTY    ((struct slot){INT64_MAX, INT64_MIN})
+#define SLOT_NO_VALUE ((struct slot){INT64_MAX, 0})
 
 /* One metric of one world. Slot i holds the samples in the interval (i, i + 1] times the slot
  * width. */

@@ -18,7 +18,7 @@ static const char *colour_of(enum style style)
 {
     static const char *const colours[STYLE_COUNT] = {
         [STYLE_MUTED] = SVG_DIM,  [STYLE_LINE] = SVG_DIM,   [STYLE_RAISED] = SVG_RULE,
-        [STYLE_GOOD] = SVG_SAFE,  [STYLE_WARN] = SVG_WAITS, [STYLE_BAD] = SVG_GONE,
+        [STYLE_GOOD] = SVG_SAFE,  [STYLE_WARN] = SVG_WAITS, [STYLE_BAD] = SVG_LOST,
         [STYLE_FLOW] = SVG_MOVES, [STYLE_YOU] = SVG_GUESS};
     return colours[style] ? colours[style] : SVG_INK;
 }

@@ -12,21 +12,21 @@
 
 /* --- Numbers and text ------------------------------------------------------------------------- */
 
-void svg_put_number(FILE *file, double pixels)
+void svg_write_number(FILE *file, double pixels)
 {
     char words[32];
     text_add_decimal(&TEXT(words), (int64_t)(pixels * 10 + (pixels < 0 ? -0.5 : 0.5)), 1);
     fputs(words, file);
 }
 
-static void svg_put_at(FILE *file, const char *name, double pixels)
+static void write_svg_attribute(FILE *file, const char *name, double pixels)
 {
     fprintf(file, " %s=\"", name);
-    svg_put_number(file, pixels);
+    svg_write_number(file, pixels);
     putc('"', file);
 }
 
-static void put_escaped(FILE *file, const char *bytes)
+static void write_xml_escaped(FILE *file, const char *bytes)
 {
     for (; *bytes; bytes++)
         switch (*bytes) {
@@ -47,13 +47,13 @@ static void put_escaped(FILE *file, const char *bytes)
         }
 }
 
-static void put_words(FILE *file, const char *words)
+static void write_svg_graphemes(FILE *file, const char *words)
 {
     struct grapheme grapheme;
     while (*words) {
         words = grapheme_next(words, &grapheme);
         if (grapheme.width)
-            put_escaped(file, grapheme.bytes);
+            write_xml_escaped(file, grapheme.bytes);
     }
 }
 
@@ -69,7 +69,7 @@ void svg_open(struct svg *svg, FILE *file, int width, int height, const char *ti
             width, height, width, height);
     if (title) {
         fputs("<title>", file);
-        put_words(file, title);
+        write_svg_graphemes(file, title);
         fputs("</title>\n", file);
     }
     svg_rect(svg, 0, 0, width, height, "#ffffff");
@@ -94,16 +94,16 @@ void svg_text(struct svg *svg, double x, double y, enum svg_anchor anchor, int s
 {
     static const char *const anchors[] = {"", " text-anchor=\"middle\"", " text-anchor=\"end\""};
     fputs("<text", svg->file);
-    svg_put_at(svg->file, "x", x);
-    svg_put_at(svg->file, "y", y);
+    write_svg_attribute(svg->file, "x", x);
+    write_svg_attribute(svg->file, "y", y);
     fprintf(svg->file, "%s font-size=\"%d\" fill=\"%s\">", anchors[anchor], size, colour);
-    put_words(svg->file, words);
+    write_svg_graphemes(svg->file, words);
     fputs("</text>\n", svg->file);
 }
 
 /* Returns a character's width in thousandths of the font size. The widths are those of wide
  * fonts (DejaVu Sans, Verdana), so text in a narrower font cannot overlap anything. */
-static unsigned sign_width(const struct grapheme *grapheme)
+static unsigned svg_grapheme_width(const struct grapheme *grapheme)
 {
     char c = grapheme->bytes[0];
     if (grapheme->width != 1 || (unsigned char)c >= 0x80)
@@ -121,7 +121,7 @@ double svg_text_width(const char *words, int size)
     uint64_t sum = 0;
     while (*words) {
         words = grapheme_next(words, &grapheme);
-        sum += sign_width(&grapheme);
+        sum += svg_grapheme_width(&grapheme);
     }
     return (double)sum * size / 1000;
 }
@@ -135,7 +135,7 @@ void svg_text_cut(char *to, size_t bytes, const char *words, int size, double wi
     double room = width * 1000 / size - (whole ? 0 : 1000);
     while (*words) {
         words = grapheme_next(words, &grapheme);
-        room -= sign_width(&grapheme);
+        room -= svg_grapheme_width(&grapheme);
         if (!whole && (room < 0 || text.used + strlen(grapheme.bytes) + sizeof "…" > bytes))
             break;
         text_add(&text, grapheme.bytes);
@@ -147,12 +147,12 @@ void svg_line(struct svg *svg, double x1, double y1, double x2, double y2, doubl
               const char *colour, const char *dash)
 {
     fputs("<line", svg->file);
-    svg_put_at(svg->file, "x1", x1);
-    svg_put_at(svg->file, "y1", y1);
-    svg_put_at(svg->file, "x2", x2);
-    svg_put_at(svg->file, "y2", y2);
+    write_svg_attribute(svg->file, "x1", x1);
+    write_svg_attribute(svg->file, "y1", y1);
+    write_svg_attribute(svg->file, "x2", x2);
+    write_svg_attribute(svg->file, "y2", y2);
     fprintf(svg->file, " stroke=\"%s\"", colour);
-    svg_put_at(svg->file, "stroke-width", width);
+    write_svg_attribute(svg->file, "stroke-width", width);
     if (dash)
         fprintf(svg->file, " stroke-dasharray=\"%s\"", dash);
     fputs("/>\n", svg->file);
@@ -161,9 +161,9 @@ void svg_line(struct svg *svg, double x1, double y1, double x2, double y2, doubl
 void svg_rect(struct svg *svg, double x, double y, double width, double height, const char *colour)
 {
     fputs("<rect", svg->file);
-    svg_put_at(svg->file, "x", x);
-    svg_put_at(svg->file, "y", y);
-    svg_put_at(svg->file, "width", width);
-    svg_put_at(svg->file, "height", height);
+    write_svg_attribute(svg->file, "x", x);
+    write_svg_attribute(svg->file, "y", y);
+    write_svg_attribute(svg->file, "width", width);
+    write_svg_attribute(svg->file, "height", height);
     fprintf(svg->file, " fill=\"%s\"/>\n", colour);
 }

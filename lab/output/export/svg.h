@@ -41,7 +41,7 @@
  * background. */
 #define SVG_SAFE  "#1a7f37"
 #define SVG_WAITS "#b26a00"
-#define SVG_GONE  "#cf222e"
+#define SVG_LOST  "#cf222e"
 #define SVG_MOVES "#0060a8"
 #define SVG_GUESS "#6a3d9a"
 

@@ -4,6 +4,6 @@
 
 #include <stdio.h>
 
-void svg_put_number(FILE *file, double pixels); /* Writes at most one decimal place. */
+void svg_write_number(FILE *file, double pixels); /* Writes at most one decimal place. */
 
 #endif

@@ -18,7 +18,7 @@ static const struct {
 
 /* Returns the base of the unit's round steps, which is not 1 for rates because 1/s is not stored
  * as a power of ten. */
-static int64_t one_of(enum unit unit)
+static int64_t unit_step_base(enum unit unit)
 {
     return unit == UNIT_RATE ? (int64_t)(RATE_ONE / 100000) : 1;
 }
@@ -40,17 +40,17 @@ static int64_t floor_to(int64_t value, int64_t step)
     return rest < 0 ? value - rest - step : value - rest;
 }
 
-struct svg_axis svg_axis_of(enum unit unit, int64_t least, int64_t most, unsigned steps)
+struct svg_axis svg_axis_of(enum unit unit, int64_t min, int64_t max, unsigned steps)
 {
     struct svg_axis axis = {.unit = unit};
     int64_t limit = INT64_MAX / 4; /* Leaves room for rounding up to the next step. */
-    least = least < -limit ? -limit : least;
-    most = most > limit ? limit : most;
+    min = min < -limit ? -limit : min;
+    max = max > limit ? limit : max;
     steps = steps < 2 ? 2 : steps;
-    axis.step = round_step(one_of(unit), most > least ? most - least : 0, steps);
-    axis.from = floor_to(least, axis.step);
-    axis.to = floor_to(most, axis.step);
-    axis.to += axis.to < most || axis.to == axis.from ? axis.step : 0;
+    axis.step = round_step(unit_step_base(unit), max > min ? max - min : 0, steps);
+    axis.from = floor_to(min, axis.step);
+    axis.to = floor_to(max, axis.step);
+    axis.to += axis.to < max || axis.to == axis.from ? axis.step : 0;
     return axis;
 }
 
@@ -79,23 +79,23 @@ struct svg_axis svg_axis_named(const char *const *names, uint32_t count)
 
 /* Returns true if the labels need all their digits, because the short screen format would
  * truncate a value such as 1.05 s. */
-static bool is_fine(const struct svg_axis *axis)
+static bool needs_exact_labels(const struct svg_axis *axis)
 {
-    int64_t most = axis->to > -axis->from ? axis->to : -axis->from, scale = 1;
+    int64_t max = axis->to > -axis->from ? axis->to : -axis->from, scale = 1;
     if (axis->unit != UNIT_DURATION && axis->unit != UNIT_SIZE)
         return false;
-    while (scale < most / 1000)
+    while (scale < max / 1000)
         scale *= 1000;
     return axis->step < scale / 10;
 }
 
-static void value_words(const struct svg_axis *axis, int64_t number, struct text *to)
+static void format_axis_label(const struct svg_axis *axis, int64_t number, struct text *to)
 {
     struct value value = {.unit = axis->unit, .number = number};
     text_clear(to);
     if (axis->names)
         text_add(to, axis->names[number]);
-    else if (number > 0 && (axis->exact || is_fine(axis)))
+    else if (number > 0 && (axis->exact || needs_exact_labels(axis)))
         value_add_exact(to, (uint64_t)number, axis->unit, NULL);
     else
         value_add_screen(to, &value);
@@ -105,18 +105,18 @@ double svg_axis_room(const struct svg_axis *axis)
 {
     char words[160];
     struct text text = TEXT(words);
-    double most = 0;
+    double max = 0;
     for (int64_t value = axis->from; value <= axis->to; value += axis->step) {
-        value_words(axis, value, &text);
+        format_axis_label(axis, value, &text);
         double width = svg_text_width(words, SVG_SIZE);
-        most = width > most ? width : most;
+        max = width > max ? width : max;
     }
-    return most + TICK_ROOM;
+    return max + TICK_ROOM;
 }
 
 /* --- The plot --------------------------------------------------------------------------------- */
 
-static double place(const struct svg_axis *axis, int64_t value)
+static double axis_fraction(const struct svg_axis *axis, int64_t value)
 {
     if (axis->names)
         return ((double)value + 0.5) / ((double)axis->to + 1);
@@ -127,23 +127,23 @@ static double place(const struct svg_axis *axis, int64_t value)
 
 double svg_plot_x(const struct svg_plot *plot, int64_t value)
 {
-    return plot->left + plot->width * place(&plot->x, value);
+    return plot->left + plot->width * axis_fraction(&plot->x, value);
 }
 
 double svg_plot_y(const struct svg_plot *plot, int64_t value)
 {
-    return plot->top + plot->height * (1 - place(&plot->y, value));
+    return plot->top + plot->height * (1 - axis_fraction(&plot->y, value));
 }
 
 /* Draws the x axis ticks, labels and title. A label that would overlap the previous one, or
  * cross the image's left edge, is skipped. */
-static void put_below(struct svg *svg, const struct svg_plot *plot)
+static void draw_x_axis_labels(struct svg *svg, const struct svg_plot *plot)
 {
     char words[160];
     struct text text = TEXT(words);
     double base = plot->top + plot->height + SVG_SIZE + TICK_ROOM, after = 0;
     for (int64_t value = plot->x.from; value <= plot->x.to; value += plot->x.step) {
-        value_words(&plot->x, value, &text);
+        format_axis_label(&plot->x, value, &text);
         double x = svg_plot_x(plot, value), half = svg_text_width(words, SVG_SIZE) / 2;
         svg_line(svg, x, plot->top + plot->height, x, plot->top + plot->height + 6, 2, SVG_DIM,
                  NULL);
@@ -163,7 +163,7 @@ void svg_plot(struct svg *svg, const struct svg_plot *plot)
     double right = plot->left + plot->width, bottom = plot->top + plot->height;
     for (int64_t value = plot->y.from; value <= plot->y.to; value += plot->y.step) {
         double y = svg_plot_y(plot, value);
-        value_words(&plot->y, value, &text);
+        format_axis_label(&plot->y, value, &text);
         svg_line(svg, plot->left, y, right, y, 1, SVG_RULE, NULL);
         svg_text(svg, plot->left - TICK_ROOM, y + SVG_SIZE * 0.35, SVG_END, SVG_SIZE, SVG_DIM,
                  words);
@@ -172,7 +172,7 @@ void svg_plot(struct svg *svg, const struct svg_plot *plot)
     if (plot->title)
         svg_text(svg, plot->left, plot->top - TICK_ROOM, SVG_START, SVG_SIZE, SVG_INK, plot->title);
     if (plot->below)
-        put_below(svg, plot);
+        draw_x_axis_labels(svg, plot);
 }
 
 /* --- Curves ----------------------------------------------------------------------------------- */
@@ -183,7 +183,7 @@ static const char *colour_of(const struct svg *svg, unsigned number)
 }
 
 /* Draws a marker about the size of a letter. Each path is relative to the marker's center. */
-static void put_mark(struct svg *svg, unsigned number, double x, double y)
+static void draw_curve_marker(struct svg *svg, unsigned number, double x, double y)
 {
     static const struct {
         const char *path;
@@ -198,14 +198,14 @@ static void put_mark(struct svg *svg, unsigned number, double x, double y)
                            {"m0,9l9,-16h-18z", true}};
     const char *colour = colour_of(svg, number);
     fputs("<path d=\"M", svg->file);
-    svg_put_number(svg->file, x);
+    svg_write_number(svg->file, x);
     putc(',', svg->file);
-    svg_put_number(svg->file, y);
+    svg_write_number(svg->file, y);
     fprintf(svg->file, "%s\" fill=\"%s\" stroke=\"%s\" stroke-width=\"3\"/>\n", marks[number].path,
             marks[number].hollow ? "#ffffff" : colour, colour);
 }
 
-static void put_path_end(struct svg *svg, unsigned number, unsigned how)
+static void write_curve_style(struct svg *svg, unsigned number, unsigned how)
 {
     bool area = how & SVG_AREA;
     fprintf(svg->file, "\" fill=\"%s\"", area ? colour_of(svg, number) : "none");
@@ -217,8 +217,8 @@ static void put_path_end(struct svg *svg, unsigned number, unsigned how)
     fputs("/>\n", svg->file);
 }
 
-static void put_line(struct svg *svg, const struct svg_plot *plot, unsigned number,
-                     const struct svg_point *points, size_t count, unsigned how)
+static void draw_curve_line(struct svg *svg, const struct svg_plot *plot, unsigned number,
+                            const struct svg_point *points, size_t count, unsigned how)
 {
     fputs("<path d=\"", svg->file);
     for (size_t i = 0; i < count; i++) {
@@ -226,13 +226,13 @@ static void put_line(struct svg *svg, const struct svg_plot *plot, unsigned numb
         if (points[i].y == SVG_GAP)
             continue;
         putc(first ? 'M' : 'L', svg->file);
-        svg_put_number(svg->file, svg_plot_x(plot, points[i].x));
+        svg_write_number(svg->file, svg_plot_x(plot, points[i].x));
         putc(',', svg->file);
-        svg_put_number(svg->file, svg_plot_y(plot, points[i].y));
+        svg_write_number(svg->file, svg_plot_y(plot, points[i].y));
         if (first && (i + 1 == count || points[i + 1].y == SVG_GAP))
             fputs("h4", svg->file); /* An isolated value is drawn as a dot. */
     }
-    put_path_end(svg, number, how);
+    write_curve_style(svg, number, how);
 }
 
 void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
@@ -240,10 +240,11 @@ void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
 {
     number %= SVG_CURVES;
     if (how & SVG_LINE)
-        put_line(svg, plot, number, points, count, how);
+        draw_curve_line(svg, plot, number, points, count, how);
     for (size_t i = 0; i < count && (how & SVG_MARKS); i++)
         if (points[i].y != SVG_GAP)
-            put_mark(svg, number, svg_plot_x(plot, points[i].x), svg_plot_y(plot, points[i].y));
+            draw_curve_marker(svg, number, svg_plot_x(plot, points[i].x),
+                              svg_plot_y(plot, points[i].y));
 }
 
 /* --- The legend ------------------------------------------------------------------------------- */
@@ -283,14 +284,14 @@ void svg_legend(struct svg *svg, double x, double y, double width, const char *c
         double left = x + spot.x, base = y + spot.row * SVG_ROW, middle = base - SVG_SIZE * 0.35;
         if (how & SVG_LINE) {
             fputs("<path d=\"M", svg->file);
-            svg_put_number(svg->file, left);
+            svg_write_number(svg->file, left);
             putc(',', svg->file);
-            svg_put_number(svg->file, middle);
+            svg_write_number(svg->file, middle);
             fprintf(svg->file, "h%d", SAMPLE);
-            put_path_end(svg, i % SVG_CURVES, SVG_LINE);
+            write_curve_style(svg, i % SVG_CURVES, SVG_LINE);
         }
         if (how & SVG_MARKS)
-            put_mark(svg, i % SVG_CURVES, left + SAMPLE / 2.0, middle);
+            draw_curve_marker(svg, i % SVG_CURVES, left + SAMPLE / 2.0, middle);
         svg_text_cut(cut, sizeof cut, names[i], SVG_SIZE, width - SAMPLE - TICK_ROOM);
         svg_text(svg, left + SAMPLE + TICK_ROOM, base, SVG_START, SVG_SIZE, SVG_INK, cut);
     }

@@ -115,8 +115,8 @@ bool trace_file_close(struct trace_file *trace, struct session *session, struct 
     bool failed = trace->failed;
     *trace = (struct trace_file){0};
     if (!failed)
-        return output_file_keep(output, error);
+        return output_file_commit(output, error);
     error_set(error, ERROR_NOT_WRITTEN, 0, strerror(errno ? errno : EIO));
-    output_file_drop(output);
+    output_file_discard(output);
     return false;
 }

@@ -17,17 +17,17 @@ const struct price *price_of(const struct prices *prices, uint64_t cores, uint64
 /* Flags for the kinds of components that run on a machine. */
 enum { HOLDS_USERS = 1, HOLDS_SYSTEM = 2 };
 
-static unsigned holds(unsigned kind)
+static unsigned hosted_kind_flag(unsigned kind)
 {
     if (kind == KIND_CLIENT || kind == KIND_GUEST)
         return HOLDS_USERS;
     return catalog[kind]->process ? HOLDS_SYSTEM : 0;
 }
 
-static struct machine_cost priced(const struct prices *prices, unsigned held, uint64_t cores,
+static struct machine_cost priced(const struct prices *prices, unsigned hosted, uint64_t cores,
                                   uint64_t ram_bytes)
 {
-    bool of_users = held == HOLDS_USERS;
+    bool of_users = hosted == HOLDS_USERS;
     return (struct machine_cost){of_users, cores, ram_bytes,
                                  of_users ? NULL : price_of(prices, cores, ram_bytes)};
 }
@@ -48,11 +48,11 @@ void cost_add_host(struct cost *cost, struct machine_cost one, const char name[N
 struct machine_cost cost_of_machine(const struct prices *prices, const struct world *world,
                                     uint32_t machine)
 {
-    unsigned held = 0;
+    unsigned hosted = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (id != machine && component_at(world, id)->machine == machine)
-            held |= holds(component_at(world, id)->kind);
-    return priced(prices, held, parameter_get(world, machine, MACHINE_CORES),
+            hosted |= hosted_kind_flag(component_at(world, id)->kind);
+    return priced(prices, hosted, parameter_get(world, machine, MACHINE_CORES),
                   parameter_get(world, machine, MACHINE_RAM));
 }
 
@@ -82,11 +82,11 @@ __attribute__((constructor)) static void cost_register_pricing(void)
 struct machine_cost cost_of_part(const struct prices *prices, const struct look *look,
                                  const struct part *machine)
 {
-    unsigned held = 0;
+    unsigned hosted = 0;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         if (part != machine && part->machine == machine->id)
-            held |= holds(part->kind);
-    return priced(prices, held, look_setting(look, machine, "cores"),
+            hosted |= hosted_kind_flag(part->kind);
+    return priced(prices, hosted, look_setting(look, machine, "cores"),
                   look_setting(look, machine, "ram"));
 }
 

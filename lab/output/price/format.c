@@ -2,11 +2,12 @@
 #include "lab/output/price/price.h"
 #include "sim/engine/ascii.h"
 
-#define MONEY_MOST 1000000000000ull /* Limits one price, so that sums cannot overflow 64 bits. */
+#define MAX_PRICE_AMOUNT                                                                           \
+    1000000000000ull /* Limits one price, so that sums cannot overflow 64 bits. */
 
 /* Parses digits, optionally grouped in threes by commas. Returns the rest of the text, or NULL
  * if the number is invalid. */
-static const char *whole_read(const char *at, uint64_t *number)
+static const char *parse_grouped_integer(const char *at, uint64_t *number)
 {
     *number = 0;
     if (!ascii_is_digit(*at))
@@ -17,7 +18,7 @@ static const char *whole_read(const char *at, uint64_t *number)
         else if (!ascii_is_digit(at[1]) || !ascii_is_digit(at[2]) || !ascii_is_digit(at[3]) ||
                  ascii_is_digit(at[4]))
             return NULL;
-        if (*number > MONEY_MOST)
+        if (*number > MAX_PRICE_AMOUNT)
             return NULL;
     }
     return at;
@@ -25,13 +26,13 @@ static const char *whole_read(const char *at, uint64_t *number)
 
 bool money_parse_won(const char *word, uint64_t *won)
 {
-    const char *rest = whole_read(word, won);
+    const char *rest = parse_grouped_integer(word, won);
     return rest && !*rest;
 }
 
 bool money_parse_dollars(const char *word, uint64_t *cents)
 {
-    const char *rest = whole_read(word, cents);
+    const char *rest = parse_grouped_integer(word, cents);
     if (!rest)
         return false;
     *cents *= 100;

@@ -27,11 +27,11 @@ struct price {
 struct prices {
     uint32_t count; /* 0 if the table cannot be used, in which case `trouble` says why. */
     struct price rows[PRICES_MOST]; /* Sorted from the cheapest. */
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     bool is_users;               /* It is the user's table, not the built-in one. */
     char source[LANGUAGES][512]; /* The source with its date, or "" if the file names none. */
     /* The error, as "FILE:LINE:COLUMN: problem; suggestion". */
-    char trouble[LANGUAGES][PLACE_BYTES + 512];
+    char trouble[LANGUAGES][CONTENT_PATH_BYTES + 512];
 };
 
 /* --- The table (table.c) ---------------------------------------------------------------------- */

@@ -15,12 +15,12 @@
 
 /* --- Errors ----------------------------------------------------------------------------------- */
 
-enum wrong { NO_ROW, NO_PIECE, TWICE, MISSING, NO_MONEY, TOO_MANY, EMPTY };
+enum price_error { NO_ROW, INVALID_FIELD, TWICE, MISSING, NO_MONEY, TOO_MANY, EMPTY };
 static const char *const sentences[][LANGUAGES] = {
     [NO_ROW] = {"a price entry must start with `price`, not `{0}`; write " EXAMPLE,
                 "`{0}`: 요금 항목은 price로 시작해야 합니다. 이렇게 작성하세요: " EXAMPLE},
-    [NO_PIECE] = {"`{0}` is not valid in a price entry; write " EXAMPLE,
-                  "`{0}`: 요금 항목에 쓸 수 없는 단어입니다. 이렇게 작성하세요: " EXAMPLE},
+    [INVALID_FIELD] = {"`{0}` is not valid in a price entry; write " EXAMPLE,
+                       "`{0}`: 요금 항목에 쓸 수 없는 단어입니다. 이렇게 작성하세요: " EXAMPLE},
     [TWICE] = {"{0} is repeated in this price; remove one",
                "{0} 값이 두 번 나옵니다. 하나만 남기세요"},
     [MISSING] = {"this price is missing {0}; write " EXAMPLE,
@@ -35,8 +35,8 @@ static const char *const sentences[][LANGUAGES] = {
 
 /* Records an error at a word of the line, or at the start of the file if `line` is NULL. Returns
  * false. */
-static bool wrong_at(struct prices *prices, const struct command *line, unsigned word,
-                     enum wrong wrong, const char *what)
+static bool record_price_error(struct prices *prices, const struct command *line, unsigned word,
+                               enum price_error price_error, const char *what)
 {
     char shown[64];
     struct text cut = TEXT(shown);
@@ -46,7 +46,7 @@ static bool wrong_at(struct prices *prices, const struct command *line, unsigned
         struct text text = TEXT(prices->trouble[language]);
         text_printf(&text, "%s:%u:%u: ", prices->path, line ? line->line : 1,
                     line ? line->words[word].column : 1);
-        TEXT_TEMPLATE(&text, sentences[wrong][language], shown);
+        TEXT_TEMPLATE(&text, sentences[price_error][language], shown);
     }
     prices->count = 0;
     return false;
@@ -54,7 +54,8 @@ static bool wrong_at(struct prices *prices, const struct command *line, unsigned
 
 /* Records an error and returns false. If `line` is NULL, the error concerns the whole file and
  * already names it. */
-static bool failed(struct prices *prices, const struct command *line, const struct error *error)
+static bool record_price_parse_error(struct prices *prices, const struct command *line,
+                                     const struct error *error)
 {
     for (unsigned language = 0; language < LANGUAGES; language++) {
         struct text text = TEXT_CLEARED(prices->trouble[language]);
@@ -69,36 +70,38 @@ static bool failed(struct prices *prices, const struct command *line, const stru
 
 /* --- Parsing a row ---------------------------------------------------------------------------- */
 
-enum piece { CORES, RAM, USD, KRW, PIECES };
-static const char *const pieces[PIECES] = {"cores=", "ram=", "USD", "KRW"};
+enum piece { CORES, RAM, USD, KRW, PRICE_FIELDS };
+static const char *const price_field_names[PRICE_FIELDS] = {"cores=", "ram=", "USD", "KRW"};
 
 /* Returns the field that starts at this word, such as cores=2 or 7 USD, or PRICE_FIELDS if there
  * is none. */
-static enum piece piece_at(const struct command *line, unsigned word)
+static enum piece price_field_at(const struct command *line, unsigned word)
 {
-    for (enum piece piece = CORES; piece <= RAM; piece++)
-        if (strncmp(command_word(line, word), pieces[piece], strlen(pieces[piece])) == 0)
-            return piece;
-    for (enum piece piece = USD; piece <= KRW; piece++)
-        if (strcmp(command_word(line, word + 1), pieces[piece]) == 0)
-            return piece;
-    return PIECES;
+    for (enum piece price_field = CORES; price_field <= RAM; price_field++)
+        if (strncmp(command_word(line, word), price_field_names[price_field],
+                    strlen(price_field_names[price_field])) == 0)
+            return price_field;
+    for (enum piece price_field = USD; price_field <= KRW; price_field++)
+        if (strcmp(command_word(line, word + 1), price_field_names[price_field]) == 0)
+            return price_field;
+    return PRICE_FIELDS;
 }
 
-static bool piece_read(struct prices *prices, const struct command *line, unsigned word,
-                       enum piece piece, uint64_t *number)
+static bool parse_price_field(struct prices *prices, const struct command *line, unsigned word,
+                              enum piece price_field, uint64_t *number)
 {
     const char *words = command_word(line, word);
     struct error error = {0};
-    if (piece >= USD)
-        return (piece == USD ? money_parse_dollars : money_parse_won)(words, number) ||
-               wrong_at(prices, line, word, NO_MONEY, words);
-    size_t key = strlen(pieces[piece]);
-    if (value_parse(words + key, piece == CORES ? UNIT_COUNT : UNIT_SIZE, NULL, number, &error))
+    if (price_field >= USD)
+        return (price_field == USD ? money_parse_dollars : money_parse_won)(words, number) ||
+               record_price_error(prices, line, word, NO_MONEY, words);
+    size_t key = strlen(price_field_names[price_field]);
+    if (value_parse(words + key, price_field == CORES ? UNIT_COUNT : UNIT_SIZE, NULL, number,
+                    &error))
         return true;
     error.word = (uint16_t)word;
     error.byte = (uint16_t)key;
-    return failed(prices, line, &error);
+    return record_price_parse_error(prices, line, &error);
 }
 
 static bool costs_less(struct money a, struct money b)
@@ -108,26 +111,26 @@ static bool costs_less(struct money a, struct money b)
 
 static bool row_read(struct prices *prices, const struct command *line)
 {
-    uint64_t numbers[PIECES] = {0};
-    bool given[PIECES] = {0};
+    uint64_t numbers[PRICE_FIELDS] = {0};
+    bool given[PRICE_FIELDS] = {0};
     if (strcmp(command_word(line, 0), "price") != 0)
-        return wrong_at(prices, line, 0, NO_ROW, command_word(line, 0));
+        return record_price_error(prices, line, 0, NO_ROW, command_word(line, 0));
     for (unsigned word = 1; word < line->count;) {
-        enum piece piece = piece_at(line, word);
-        if (piece == PIECES)
-            return wrong_at(prices, line, word, NO_PIECE, command_word(line, word));
-        if (given[piece])
-            return wrong_at(prices, line, word, TWICE, pieces[piece]);
-        if (!piece_read(prices, line, word, piece, &numbers[piece]))
+        enum piece price_field = price_field_at(line, word);
+        if (price_field == PRICE_FIELDS)
+            return record_price_error(prices, line, word, INVALID_FIELD, command_word(line, word));
+        if (given[price_field])
+            return record_price_error(prices, line, word, TWICE, price_field_names[price_field]);
+        if (!parse_price_field(prices, line, word, price_field, &numbers[price_field]))
             return false;
-        given[piece] = true;
-        word += piece >= USD ? 2 : 1;
+        given[price_field] = true;
+        word += price_field >= USD ? 2 : 1;
     }
-    for (unsigned piece = 0; piece < PIECES; piece++)
-        if (!given[piece])
-            return wrong_at(prices, line, 0, MISSING, pieces[piece]);
+    for (unsigned price_field = 0; price_field < PRICE_FIELDS; price_field++)
+        if (!given[price_field])
+            return record_price_error(prices, line, 0, MISSING, price_field_names[price_field]);
     if (prices->count == PRICES_MOST)
-        return wrong_at(prices, line, 0, TOO_MANY, "");
+        return record_price_error(prices, line, 0, TOO_MANY, "");
     struct price row = {numbers[CORES], numbers[RAM], {numbers[KRW], numbers[USD]}};
     uint32_t at = prices->count++;
     for (; at && costs_less(row.month, prices->rows[at - 1].month); at--)
@@ -159,13 +162,13 @@ static bool line_read(struct prices *prices, const char *at, size_t bytes, uint3
     if (bytes >= sizeof line) {
         language_too_long(&error);
         error.column = 1;
-        return failed(prices, &command, &error);
+        return record_price_parse_error(prices, &command, &error);
     }
     memcpy(line, at, bytes);
     line[bytes] = 0;
     source_read(prices, line);
     if (!language_split(&command, line, number, &error))
-        return failed(prices, &command, &error);
+        return record_price_parse_error(prices, &command, &error);
     return command.count == 0 || row_read(prices, &command);
 }
 
@@ -182,7 +185,7 @@ bool prices_read(struct prices *prices, const char *path, const char *text)
     for (unsigned language = 0; language < LANGUAGES; language++)
         if (!prices->source[language][0])
             memcpy(prices->source[language], prices->source[!language], sizeof *prices->source);
-    return prices->count || wrong_at(prices, NULL, 0, EMPTY, "");
+    return prices->count || record_price_error(prices, NULL, 0, EMPTY, "");
 }
 
 static bool is_in(const char *folder, const char *below, struct text *path)
@@ -195,13 +198,13 @@ static bool is_in(const char *folder, const char *below, struct text *path)
 }
 
 /* Finds the path of the user's own table. Returns false if there is none. */
-static bool users_find(struct text *path)
+static bool find_user_price_table(struct text *path)
 {
-    char folder[PLACE_BYTES];
-    const char *told = getenv("OUTAGE_PRICES");
-    if (told && told[0]) {
+    char folder[CONTENT_PATH_BYTES];
+    const char *override = getenv("OUTAGE_PRICES");
+    if (override && override[0]) {
         text_clear(path);
-        text_add(path, strcmp(told, "-") == 0 ? "./-" : told);
+        text_add(path, strcmp(override, "-") == 0 ? "./-" : override);
         return true;
     }
     return is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
@@ -211,10 +214,11 @@ static bool users_find(struct text *path)
 
 bool prices_load(struct prices *prices)
 {
-    char path[PLACE_BYTES], home[PLACE_BYTES], real[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES];
     struct error error = {0};
     size_t bytes = 0;
-    bool has_home = content_paths_home(SHELF_BRIEFS, home), is_users = users_find(&TEXT(path));
+    bool has_home = content_paths_home(SHELF_BRIEFS, home),
+         is_users = find_user_price_table(&TEXT(path));
     if (!is_users)
         is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
     else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)
@@ -224,7 +228,7 @@ bool prices_load(struct prices *prices)
     if (!text) {
         memset(prices, 0, sizeof *prices);
         memcpy(prices->path, path, strlen(path));
-        return failed(prices, NULL, &error);
+        return record_price_parse_error(prices, NULL, &error);
     }
     bool good = prices_read(prices, path, text);
     prices->is_users = is_users;

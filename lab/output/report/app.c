@@ -11,9 +11,9 @@
 #include "sim/client/external_app.h"
 #include "sim/engine/hash.h"
 
-#define KEYS_MOST  20000u
-#define ROWS_MOST  200u /* Rows in the table. */
-#define NAMED_MOST 8u   /* Keys named in one sentence. */
+#define MAX_APP_KEYS     20000u
+#define MAX_APP_KEY_ROWS 200u /* Rows in the table. */
+#define MAX_NAMED_KEYS   8u   /* Keys named in one sentence. */
 
 /* Appends a key's name. A key may contain any bytes, so terminal control characters are cleaned. */
 static void key_add(struct text *text, const struct world *world, uint32_t key)
@@ -25,7 +25,7 @@ static void key_add(struct text *text, const struct world *world, uint32_t key)
 
 /* --- report app ------------------------------------------------------------------------------- */
 
-static const char *fate(const struct session *session, uint32_t state)
+static const char *describe_key_state(const struct session *session, uint32_t state)
 {
     static const char *const words[][2] = {
         [EXTERNAL_APP_KEY_SAFE] = {"on disk", "디스크에 저장됨"},
@@ -33,10 +33,11 @@ static const char *fate(const struct session *session, uint32_t state)
                                       "아직 디스크에 없음: 전원 차단 시 유실"},
         [EXTERNAL_APP_KEY_OLD] = {"not on disk yet; a power cut would restore the old value",
                                   "아직 디스크에 없음: 전원 차단 시 이전 값으로 복원"},
-        [EXTERNAL_APP_KEY_GONE] = {"lost", "유실"},
-        [EXTERNAL_APP_KEY_WAS] = {"lost; the key has its old value", "유실: 이전 값으로 복원됨"},
-        [EXTERNAL_APP_KEY_BACK] = {"the deletion was lost, so the key is back",
-                                   "삭제가 유실되어 키가 복원됨"},
+        [EXTERNAL_APP_KEY_LOST] = {"lost", "유실"},
+        [EXTERNAL_APP_KEY_REVERTED] = {"lost; the key has its old value",
+                                       "유실: 이전 값으로 복원됨"},
+        [EXTERNAL_APP_KEY_RESURRECTED] = {"the deletion was lost, so the key is back",
+                                          "삭제가 유실되어 키가 복원됨"},
         [EXTERNAL_APP_KEY_UNDELETE] = {
             "the deletion is not on disk yet; a power cut would restore the key",
             "삭제가 아직 디스크에 없음: 전원 차단 시 키가 복원됨"}};
@@ -48,22 +49,22 @@ static void append_key(const struct session *session, struct text_table *table,
 {
     clock_add(text_table_cell(table), key->acked_ns, 3);
     key_add(text_table_cell(table), world, key->key);
-    text_add(text_table_cell(table), fate(session, key->state));
+    text_add(text_table_cell(table), describe_key_state(session, key->state));
     if (key->rewritten)
         text_add(table->text, tr(table->language, " (the app has since rewritten it)",
                                  " (이후 앱이 다시 기록)"));
     text_table_end_row(table);
 }
 
-void app_say(struct session *session, uint32_t variant)
+void app_print_report(struct session *session, uint32_t variant)
 {
-    static struct external_app_key keys[ROWS_MOST];
+    static struct external_app_key keys[MAX_APP_KEY_ROWS];
     struct text text = {session->answer, sizeof session->answer, 0, false};
     const struct world *world = session->variants[variant].world;
     uint32_t guest = external_app_find(world);
     struct external_app_key_counts found = {0};
     if (guest)
-        found = external_app_keys(world, guest, keys, ROWS_MOST);
+        found = external_app_keys(world, guest, keys, MAX_APP_KEY_ROWS);
     uint32_t deleted = found.back + found.undelete, all = found.all + deleted;
     enum language language = session->options.language;
     struct text_table table = text_table_begin(&text, language);
@@ -82,9 +83,9 @@ void app_say(struct session *session, uint32_t variant)
                        "유실된 뒤 앱이 다시 기록한 키는 %s개입니다.\n"),
                     GROUPED(found.rewritten));
     TEXT_TABLE_COLUMNS(&table, {.gap = 0}, {.gap = 2, .width = 32});
-    for (uint32_t i = 0; i < all && i < ROWS_MOST; i++)
+    for (uint32_t i = 0; i < all && i < MAX_APP_KEY_ROWS; i++)
         append_key(session, &table, world, &keys[i]);
-    if (all > ROWS_MOST)
+    if (all > MAX_APP_KEY_ROWS)
         text_add(&text, "...\n");
     text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
@@ -98,10 +99,10 @@ struct known_key {
     uint64_t name; /* A hash of the name, because key IDs differ between worlds. */
     uint32_t key;
     uint32_t order; /* The position of the write, where 0 is the newest. */
-    bool there;
+    bool exists;
 };
 
-static uint64_t name_sum(const struct world *world, uint32_t key)
+static uint64_t hash_key_name(const struct world *world, uint32_t key)
 {
     char name[512];
     struct text text = TEXT(name);
@@ -127,11 +128,11 @@ static int by_name_and_order(const void *a, const void *b)
 static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
                            struct known_key *known)
 {
-    static struct external_app_key writes[KEYS_MOST];
+    static struct external_app_key writes[MAX_APP_KEYS];
     uint32_t guest = external_app_find(world), kept = 0;
-    uint32_t count = guest ? external_app_writes(world, guest, fault_ns, writes, KEYS_MOST) : 0;
+    uint32_t count = guest ? external_app_writes(world, guest, fault_ns, writes, MAX_APP_KEYS) : 0;
     for (uint32_t i = 0; i < count; i++)
-        known[i] = (struct known_key){name_sum(world, writes[i].key), writes[i].key, i, false};
+        known[i] = (struct known_key){hash_key_name(world, writes[i].key), writes[i].key, i, false};
     qsort(known, count, sizeof *known, by_name_and_order);
     for (uint32_t i = 0; i < count; i++) {
         struct known_key key = known[i];
@@ -141,29 +142,29 @@ static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool de
         if (!store_key_found(world, writes[key.order].write, fault_ns, &found) ||
             found.deleted != deleted)
             continue;
-        key.there = deleted || !found.lost;
+        key.exists = deleted || !found.lost;
         known[kept++] = key;
     }
     return kept;
 }
 
-static uint32_t count_there(const struct known_key *known, uint32_t count)
+static uint32_t count_existing_keys(const struct known_key *known, uint32_t count)
 {
-    uint32_t there = 0;
+    uint32_t exists = 0;
     for (uint32_t i = 0; i < count; i++)
-        there += known[i].there;
-    return there;
+        exists += known[i].exists;
+    return exists;
 }
 
 static void survivors_add(const struct session *session, struct text *text, uint32_t variant,
-                          uint32_t there, uint32_t count)
+                          uint32_t exists, uint32_t count)
 {
     const char *name = session->variants[variant].name;
     if (session->options.language == LANGUAGE_KO)
         text_printf(text, "%s: 앱이 기록한 키 %s개 중 %s개가 보존되었습니다.\n", name,
-                    GROUPED(count), GROUPED(there));
+                    GROUPED(count), GROUPED(exists));
     else
-        text_printf(text, "%s: %s of the app's %s keys survived.\n", name, GROUPED(there),
+        text_printf(text, "%s: %s of the app's %s keys survived.\n", name, GROUPED(exists),
                     GROUPED(count));
 }
 
@@ -189,16 +190,16 @@ static void differing_add(const struct session *session, struct text *text, cons
     for (uint32_t i = 0, k = 0; i < count; i++) {
         while (k < other_count && others[k].name < has[i].name)
             k++;
-        bool there = k < other_count && others[k].name == has[i].name && others[k].there;
-        if (!has[i].there || there)
+        bool exists = k < other_count && others[k].name == has[i].name && others[k].exists;
+        if (!has[i].exists || exists)
             continue;
-        if (found++ >= NAMED_MOST)
+        if (found++ >= MAX_NAMED_KEYS)
             continue;
         text_add(text, found == 1 ? before : ", ");
         key_add(text, session->variants[variant].world, has[i].key);
     }
-    if (found > NAMED_MOST)
-        text_printf(text, ", +%s", GROUPED(found - NAMED_MOST));
+    if (found > MAX_NAMED_KEYS)
+        text_printf(text, ", +%s", GROUPED(found - MAX_NAMED_KEYS));
     text_add(text, found > 0 ? "\n" : "");
 }
 
@@ -228,7 +229,7 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
 
 /* Appends two lines: the keys that only the second world has, and those that only the first has. */
 static void both_differ_add(const struct session *session, struct text *text,
-                            const char *const before[2], struct known_key known[2][KEYS_MOST],
+                            const char *const before[2], struct known_key known[2][MAX_APP_KEYS],
                             const uint32_t count[2])
 {
     for (uint32_t i = 2; i-- > 0;)
@@ -236,9 +237,9 @@ static void both_differ_add(const struct session *session, struct text *text,
                       i);
 }
 
-static void again_say(struct session *session)
+static void print_again_comparison(struct session *session)
 {
-    static struct known_key known[2][KEYS_MOST];
+    static struct known_key known[2][MAX_APP_KEYS];
     static const char *const written[LANGUAGES][2] = {
         [LANGUAGE_EN] = {"Survived only with the change: ", "Lost only with the change: "},
         [LANGUAGE_KO] = {"설정을 바꿨을 때만 보존된 키: ", "설정을 바꿨을 때만 유실된 키: "}};
@@ -256,7 +257,7 @@ static void again_say(struct session *session)
         count[i] = known_keys(session->variants[i].world, fault_ns, false, known[i]);
     uint32_t all = count_all(known[0], count[0], known[1], count[1]);
     for (uint32_t i = 0; i < 2 && all > 0; i++)
-        survivors_add(session, &text, i, count_there(known[i], count[i]), all);
+        survivors_add(session, &text, i, count_existing_keys(known[i], count[i]), all);
     both_differ_add(session, &text, written[language], known, count);
     for (uint32_t i = 0; i < 2; i++)
         count[i] = known_keys(session->variants[i].world, fault_ns, true, known[i]);
@@ -274,7 +275,7 @@ bool act_again(struct session *session, struct call *call)
 {
     if (!again_begin(session, call))
         return false;
-    again_say(session);
+    print_again_comparison(session);
     again_end(session);
     return true;
 }

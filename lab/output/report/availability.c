@@ -140,7 +140,7 @@ static void why_add(struct text *text, enum language language)
                 "체크, 페일오버),\n가득 찬 큐는 가동률에 반영되지 않습니다.\n"));
 }
 
-void availability_say(struct session *session, uint32_t variant)
+void availability_print_report(struct session *session, uint32_t variant)
 {
     struct world *world = session->variants[variant].world;
     struct text text = TEXT(session->answer);

@@ -66,7 +66,7 @@ static void source_add(struct text *text, const struct prices *prices, enum lang
 
 /* Prints the report in chunks, because a world may have more machines than fit in the output
  * buffer. */
-static void world_say(struct session *session, uint32_t variant, const struct prices *prices)
+static void print_world_cost(struct session *session, uint32_t variant, const struct prices *prices)
 {
     const struct world *world = session->variants[variant].world;
     enum language language = session->options.language;
@@ -88,11 +88,11 @@ static void world_say(struct session *session, uint32_t variant, const struct pr
 }
 
 /* Loads the table on every call, because the runs of a sweep call this from several threads. */
-void cost_say(struct session *session, uint32_t variant)
+void cost_print_report(struct session *session, uint32_t variant)
 {
     struct prices *prices = xmalloc(sizeof *prices);
     if (prices_load(prices)) {
-        world_say(session, variant, prices);
+        print_world_cost(session, variant, prices);
     } else {
         text_printf(&TEXT(session->answer), "%s\n", prices->trouble[session->options.language]);
         session_say(session, (int32_t)variant, session->answer);

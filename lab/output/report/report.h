@@ -15,10 +15,10 @@ bool act_branch_compare(struct session *session, struct call *call);
 
 void reports_visit(enum language language, command_word_visitor *visitor, void *user);
 bool report_variants(struct session *session, struct call *call);
-void cost_say(struct session *session, uint32_t variant);
-void spof_say(struct session *session, uint32_t variant);
-void availability_say(struct session *session, uint32_t variant);
-void requests_say(struct session *session, uint32_t variant);
+void cost_print_report(struct session *session, uint32_t variant);
+void spof_print_report(struct session *session, uint32_t variant);
+void availability_print_report(struct session *session, uint32_t variant);
+void requests_print_report(struct session *session, uint32_t variant);
 /* Appends a readable table for each client that the ledger and delivery reports do not cover. */
 void requests_report(struct world *world, struct text *text, enum language language);
 /* Appends the outcomes of each route, and the data anomalies of each route, table and Redis
@@ -27,7 +27,7 @@ void routes_report(struct world *world, struct text *text, enum language languag
 
 extern const struct run_metrics spof_metrics; /* spof.count, spof.parts, spof.worst_availability */
 
-void app_say(struct session *session, uint32_t variant); /* `report app` */
+void app_print_report(struct session *session, uint32_t variant); /* `report app` */
 bool act_again(struct session *session, struct call *call);
 
 /* Implements `report route NAME`. */

@@ -14,23 +14,23 @@
 #include "sim/net/deliveries.h"
 #include "sim/pool/view.h"
 
-static struct text answer_of(struct session *session)
+static struct text begin_report_output(struct session *session)
 {
     struct text text = {session->answer, sizeof session->answer, 0, false};
     text_clear(&text);
     return text;
 }
 
-static void ledger_say(struct session *session, uint32_t variant)
+static void print_ledger_report(struct session *session, uint32_t variant)
 {
-    struct text text = answer_of(session);
+    struct text text = begin_report_output(session);
     ledger_report(session->variants[variant].world, &text, session->options.language);
     session_say(session, (int32_t)variant, session->answer);
 }
 
-static void deliveries_say(struct session *session, uint32_t variant)
+static void print_deliveries_report(struct session *session, uint32_t variant)
 {
-    struct text text = answer_of(session);
+    struct text text = begin_report_output(session);
     deliveries_report(session->variants[variant].world, &text, session->options.language);
     if (text.used == 0)
         text_add(&text, tr(session->options.language, "No messages have been sent yet.\n",
@@ -56,10 +56,10 @@ static void cell_add(struct session *session, struct text *text, struct world *w
         value_add_screen(text, &value);
 }
 
-static void machines_say(struct session *session, uint32_t variant)
+static void print_machines_report(struct session *session, uint32_t variant)
 {
     struct world *world = session->variants[variant].world;
-    struct text text = answer_of(session);
+    struct text text = begin_report_output(session);
     struct text_table table = text_table_begin(&text, session->options.language);
     const struct text_column metric = {.gap = 2, .width = 9};
     TEXT_TABLE_COLUMNS(&table, {.width = 15}, metric, metric, metric, {.gap = 2, .width = 16},
@@ -133,7 +133,7 @@ static bool errors_act(struct session *session, struct call *call)
         if (call->command->count == 3 &&
             !(id = need_component(world, call->command, 2, call->error)))
             return false;
-        struct text text = answer_of(session);
+        struct text text = begin_report_output(session);
         pools_report_errors(world, id, &text, session->options.language);
         session_say(session, (int32_t)i, session->answer);
     }
@@ -147,26 +147,27 @@ static bool errors_act(struct session *session, struct call *call)
 static const struct row {
     const char *name;
     const char *en, *ko;
-    void (*say)(struct session *session, uint32_t variant);
+    void (*print)(struct session *session, uint32_t variant);
     bool (*act)(struct session *session, struct call *call);
     bool (*hidden)(const struct session *session); /* Called while a prediction is open. */
 } rows[] = {
-    {"ledger", "the outcome of each client's writes", "클라이언트별 쓰기 결과", ledger_say, NULL,
-     always_hidden},
+    {"ledger", "the outcome of each client's writes", "클라이언트별 쓰기 결과", print_ledger_report,
+     NULL, always_hidden},
     {"deliveries", "the delivery of messages sent to chat rooms", "채팅방 메시지의 전달 결과",
-     deliveries_say, NULL, always_hidden},
+     print_deliveries_report, NULL, always_hidden},
     {"requests", "the outcome of read-only requests, such as HTTP GET",
-     "HTTP GET 같은 읽기 요청의 결과", requests_say, NULL, always_hidden},
+     "HTTP GET 같은 읽기 요청의 결과", requests_print_report, NULL, always_hidden},
     {"app", "the keys that your app wrote, and whether they are on disk",
-     "앱이 기록한 키와 디스크 저장 여부", app_say, NULL, always_hidden},
+     "앱이 기록한 키와 디스크 저장 여부", app_print_report, NULL, always_hidden},
     {"machines", "the CPU, memory and disk usage of each host",
-     "호스트별 CPU, 메모리, 디스크 사용량", machines_say, NULL, NULL},
+     "호스트별 CPU, 메모리, 디스크 사용량", print_machines_report, NULL, NULL},
     {"cost", "the monthly cost of each host, and the source of the prices",
-     "호스트별 월 비용과 요금 출처", cost_say, NULL, NULL},
+     "호스트별 월 비용과 요금 출처", cost_print_report, NULL, NULL},
     {"spof", "single points of failure, found by taking down each component",
-     "구성 요소를 하나씩 중단해 찾은 단일 장애 지점(SPOF)", spof_say, NULL, spof_hidden},
+     "구성 요소를 하나씩 중단해 찾은 단일 장애 지점(SPOF)", spof_print_report, NULL, spof_hidden},
     {"availability", "the measured availability, compared with each component's uptime",
-     "측정한 가용성과 구성 요소별 가동률 비교", availability_say, NULL, availability_hidden},
+     "측정한 가용성과 구성 요소별 가동률 비교", availability_print_report, NULL,
+     availability_hidden},
     {"errors", "the database and connection pool errors that NAME received, by code and message",
      "NAME이 받은 DB 및 커넥션 풀 에러(코드와 메시지별)", NULL, errors_act, NULL},
     {"variants", "the settings and metrics that differ between variants",
@@ -208,10 +209,10 @@ static const struct kind_report *kind_report_named(const char *name)
     return NULL;
 }
 
-static void kind_report_say(struct session *session, uint32_t variant,
-                            const struct kind_report *report)
+static void print_kind_report(struct session *session, uint32_t variant,
+                              const struct kind_report *report)
 {
-    struct text text = answer_of(session);
+    struct text text = begin_report_output(session);
     report->add(session->variants[variant].world, &text, session->options.language);
     session_say(session, (int32_t)variant, session->answer);
 }
@@ -236,9 +237,9 @@ bool act_report(struct session *session, struct call *call)
         if (!(call->mask & 1u << i))
             continue;
         if (row)
-            row->say(session, i);
+            row->print(session, i);
         else
-            kind_report_say(session, i, of_kind);
+            print_kind_report(session, i, of_kind);
     }
     return true;
 }

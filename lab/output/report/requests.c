@@ -10,18 +10,18 @@ struct row {
 };
 
 /* A group of rows is printed only if its first metric is not 0. */
-static const struct row asked[] = {{"sent", "requests sent", "보낸 요청"},
-                                   {"acked", "succeeded", "성공한 요청"},
-                                   {"refused", "failed with an error", "에러로 실패한 요청"},
-                                   {"timed_out", "timed out", "타임아웃된 요청"},
-                                   {"in_flight", "in flight", "응답 대기 중인 요청"},
-                                   {NULL, NULL, NULL}};
-static const struct row followed[] = {
+static const struct row request_rows[] = {{"sent", "requests sent", "보낸 요청"},
+                                          {"acked", "succeeded", "성공한 요청"},
+                                          {"refused", "failed with an error", "에러로 실패한 요청"},
+                                          {"timed_out", "timed out", "타임아웃된 요청"},
+                                          {"in_flight", "in flight", "응답 대기 중인 요청"},
+                                          {NULL, NULL, NULL}};
+static const struct row location_rows[] = {
     {"updates", "location updates", "위치 갱신"},
     {"updates_seen", "updates shown to users", "사용자에게 표시된 갱신"},
     {"requests", "location requests", "위치 조회 요청"},
     {NULL, NULL, NULL}};
-static const struct row wrong_data[] = {
+static const struct row anomaly_rows[] = {
     {"lost_updates", "lost updates", "갱신 유실"},
     {"duplicated", "duplicate writes from the same request", "같은 요청에서 중복 반영된 쓰기"},
     {"duplicate_rows", "rows with a duplicate key", "키가 중복된 행"},
@@ -38,10 +38,12 @@ static const struct row wrong_data[] = {
 void requests_report(struct world *world, struct text *text, enum language language)
 {
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        const struct row *row =
-            (uint64_t)metric_by_name(world, id, asked[0].metric) != 0 ? asked : followed;
-        bool told = ledger_reports(world, id) || deliveries_of(world, id).expected != 0;
-        if (told || (uint64_t)metric_by_name(world, id, row->metric) == 0)
+        const struct row *row = (uint64_t)metric_by_name(world, id, request_rows[0].metric) != 0
+                                    ? request_rows
+                                    : location_rows;
+        bool is_reported_elsewhere =
+            ledger_reports(world, id) || deliveries_of(world, id).expected != 0;
+        if (is_reported_elsewhere || (uint64_t)metric_by_name(world, id, row->metric) == 0)
             continue;
         text_printf(text, "%s\n", component_at(world, id)->name);
         for (; row->metric; row++)
@@ -73,7 +75,7 @@ void routes_report(struct world *world, struct text *text, enum language languag
             if (count != 0)
                 text_add_count(text, count, label);
         }
-        for (const struct row *row = wrong_data; row->metric; row++) {
+        for (const struct row *row = anomaly_rows; row->metric; row++) {
             text_printf(&TEXT(label), "%s (%s)", tr(language, row->en, row->ko), row->metric);
             if ((count = (uint64_t)metric_by_name(world, id, row->metric)) != 0)
                 text_add_count(text, count, label);
@@ -83,7 +85,7 @@ void routes_report(struct world *world, struct text *text, enum language languag
     }
 }
 
-void requests_say(struct session *session, uint32_t variant)
+void requests_print_report(struct session *session, uint32_t variant)
 {
     struct text text = {session->answer, sizeof session->answer, 0, false};
     text_clear(&text);

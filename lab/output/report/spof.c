@@ -43,7 +43,8 @@ struct spof_search {
     struct error error;
 };
 
-static uint64_t answered(const struct heard_client *settled, const struct heard_client *end)
+static uint64_t answered(const struct spof_client_tally *settled,
+                         const struct spof_client_tally *end)
 {
     int64_t well = end->well - settled->well, ended = end->ended - settled->ended;
     if (ended > 0)
@@ -52,8 +53,8 @@ static uint64_t answered(const struct heard_client *settled, const struct heard_
 }
 
 /* A WebSocket client without a connection sends nothing, so no delivery would count as missed. */
-static uint64_t service_of(const struct client *client, const struct heard_client *settled,
-                           const struct heard_client *end)
+static uint64_t service_of(const struct client *client, const struct spof_client_tally *settled,
+                           const struct spof_client_tally *end)
 {
     uint64_t share = answered(settled, end);
     if (end->connected >= client->connected)
@@ -275,8 +276,8 @@ static void runs_share(struct spof_search *search)
 static void runs_plan(struct spof_search *search)
 {
     const struct spof *spof = search->spof;
-    uint64_t looks =
-        (spof->settle_ns + SPOF_LOOK_NS - 1) / SPOF_LOOK_NS + SPOF_GOES_ON_NS / SPOF_LOOK_NS + 1;
+    uint64_t looks = (spof->settle_ns + SPOF_SAMPLE_INTERVAL_NS - 1) / SPOF_SAMPLE_INTERVAL_NS +
+                     SPOF_GOES_ON_NS / SPOF_SAMPLE_INTERVAL_NS + 1;
     const struct spof_try *try = &search->try;
     search->looks = (uint32_t)looks;
     search->islands.count = 1;

@@ -13,7 +13,7 @@
 #include "sim/server/chat/bus.h"
 #include "sim/server/server.h"
 
-enum figure {
+enum counted_metric {
     DELIVERIES,
     MISSED,
     ACKED,
@@ -24,33 +24,34 @@ enum figure {
     CONNECTIONS,
     BUS_SENT,
     APPENDED,
-    FIGURES
+    COUNTED_METRICS
 };
 
 /* Returns the metric's index, or -1 if the kind lacks it. The lookup is cached because metrics
  * are read ten times per simulated second. */
-static int row_of(const struct world *world, uint32_t id, enum figure figure)
+static int row_of(const struct world *world, uint32_t id, enum counted_metric counted_metric)
 {
-    static const char *const names[FIGURES] = {
+    static const char *const names[COUNTED_METRICS] = {
         "deliveries", "missed",       "acked",       "refused",  "timed_out",
         "in_flight",  "calls_failed", "connections", "bus_sent", "appended"};
-    static _Thread_local bool known[KIND_COUNT][FIGURES];
-    static _Thread_local int rows[KIND_COUNT][FIGURES];
+    static _Thread_local bool known[KIND_COUNT][COUNTED_METRICS];
+    static _Thread_local int rows[KIND_COUNT][COUNTED_METRICS];
     unsigned kind = component_at(world, id)->kind;
-    if (!known[kind][figure])
-        rows[kind][figure] = metric_find(component_kind(world, id), names[figure]);
-    known[kind][figure] = true;
-    return rows[kind][figure];
+    if (!known[kind][counted_metric])
+        rows[kind][counted_metric] = metric_find(component_kind(world, id), names[counted_metric]);
+    known[kind][counted_metric] = true;
+    return rows[kind][counted_metric];
 }
 
-static int64_t number_of(struct world *world, uint32_t id, enum figure figure)
+static int64_t number_of(struct world *world, uint32_t id, enum counted_metric counted_metric)
 {
     struct value value;
-    int row = row_of(world, id, figure);
+    int row = row_of(world, id, counted_metric);
     return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
 }
 
-static void add(struct client_counts *to, const struct client_counts *more, int64_t times)
+static void accumulate_client_counts(struct client_counts *to, const struct client_counts *more,
+                                     int64_t times)
 {
     to->acked += times * more->acked;
     to->refused += times * more->refused;
@@ -66,16 +67,17 @@ static void add(struct client_counts *to, const struct client_counts *more, int6
     to->unreachable += times * more->unreachable;
 }
 
-struct client_counts heard_exchange(const struct client_counts *all,
-                                    const struct client_counts *out, const struct client_counts *in)
+struct client_counts spof_replace_counts(const struct client_counts *all,
+                                         const struct client_counts *out,
+                                         const struct client_counts *in)
 {
     struct client_counts sum = *all;
-    add(&sum, out, -1);
-    add(&sum, in, 1);
+    accumulate_client_counts(&sum, out, -1);
+    accumulate_client_counts(&sum, in, 1);
     return sum;
 }
 
-static struct client_counts heard_by(struct world *world, uint32_t id)
+static struct client_counts read_counts_of_client(struct world *world, uint32_t id)
 {
     int64_t came = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
     return (struct client_counts){.acked = number_of(world, id, ACKED) + came,
@@ -90,15 +92,15 @@ static struct client_counts heard_by(struct world *world, uint32_t id)
 static void count_at(const struct islands *islands, uint32_t id, const struct client_counts *one,
                      struct client_counts *rows)
 {
-    add(&rows[0], one, 1);
+    accumulate_client_counts(&rows[0], one, 1);
     if (islands->of)
-        add(&rows[1 + islands->of[id]], one, 1);
+        accumulate_client_counts(&rows[1 + islands->of[id]], one, 1);
 }
 
 /* Reads the lost and unreachable writes. The total counts each write once. An island's row has
  * only its clients' writes, which is complete as long as no server writes. */
-static void losses_take(struct world *world, const struct islands *islands,
-                        struct client_counts *rows)
+static void read_write_losses(struct world *world, const struct islands *islands,
+                              struct client_counts *rows)
 {
     const struct ledger_losses all = ledger_of_all(world);
     for (uint32_t id = 0; islands->of && (id = component_next_in(world, id, ROLE_USER)) != 0;) {
@@ -116,12 +118,12 @@ static bool is_producer(const struct world *world, uint32_t id)
            bus_is_topic(world, parameter_text(world, id, SERVER_PUBLISH));
 }
 
-void heard_take(struct world *world, const struct islands *islands, bool losses,
-                struct client_counts *rows)
+void spof_read_counts(struct world *world, const struct islands *islands, bool losses,
+                      struct client_counts *rows)
 {
     memset(rows, 0, (1 + islands->count) * sizeof *rows);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        const struct client_counts one = heard_by(world, id);
+        const struct client_counts one = read_counts_of_client(world, id);
         count_at(islands, id, &one, rows);
     }
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
@@ -132,7 +134,7 @@ void heard_take(struct world *world, const struct islands *islands, bool losses,
         count_at(islands, id, &one, rows);
     }
     if (losses)
-        losses_take(world, islands, rows);
+        read_write_losses(world, islands, rows);
 }
 
 static bool is_websocket(const struct world *world, uint32_t id)
@@ -142,23 +144,23 @@ static bool is_websocket(const struct world *world, uint32_t id)
 }
 
 /* A message that is still pending counts as not delivered. */
-void heard_clients(struct world *world, struct heard_client *clients, uint32_t count)
+void spof_read_clients(struct world *world, struct spof_client_tally *clients, uint32_t count)
 {
     uint32_t i = 0;
     for (uint32_t id = 0; i < count && (id = component_next_in(world, id, ROLE_USER)) != 0; i++) {
-        const struct client_counts one = heard_by(world, id);
-        int64_t hang = one.expected - one.came - one.missed;
-        clients[i] = (struct heard_client){
+        const struct client_counts one = read_counts_of_client(world, id);
+        int64_t pending = one.expected - one.came - one.missed;
+        clients[i] = (struct spof_client_tally){
             .well = one.acked,
-            .ended = one.acked + one.refused + one.timed_out + (hang > 0 ? hang : 0),
+            .ended = one.acked + one.refused + one.timed_out + (pending > 0 ? pending : 0),
             .waiting =
                 one.in_flight + (is_websocket(world, id) ? client_unacknowledged(world, id) : 0),
             .connected = is_websocket(world, id) ? number_of(world, id, CONNECTIONS) : 0};
     }
     for (uint32_t id = 0; i < count && (id = component_next(world, id, KIND_ROUTE)) != 0; i++) {
         const struct route *route = route_of(world, id);
-        clients[i] = (struct heard_client){.well = (int64_t)(route->runs - route->failed),
-                                           .ended = (int64_t)route->runs,
-                                           .waiting = (int64_t)route->running};
+        clients[i] = (struct spof_client_tally){.well = (int64_t)(route->runs - route->failed),
+                                                .ended = (int64_t)route->runs,
+                                                .waiting = (int64_t)route->running};
     }
 }

@@ -18,14 +18,14 @@
 _Static_assert(REST_AT == sizeof(struct spof_part) * SPOF_PARTS_MAX, "the parts come first");
 
 /* The cache key, which has every option that a result depends on. */
-struct question {
+struct cache_key {
     uint64_t seed, settle_ns, taken_ns, arena_bytes, bytes;
     struct world_limits limits;
     uint32_t variant;
 };
 
 struct search {
-    struct question question;
+    struct cache_key cache_key;
     uint32_t part_count;
     char kept[]; /* The script, the used parts, and the rest of the struct spof. */
 };
@@ -35,30 +35,31 @@ static struct search *searches[SEARCHES];
 static unsigned oldest;
 
 /* Builds the cache key. Returns false if this search cannot be cached. */
-static bool question_of(struct question *question, size_t bytes, const struct spof_options *options)
+static bool build_search_cache_key(struct cache_key *cache_key, size_t bytes,
+                                   const struct spof_options *options)
 {
-    memset(question, 0, sizeof *question);
-    question->seed = options->seed;
-    question->settle_ns = options->settle_ns;
-    question->taken_ns = options->taken_ns;
-    question->arena_bytes = options->arena_bytes;
-    question->bytes = bytes;
-    question->variant = options->variant;
+    memset(cache_key, 0, sizeof *cache_key);
+    cache_key->seed = options->seed;
+    cache_key->settle_ns = options->settle_ns;
+    cache_key->taken_ns = options->taken_ns;
+    cache_key->arena_bytes = options->arena_bytes;
+    cache_key->bytes = bytes;
+    cache_key->variant = options->variant;
     if (options->limits)
-        question->limits = *options->limits;
+        cache_key->limits = *options->limits;
     return !options->sets && bytes > 0 && bytes <= SCRIPT_BYTES;
 }
 
-static bool same(const struct question *a, const struct question *b)
+static bool search_keys_equal(const struct cache_key *a, const struct cache_key *b)
 {
     return a->seed == b->seed && a->settle_ns == b->settle_ns && a->taken_ns == b->taken_ns &&
            a->arena_bytes == b->arena_bytes && a->bytes == b->bytes && a->variant == b->variant &&
            memcmp(&a->limits, &b->limits, sizeof a->limits) == 0;
 }
 
-static void result_take(struct spof *spof, const struct search *search)
+static void copy_cached_result(struct spof *spof, const struct search *search)
 {
-    const char *parts = search->kept + search->question.bytes;
+    const char *parts = search->kept + search->cache_key.bytes;
     size_t parts_bytes = search->part_count * sizeof *spof->parts;
     memcpy(spof->parts, parts, parts_bytes);
     memcpy((char *)spof + REST_AT, parts + parts_bytes, REST_BYTES);
@@ -67,16 +68,16 @@ static void result_take(struct spof *spof, const struct search *search)
 bool spof_recall(struct spof *spof, const char *script, size_t bytes,
                  const struct spof_options *options)
 {
-    struct question question;
+    struct cache_key cache_key;
     bool found = false;
-    if (!question_of(&question, bytes, options))
+    if (!build_search_cache_key(&cache_key, bytes, options))
         return false;
     pthread_mutex_lock(&lock);
     for (unsigned i = 0; i < SEARCHES && searches[i] && !found; i++) {
-        found = same(&searches[i]->question, &question) &&
+        found = search_keys_equal(&searches[i]->cache_key, &cache_key) &&
                 memcmp(searches[i]->kept, script, bytes) == 0;
         if (found)
-            result_take(spof, searches[i]);
+            copy_cached_result(spof, searches[i]);
     }
     pthread_mutex_unlock(&lock);
     return found;
@@ -85,14 +86,14 @@ bool spof_recall(struct spof *spof, const char *script, size_t bytes,
 void spof_remember(const struct spof *spof, const char *script, size_t bytes,
                    const struct spof_options *options)
 {
-    struct question question;
+    struct cache_key cache_key;
     size_t parts_bytes = spof->count * sizeof *spof->parts;
-    if (!question_of(&question, bytes, options))
+    if (!build_search_cache_key(&cache_key, bytes, options))
         return;
     struct search *search = malloc(sizeof *search + bytes + parts_bytes + REST_BYTES);
     if (!search)
         return;
-    search->question = question;
+    search->cache_key = cache_key;
     search->part_count = spof->count;
     memcpy(search->kept, script, bytes);
     memcpy(search->kept + bytes, spof->parts, parts_bytes);

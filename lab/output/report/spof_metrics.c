@@ -203,7 +203,7 @@ static bool spof_read(struct session *session, uint32_t variant, uint16_t row, s
 
 const struct run_metrics spof_metrics = {"spof", rows, SPOF_METRICS, spof_read};
 
-void spof_say(struct session *session, uint32_t variant)
+void spof_print_report(struct session *session, uint32_t variant)
 {
     const struct spof *spof = session_spof(session, variant);
     struct text text = {session->answer, sizeof session->answer, 0, false};

@@ -7,8 +7,8 @@
 #include "lab/session/history/history.h"
 #include "lab/output/report/spof_run.h"
 
-#define MAX_REPAIR_NS (300 * SECOND_NS) /* The time allowed for crash recovery. */
-#define TRIES_MOST    10000 /* Limits the attempts to continue after a script line fails. */
+#define MAX_REPAIR_NS       (300 * SECOND_NS) /* The time allowed for crash recovery. */
+#define MAX_RESUME_ATTEMPTS 10000 /* Limits the attempts to continue after a script line fails. */
 
 static int64_t finished(const struct client_counts *from, const struct client_counts *to)
 {
@@ -82,7 +82,7 @@ struct session *spof_open(struct spof_try *try, struct error *error)
 bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error)
 {
     session_build(session);
-    for (unsigned i = 0; i < TRIES_MOST && session_now(session) < time_ns; i++)
+    for (unsigned i = 0; i < MAX_RESUME_ATTEMPTS && session_now(session) < time_ns; i++)
         session_advance(session, time_ns, 0);
     if (session_now(session) >= time_ns)
         return true;
@@ -103,20 +103,22 @@ static int64_t backends_of(struct world *world, const struct spof_part *part)
 static void look(struct spof_run *run, struct world *world, bool losses)
 {
     size_t rows = 1 + run->islands->count;
-    heard_take(world, run->islands, losses, run->here);
+    spof_read_counts(world, run->islands, losses, run->here);
     if (run->untouched && run->log)
         memcpy(&run->log[run->look * rows], run->here, rows * sizeof *run->here);
 }
 
 /* Returns the counts of this run for the component's island, combined with those of the baseline
  * run for the other islands. */
-static struct client_counts heard_of(const struct spof_run *run, const struct spof_watch *watch)
+static struct client_counts isolated_counts_of(const struct spof_run *run,
+                                               const struct spof_watch *watch)
 {
-    const struct client_counts *quiet =
+    const struct client_counts *baseline =
         run->log ? &run->log[run->look * (1 + run->islands->count)] : NULL;
-    if (!quiet || run->untouched)
+    if (!baseline || run->untouched)
         return run->here[0];
-    return heard_exchange(&quiet[0], &quiet[1 + watch->island], &run->here[1 + watch->island]);
+    return spof_replace_counts(&baseline[0], &baseline[1 + watch->island],
+                               &run->here[1 + watch->island]);
 }
 
 static enum spof_slice slice_of(const struct client_counts *from, const struct client_counts *to)
@@ -129,7 +131,8 @@ static enum spof_slice slice_of(const struct client_counts *from, const struct c
                                                       : SLICE_WELL;
 }
 
-static void slices_move(struct spof_watch *watch, const struct client_counts *now, uint64_t now_ns)
+static void update_watch_slices(struct spof_watch *watch, const struct client_counts *now,
+                                uint64_t now_ns)
 {
     uint64_t over = (now_ns - watch->taken_ns) * SPOF_SLICES / watch->span_ns;
     if (over <= watch->slice)
@@ -141,31 +144,32 @@ static void slices_move(struct spof_watch *watch, const struct client_counts *no
 
 /* Processes one sample, and records the end of the last 0.1 s interval in which requests failed
  * or hung. */
-static void watch_move(struct spof_watch *watch, const struct client_counts *now,
-                       struct world *world, uint64_t now_ns)
+static void update_watch(struct spof_watch *watch, const struct client_counts *now,
+                         struct world *world, uint64_t now_ns)
 {
     int64_t ended = finished(&watch->before, now);
-    bool silent = ended == 0 && watch->before.in_flight > 0 && now->in_flight > 0;
+    bool is_stalled = ended == 0 && watch->before.in_flight > 0 && now->in_flight > 0;
     bool failed = ended > 0 && availability(&watch->before, now) < SPOF_AVAILABILITY;
-    if (silent || failed)
+    if (is_stalled || failed)
         watch->bad_ns = now_ns;
     if (watch->out_ns == TIME_NEVER && backends_of(world, watch->part) < watch->backends)
         watch->out_ns = now_ns;
-    slices_move(watch, now, now_ns);
+    update_watch_slices(watch, now, now_ns);
     watch->before = *now;
 }
 
-static bool has_looks_left(const struct spof_run *run)
+static bool has_samples_left(const struct spof_run *run)
 {
     return !run->log || run->look + 1 < run->looks;
 }
 
 /* Advances to the next sampling time and takes the sample. */
-static enum spof_step listen_on(struct spof_run *run, struct session *session, uint64_t until_ns,
-                                uint64_t budget, struct error *error)
+static enum spof_step advance_to_next_sample(struct spof_run *run, struct session *session,
+                                             uint64_t until_ns, uint64_t budget,
+                                             struct error *error)
 {
     if (!run->next_ns)
-        run->next_ns = session_now(session) + SPOF_LOOK_NS;
+        run->next_ns = session_now(session) + SPOF_SAMPLE_INTERVAL_NS;
     uint64_t next_ns = run->next_ns < until_ns ? run->next_ns : until_ns;
     if (!session_approach(session, next_ns, budget))
         return SPOF_MORE;
@@ -175,18 +179,18 @@ static enum spof_step listen_on(struct spof_run *run, struct session *session, u
     run->look += run->log != NULL;
     look(run, run->world, run->phase == SPOF_COUNTING && session_now(session) >= until_ns);
     for (uint32_t i = 0; i < run->watch_count; i++) {
-        const struct client_counts now = heard_of(run, &run->watches[i]);
-        watch_move(&run->watches[i], &now, run->world, session_now(session));
+        const struct client_counts now = isolated_counts_of(run, &run->watches[i]);
+        update_watch(&run->watches[i], &now, run->world, session_now(session));
     }
     return SPOF_MORE;
 }
 
-uint64_t heard_availability(const struct client_counts *from, const struct client_counts *to)
+uint64_t spof_availability_between(const struct client_counts *from, const struct client_counts *to)
 {
     struct client_counts all = *to;
-    int64_t hang =
+    int64_t pending =
         to->expected - from->expected - (to->came - from->came) - (to->missed - from->missed);
-    all.refused += to->expected > from->expected && hang > 0 ? hang : 0;
+    all.refused += to->expected > from->expected && pending > 0 ? pending : 0;
     return availability(from, &all);
 }
 
@@ -224,7 +228,7 @@ static void count(struct spof_watch *watch, const struct world *world, uint64_t 
 {
     const struct client_counts *end = &watch->before;
     struct spof_part *part = watch->part;
-    part->availability = heard_availability(&watch->settled, end);
+    part->availability = spof_availability_between(&watch->settled, end);
     part->spof = part->availability < SPOF_AVAILABILITY;
     watch->undelivered =
         end->produced > watch->settled.produced && end->appended == watch->settled.appended;
@@ -241,13 +245,13 @@ static void count(struct spof_watch *watch, const struct world *world, uint64_t 
 }
 
 /* Takes down the watched components at the world's current time. */
-static void parts_take(struct spof_run *run, struct session *session, struct world *world)
+static void take_down_components(struct spof_run *run, struct session *session, struct world *world)
 {
     struct error refused;
     look(run, world, true);
     for (uint32_t i = 0; i < run->watch_count; i++) {
         struct spof_watch *watch = &run->watches[i];
-        watch->first = heard_of(run, watch);
+        watch->first = isolated_counts_of(run, watch);
         watch->bad_ns = session_now(session);
         watch->out_ns = TIME_NEVER;
         watch->backends = backends_of(world, watch->part);
@@ -262,7 +266,7 @@ static void parts_take(struct spof_run *run, struct session *session, struct wor
     }
     look(run, world, true);
     for (uint32_t i = 0; i < run->watch_count; i++)
-        run->watches[i].before = heard_of(run, &run->watches[i]);
+        run->watches[i].before = isolated_counts_of(run, &run->watches[i]);
 }
 
 static enum spof_step fault_step(const struct spof *spof, const struct spof_try *try,
@@ -273,7 +277,7 @@ static enum spof_step fault_step(const struct spof *spof, const struct spof_try 
     if (!spof_go_to(try->session, spof->taken_ns, error))
         return SPOF_FAILED;
     run->world = spof_world(try);
-    parts_take(run, try->session, run->world);
+    take_down_components(run, try->session, run->world);
     for (uint32_t i = 0; i < run->watch_count; i++) {
         run->watches[i].sliced = run->watches[i].first;
         run->watches[i].taken_ns = spof->taken_ns;
@@ -310,7 +314,7 @@ static enum spof_step repair_step(struct session *session, struct spof_run *run,
     look(run, run->world, true);
     for (uint32_t i = 0; i < run->watch_count; i++) {
         const struct spof_watch *watch = &run->watches[i];
-        const struct client_counts now = heard_of(run, watch);
+        const struct client_counts now = isolated_counts_of(run, watch);
         if (watch->part->unreachable == 0 || watch->repaired)
             continue;
         watch->part->acked_lost = growth(watch->first.lost, now.lost);
@@ -330,9 +334,9 @@ enum spof_step spof_run_step(const struct spof *spof, struct spof_try *try, stru
         return fault_step(spof, try, run, budget, error);
     if (run->phase == SPOF_REPAIRING)
         return repair_step(try->session, run, until_ns + MAX_REPAIR_NS, budget, error);
-    if (session_now(try->session) < until_ns && has_looks_left(run))
-        return listen_on(run, try->session, until_ns, budget, error);
-    heard_clients(run->world, settling ? run->settled : run->end, run->client_count);
+    if (session_now(try->session) < until_ns && has_samples_left(run))
+        return advance_to_next_sample(run, try->session, until_ns, budget, error);
+    spof_read_clients(run->world, settling ? run->settled : run->end, run->client_count);
     for (uint32_t i = 0; i < run->watch_count; i++)
         if (settling)
             run->watches[i].settled = run->watches[i].before;

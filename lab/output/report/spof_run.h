@@ -19,7 +19,7 @@ struct client_counts {
 };
 
 /* The counts of a single client, or of the runs of a route. */
-struct heard_client {
+struct spof_client_tally {
     int64_t well, ended, waiting;
     int64_t connected; /* WebSockets only. */
 };
@@ -36,22 +36,23 @@ void islands_free(struct islands *islands);
 
 /* Fills 1 + islands->count rows: the total, and then one per island if there are several. With
  * `losses`, it also looks up lost and unreachable writes, which is slower. */
-void heard_take(struct world *world, const struct islands *islands, bool losses,
-                struct client_counts *rows);
+void spof_read_counts(struct world *world, const struct islands *islands, bool losses,
+                      struct client_counts *rows);
 /* Fills an entry for each client, and then for each route. */
-void heard_clients(struct world *world, struct heard_client *clients, uint32_t count);
+void spof_read_clients(struct world *world, struct spof_client_tally *clients, uint32_t count);
 
 /* Returns all - out + in, which is the total with one island's counts replaced by those from
  * another run. */
-struct client_counts heard_exchange(const struct client_counts *all,
-                                    const struct client_counts *out,
-                                    const struct client_counts *in);
+struct client_counts spof_replace_counts(const struct client_counts *all,
+                                         const struct client_counts *out,
+                                         const struct client_counts *in);
 
 /* --- A single run (spof_run.c) ---------------------------------------------------------------- */
 
 /* Returns the availability between two samples, counting the requests that finished and treating
  * pending messages as failed. */
-uint64_t heard_availability(const struct client_counts *from, const struct client_counts *to);
+uint64_t spof_availability_between(const struct client_counts *from,
+                                   const struct client_counts *to);
 
 /* The configuration of one run. */
 struct spof_try {
@@ -75,7 +76,7 @@ struct session *spof_open(struct spof_try *try, struct error *error);
  * full. */
 bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error);
 
-#define SPOF_LOOK_NS (100 * MS_NS) /* How often the request counts are sampled. */
+#define SPOF_SAMPLE_INTERVAL_NS (100 * MS_NS) /* How often the request counts are sampled. */
 
 /* Tracks one component that is taken down. Its counts are those that all clients would see if it
  * were the only failure: at the fault (`first`), at the previous sample (`before`) and after the
@@ -105,7 +106,7 @@ struct spof_run {
     uint32_t look, looks; /* The current sample's index in `log`, and the number of samples. */
     struct spof_watch *watches;
     uint32_t watch_count;
-    struct heard_client *settled, *end;
+    struct spof_client_tally *settled, *end;
     uint32_t client_count;
     enum { SPOF_BEFORE, SPOF_SETTLING, SPOF_COUNTING, SPOF_REPAIRING } phase;
     struct world *world; /* The world in which the components were taken down. */

@@ -11,9 +11,9 @@
 
 #include "lab/output/report/spof_run.h"
 
-#define OF_NAMES "abcdefghijklmnopqrstuvwxyz0123456789-"
+#define COMPONENT_NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
 
-static bool can_be_told(const struct world *world, uint32_t id)
+static bool has_known_dependencies(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     switch ((enum kind_id)component_at(world, id)->kind) {
@@ -31,7 +31,7 @@ static bool can_be_told(const struct world *world, uint32_t id)
     }
 }
 
-static uint32_t first_of(uint32_t *of, uint32_t id)
+static uint32_t find_island_root(uint32_t *of, uint32_t id)
 {
     while (of[id] != id)
         id = of[id] = of[of[id]];
@@ -39,17 +39,18 @@ static uint32_t first_of(uint32_t *of, uint32_t id)
 }
 
 /* Joins every component that is named in `words` to the island of `id`. */
-static void named_join(const struct world *world, uint32_t *of, uint32_t id, const char *words)
+static void join_named_components(const struct world *world, uint32_t *of, uint32_t id,
+                                  const char *words)
 {
     char name[NAME_BYTES];
     while (*words) {
-        size_t bytes = strspn(words, OF_NAMES);
+        size_t bytes = strspn(words, COMPONENT_NAME_CHARACTERS);
         if (bytes && bytes < sizeof name) {
             memcpy(name, words, bytes);
             name[bytes] = 0;
             uint32_t other = component_find(world, name);
             if (other)
-                of[first_of(of, other)] = first_of(of, id);
+                of[find_island_root(of, other)] = find_island_root(of, id);
         }
         words += bytes ? bytes : 1;
     }
@@ -57,19 +58,19 @@ static void named_join(const struct world *world, uint32_t *of, uint32_t id, con
 
 /* Joins a component to its machine and to everything it names. Its own name is searched too,
  * because a link is named after its two machines. */
-static void part_join(const struct world *world, uint32_t *of, uint32_t id)
+static void join_component_dependencies(const struct world *world, uint32_t *of, uint32_t id)
 {
     const struct component *component = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
     const uint64_t *file = arena_at(&world->region, component->file);
     if (component->machine)
-        of[first_of(of, id)] = first_of(of, component->machine);
-    named_join(world, of, id, component->name);
+        of[find_island_root(of, id)] = find_island_root(of, component->machine);
+    join_named_components(world, of, id, component->name);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         if (kind->parameters[i].unit != UNIT_TEXT)
             continue;
-        named_join(world, of, id, parameter_text(world, id, i));
-        named_join(world, of, id, string_at(world, (ref)file[i]));
+        join_named_components(world, of, id, parameter_text(world, id, i));
+        join_named_components(world, of, id, string_at(world, (ref)file[i]));
     }
 }
 
@@ -78,7 +79,7 @@ void islands_find(const struct world *world, struct islands *islands)
     uint32_t used = world->region.slabs[SLAB_COMPONENT].used, count = 0;
     *islands = (struct islands){.count = 1};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (!can_be_told(world, id))
+        if (!has_known_dependencies(world, id))
             return;
     uint32_t *of = calloc(2 * (size_t)used, sizeof *of), *number = of + used;
     if (!of)
@@ -87,12 +88,12 @@ void islands_find(const struct world *world, struct islands *islands)
         of[id] = id;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (id != world->self && id != world->network)
-            part_join(world, of, id);
+            join_component_dependencies(world, of, id);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (first_of(of, id) == id && id != world->self && id != world->network)
+        if (find_island_root(of, id) == id && id != world->self && id != world->network)
             number[id] = count++;
     for (uint32_t id = 0; id < used; id++)
-        number[id] = number[first_of(of, id)];
+        number[id] = number[find_island_root(of, id)];
     memcpy(of, number, used * sizeof *of);
     if (count > 1)
         *islands = (struct islands){count, of};

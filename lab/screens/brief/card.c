@@ -17,7 +17,7 @@ struct card {
 };
 
 /* Describes the selected requirement, which must have a verdict. */
-static struct card describe_need(struct stage *stage, enum language language)
+static struct card describe_requirement_card(struct stage *stage, enum language language)
 {
     const struct design *design = design_of(stage->model);
     uint32_t need = design->cursor - 1;
@@ -29,7 +29,7 @@ static struct card describe_need(struct stage *stage, enum language language)
                              stage_print(stage, "%s", found), NULL, NULL};
     return (struct card){
         tr(language, "Why this requirement fails", "실패한 이유"), stage_print(stage, "%s", found),
-        brief_miss(design->brief, &design->result, need, language),
+        brief_failure_reason(design->brief, &design->result, need, language),
         finding->since_ns != TIME_NEVER ? &design->result.runs[finding->run] : NULL};
 }
 
@@ -75,7 +75,7 @@ static struct card describe(struct stage *stage)
                "배치하세요."),
             NULL};
     if (design->cursor && verdict != NOT_VERIFIED)
-        return describe_need(stage, language);
+        return describe_requirement_card(stage, language);
     return (struct card){
         tr(language, "Next step", "다음 단계"),
         tr(language, "Change the system until every requirement passes.",

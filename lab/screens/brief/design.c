@@ -13,7 +13,7 @@
 #include "lab/screens/brief/state.h"
 #include "lab/tui/term/host.h"
 
-static void release(struct model *model)
+static void release_open_design(struct model *model)
 {
     struct design *design = design_of(model);
     if (design->reopens || !design->brief)
@@ -62,10 +62,10 @@ static void design_select_own_component(struct model *model)
     const struct part *selected = look_part(look, model->selected);
     if (!selected || selected->kind == KIND_CLIENT)
         return;
-    for (uint32_t i = 0; i < look->part_count && brief_gives(brief, model->selected); i++) {
+    for (uint32_t i = 0; i < look->part_count && brief_provides(brief, model->selected); i++) {
         const char *name = look->parts[i].name;
         if (component_is_process(model_world(model), component_find(model_world(model), name)) &&
-            !brief_gives(brief, name))
+            !brief_provides(brief, name))
             text_add(&TEXT_CLEARED(model->selected), name);
     }
 }
@@ -84,7 +84,7 @@ bool designing_open(struct model *model, const char *folder)
     design->brief = brief;
     model->hides_script_lines = true;
     menu_of(model)->design = (struct menu_design){brief, &design->text, design_do, design_undo};
-    design->text = kept_design(model, brief);
+    design->text = stored_design_load(model, brief);
     bool resumed = design->text && brief_allows(brief, design->text, model->language, &why);
     if (!resumed) {
         free(design->text);
@@ -94,7 +94,7 @@ bool designing_open(struct model *model, const char *folder)
     }
     design_restart(model);
     if (!model->session) {
-        release(model);
+        release_open_design(model);
         return false;
     }
     design_select_own_component(model);
@@ -127,32 +127,32 @@ struct cost design_monthly_cost(const struct model *model)
     const struct look *look = &model->look;
     struct cost cost = {0};
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part->kind == KIND_MACHINE && !brief_gives(design_of(model)->brief, part->name))
+        if (part->kind == KIND_MACHINE && !brief_provides(design_of(model)->brief, part->name))
             cost_add_host(&cost, cost_of_part(prices_used(), look, part), part->name);
     return cost;
 }
 
 /* --- Changes ---------------------------------------------------------------------------------- */
 
-bool design_is_known(const struct design *design)
+bool design_is_reference(const struct design *design)
 {
     return design->known && strcmp(design->known, design->text) == 0;
 }
 
-static void begin_with(struct model *model, char *text)
+static void activate_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
     design->text = text;
     design->tried = design->shows_hint = false;
     design->cursor = 0;
     design_restart(model);
-    if (!design_is_known(design))
-        kept_store(model, false);
+    if (!design_is_reference(design))
+        stored_design_save(model, false);
 }
 
 /* Replaces the design and takes ownership of `text`. If the brief does not allow it, returns
  * false with the reason in model->message and keeps the old design. */
-static bool change_to(struct model *model, char *text)
+static bool replace_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
     char words[LINE_BYTES] = "";
@@ -162,13 +162,14 @@ static bool change_to(struct model *model, char *text)
         return false;
     }
     /* Drops the oldest undo entry, but keeps the brief's original at index 0. */
-    if (design->before_count == UNDO_MOST) {
+    if (design->before_count == DESIGN_MAX_UNDO) {
         free(design->before[1]);
-        memmove(design->before + 1, design->before + 2, (UNDO_MOST - 2) * sizeof *design->before);
+        memmove(design->before + 1, design->before + 2,
+                (DESIGN_MAX_UNDO - 2) * sizeof *design->before);
         design->before_count--;
     }
     design->before[design->before_count++] = design->text;
-    begin_with(model, text);
+    activate_design_text(model, text);
     return true;
 }
 
@@ -176,21 +177,21 @@ bool design_do(struct model *model, const struct plan *from)
 {
     /* This is a copy, because a menu's plan is discarded with the world. */
     static struct plan plan;
-    char line[COMMAND_BYTES], said[LINE_BYTES] = "";
+    char line[COMMAND_BYTES], first_command[LINE_BYTES] = "";
     plan = *from;
     if (plan.refusal) {
         model_tell(model, "%s", plan.refusal[model->language]);
         return false;
     }
-    if (!change_to(model, world_writer_fold(design_of(model)->text, plan.lines)))
+    if (!replace_design_text(model, world_writer_fold(design_of(model)->text, plan.lines)))
         return false;
     for (size_t at = 0; plan_next(&plan, &at, line);)
         if (strlen(line) < LINE_BYTES)
-            prompt_keep(model, line);
+            prompt_history_append(model, line);
     const struct plan_change *chosen = plan_find(&plan, PLAN_ADD_COMPONENT, plan.chosen);
     if (plan_next(&plan, &(size_t){chosen ? chosen->at : 0}, line))
-        text_add(&TEXT(said), line);
-    memcpy(model->last_command, said, sizeof said);
+        text_add(&TEXT(first_command), line);
+    memcpy(model->last_command, first_command, sizeof first_command);
     if (look_part(&model->look, plan.chosen))
         memcpy(model->selected, plan.chosen, sizeof model->selected);
     model_look(model);
@@ -207,16 +208,16 @@ void design_undo(struct model *model)
         building_undo(model);
     } else {
         free(design->text);
-        begin_with(model, design->before[--design->before_count]);
+        activate_design_text(model, design->before[--design->before_count]);
         model_tell(model, "%s",
                    tr(model->language, "Undid the last change.", "마지막 변경을 되돌렸습니다."));
     }
 }
 
-void design_take_known(struct model *model)
+void design_open_reference(struct model *model)
 {
     struct design *design = design_of(model);
-    char *file = brief_known(design->brief, design->brief->cheaper);
+    char *file = brief_read_reference_design(design->brief, design->brief->cheaper);
     if (!file) {
         model_tell(model, "%s: %s", design->brief->cheaper,
                    tr(model->language, "the file cannot be read", "파일을 읽을 수 없습니다"));
@@ -225,7 +226,7 @@ void design_take_known(struct model *model)
     free(design->known);
     design->known = world_writer_fold(file, "");
     free(file);
-    if (!change_to(model, xstrdup(design->known)))
+    if (!replace_design_text(model, xstrdup(design->known)))
         return;
     model_show_first(model, PLACE_DESIGN);
     model_tell(model, "%s",
@@ -236,15 +237,15 @@ void design_take_known(struct model *model)
 void design_save(struct model *model)
 {
     struct design *design = design_of(model);
-    char name[KEEP_NAME_BYTES], path[PLACE_BYTES], id[sizeof design->brief->id];
+    char name[SAVE_WORLD_NAME_BYTES], path[CONTENT_PATH_BYTES], id[sizeof design->brief->id];
     const char *saved = design->saved ? design->saved : "";
     struct text why = TEXT(model->message);
     snprintf(id, sizeof id, "%s", design->brief->id);
     id[strcspn(id, "@")] = 0;
     snprintf(path, sizeof path, "my-%s", id);
-    keep_name(name, design->saved ? design->saved_path : path, saved);
+    save_world_suggest_name(name, design->saved ? design->saved_path : path, saved);
     text_clear(&why);
-    if (!keep_write(name, design->text, saved, false, path, &why, model->language))
+    if (!save_world_write(name, design->text, saved, false, path, &why, model->language))
         return;
     free(design->saved);
     design->saved = xstrdup(design->text);
@@ -260,7 +261,7 @@ void design_save(struct model *model)
 
 /* Returns true if a `set` or `remove` names an unknown component. Folding ignores what it does
  * not understand, so such a command is left to the interpreter, which reports the error. */
-static bool names_nothing(struct model *model, const struct command *command)
+static bool names_unknown_component(struct model *model, const struct command *command)
 {
     char name[NAME_BYTES];
     const char *word = command_word(command, 1);
@@ -279,7 +280,7 @@ static bool guards(struct model *model, const char *line)
     struct error error;
     design->changed = false;
     if (!design->brief || !language_split(&command, line, 0, &error) || command.count < 2 ||
-        !command_builds(&command) || names_nothing(model, &command))
+        !command_builds(&command) || names_unknown_component(model, &command))
         return false;
     bool adds = strcmp(command_word(&command, 0), "add") == 0 && command.count >= 5;
     if (adds && component_find(model_world(model), command_word(&command, 2)))
@@ -289,7 +290,7 @@ static bool guards(struct model *model, const char *line)
         plan_line(&plan, "machine %s ram=1GiB", command_word(&command, 4));
     plan_line(&plan, "%s", line);
     design->changed =
-        !plan.refusal && change_to(model, world_writer_fold(design->text, plan.lines));
+        !plan.refusal && replace_design_text(model, world_writer_fold(design->text, plan.lines));
     return !design->changed;
 }
 
@@ -301,4 +302,5 @@ static bool takes(struct model *model, const char *line)
     return changed;
 }
 
-const struct listener design_listener = {.closed = release, .guards = guards, .takes = takes};
+const struct listener design_listener = {
+    .closed = release_open_design, .guards = guards, .takes = takes};

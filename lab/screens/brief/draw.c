@@ -52,7 +52,7 @@ static void add_price(struct stage *stage, const struct part *part, struct ui_bo
             host = other;
         else if (other->machine == part->machine && other < part)
             return;
-    const struct price *price = host && !brief_gives(brief, host->name)
+    const struct price *price = host && !brief_provides(brief, host->name)
                                     ? cost_of_part(prices_used(), look, host).price
                                     : NULL;
     if (price)
@@ -228,7 +228,7 @@ void view_design(const struct model *model, struct canvas *canvas)
     static struct stage stage;
     const struct design *design = design_of(model);
     const struct map_options map = {.selected = model->selected, .hosts = true, .edit = edit_box};
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     struct rect body = live_header(
         &stage, canvas,
         &(struct live_header){
@@ -323,7 +323,7 @@ void view_reading(const struct model *model, struct canvas *canvas)
                             design->reviews ? tr(language, "Back to the design", "설계로 돌아가기")
                                             : tr(language, "Start designing", "설계 시작"),
                             .primary = true, .padded = true});
-    if (design->reviews && design->brief->cheaper && !design_is_known(design))
+    if (design->reviews && design->brief->cheaper && !design_is_reference(design))
         ui_button(canvas, area.row + rows + 2, column + 2,
                   &(struct ui_button){"o",
                                       tr(language, "Open the reference design", "참고 설계 열기"),

@@ -34,7 +34,7 @@ static void listed_add(struct model *model, const char *folder, const struct bri
             text_printf(&requirements, "\n  %s", need->words[i]);
         }
     }
-    kept_look(model, brief, listed);
+    stored_design_read_status(model, brief, listed);
 }
 
 /* Reads all briefs. A brief with an error is skipped, and `why` receives the first error. */
@@ -42,19 +42,19 @@ static void briefs_read(struct model *model, struct text *why)
 {
     struct briefs *briefs = briefs_of(model);
     uint32_t count = 0;
-    struct content *places = content_paths_list(SHELF_BRIEFS, &count);
-    content_paths_order(SHELF_BRIEFS, places, count, NULL);
+    struct content *contents = content_paths_list(SHELF_BRIEFS, &count);
+    content_paths_order(SHELF_BRIEFS, contents, count, NULL);
     briefs->count = 0;
     for (uint32_t i = 0; i < count && briefs->count < BRIEFS_LISTED; i++) {
-        char later[1]; /* The message has room for one error. */
+        char discarded_error[1]; /* The message has room for one error. */
         struct brief *brief =
-            brief_open(places[i].path, model->language, why->used ? &TEXT(later) : why);
+            brief_open(contents[i].path, model->language, why->used ? &TEXT(discarded_error) : why);
         if (!brief)
             continue;
-        listed_add(model, places[i].path, brief);
+        listed_add(model, contents[i].path, brief);
         brief_close(brief);
     }
-    content_paths_free(places, count);
+    content_paths_free(contents, count);
     briefs->cursor = briefs->cursor < briefs->count ? briefs->cursor : 0;
 }
 
@@ -150,7 +150,7 @@ static void draw(const struct model *model, struct canvas *canvas)
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
-static void show(struct model *model)
+static void show_brief_list(struct model *model)
 {
     struct text why = TEXT_CLEARED(model->message);
     briefs_read(model, &why);
@@ -160,7 +160,7 @@ static void show(struct model *model)
 static void open_list(struct model *model, uint64_t which)
 {
     (void)which;
-    show(model);
+    show_brief_list(model);
 }
 
 static void open_chosen(struct model *model)
@@ -206,7 +206,8 @@ static const struct action keys[] = {
     {.also = home_tab_keys},
     {0}};
 static const struct action offers[] = {
-    {"d", IN_HELP, {"system design", "시스템 설계"}, .call = show, .on = SHOWS_LESSONS}, {0}};
+    {"d", IN_HELP, {"system design", "시스템 설계"}, .call = show_brief_list, .on = SHOWS_LESSONS},
+    {0}};
 
 const struct screen briefs_screen = {.name = "briefs",
                                      .bytes = sizeof(struct briefs),

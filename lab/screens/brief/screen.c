@@ -30,7 +30,7 @@ static void next_hint(struct model *model)
     design->shows_hint = true;
 }
 
-static bool has_part(const struct model *model)
+static bool has_selected_component(const struct model *model)
 {
     return look_part(&model->look, model->selected) != NULL;
 }
@@ -48,13 +48,13 @@ static void end_replay(struct model *model)
         design_restart(model);
 }
 
-static void add_part(struct model *model)
+static void add_design_component(struct model *model)
 {
     end_replay(model);
     menu_open_add(model);
 }
 
-static void edit_part(struct model *model)
+static void edit_design_component(struct model *model)
 {
     end_replay(model);
     menu_open_settings(model);
@@ -71,14 +71,14 @@ static void edit_code(struct model *model)
     screen_enter(model, "code", 0);
 }
 
-static void remove_part(struct model *model)
+static void remove_design_component(struct model *model)
 {
     static struct plan plan; /* Static because it is large, and keys are handled one at a time. */
     end_replay(model);
     plan_remove(&plan, model_world(model), model->selected);
     for (uint32_t i = 0; i < plan.change_count && !plan.refusal; i++) {
         const char *name = plan.changes[i].name;
-        if (plan.changes[i].action != PLAN_REMOVE || !brief_gives(design_of(model)->brief, name))
+        if (plan.changes[i].action != PLAN_REMOVE || !brief_provides(design_of(model)->brief, name))
             continue;
         model_tell(
             model,
@@ -99,7 +99,7 @@ static void take_next_step(struct model *model)
     static void (*const steps[])(struct model *) = {[DESIGN_VERIFY] = trials_begin,
                                                     [DESIGN_REPLAY] = trials_replay,
                                                     [DESIGN_NEXT_FAILURE] = trials_select_failure,
-                                                    [DESIGN_EDIT] = edit_part,
+                                                    [DESIGN_EDIT] = edit_design_component,
                                                     [DESIGN_REVIEW] = read_brief};
     enum design_step step = trials_next_step(model);
     design_of(model)->shows_hint = false;
@@ -133,11 +133,15 @@ static void back_to_list(struct model *model)
 }
 
 static const struct action build_keys[] = {
-    {"a", ON_LINE, {"add", "추가"}, .call = add_part},
-    {"e", ON_LINE, {"edit", "편집"}, .call = edit_part, .here = has_part},
+    {"a", ON_LINE, {"add", "추가"}, .call = add_design_component},
+    {"e", ON_LINE, {"edit", "편집"}, .call = edit_design_component, .here = has_selected_component},
     {"c", ON_LINE, {"code", "코드"}, .call = edit_code, .here = design_has_routes},
-    {"Delete", IF_ROOM, {"remove", "삭제"}, .call = remove_part, .here = has_part},
-    {"Backspace", UNLISTED, .call = remove_part, .here = has_part},
+    {"Delete",
+     IF_ROOM,
+     {"remove", "삭제"},
+     .call = remove_design_component,
+     .here = has_selected_component},
+    {"Backspace", UNLISTED, .call = remove_design_component, .here = has_selected_component},
     {"u", ON_LINE, {"undo", "되돌리기"}, .call = design_undo},
     {"w", IF_ROOM, {"save", "저장"}, .call = design_save},
     {0}};
@@ -157,7 +161,11 @@ static const struct action keys[] = {
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
     {"d", ON_LINE, {"brief", "과제"}, .call = read_brief},
     {"h", IN_HELP, {"hint", "힌트"}, .call = next_hint, .here = has_hints},
-    {"i", IN_HELP, {"inspect", "상세 보기"}, .call = keys_inside, .here = has_part},
+    {"i",
+     IN_HELP,
+     {"inspect", "상세 보기"},
+     .call = keys_open_selected,
+     .here = has_selected_component},
     {.also = fault_keys},
     {.also = clock_keys, .line = IN_HELP},
     {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = design_restart, .here = replays},
@@ -166,14 +174,14 @@ static const struct action keys[] = {
 
 /* --- Plain mode ------------------------------------------------------------------------------- */
 
-static void say_section(const struct model *model, enum brief_section section)
+static void print_brief_section(const struct model *model, enum brief_section section)
 {
     const struct lesson_text *text = &design_of(model)->brief->text[model->language];
     for (uint32_t i = 0; i < text->block_count[section]; i++)
         printf("%s\n", text->blocks[section][i].words);
 }
 
-static void say_result(const struct model *model)
+static void print_verification_result(const struct model *model)
 {
     const struct design *design = design_of(model);
     char words[LINE_BYTES] = "";
@@ -185,17 +193,17 @@ static void say_result(const struct model *model)
             continue;
         brief_finding_add(&TEXT_CLEARED(words), design->brief, &design->result, i, model->language);
         printf("  %s: %s\n", need->words[model->language], words);
-        const char *miss = brief_miss(design->brief, &design->result, i, model->language);
+        const char *miss = brief_failure_reason(design->brief, &design->result, i, model->language);
         if (miss)
             printf("    %s\n", miss);
     }
     if (!design->result.passed)
         return;
-    say_section(model, SECTION_PASSED);
-    say_section(model, SECTION_TALK);
+    print_brief_section(model, SECTION_PASSED);
+    print_brief_section(model, SECTION_TALK);
 }
 
-static bool own_line(struct model *model, const char *line)
+static bool handle_design_command(struct model *model, const char *line)
 {
     if (strcmp(line, "h") == 0 && has_hints(model)) {
         next_hint(model);
@@ -206,7 +214,7 @@ static bool own_line(struct model *model, const char *line)
         return false;
     trials_begin(model);
     if (design_of(model)->tried && design_of(model)->result.done)
-        say_result(model);
+        print_verification_result(model);
     else
         printf("%s\n", model->message);
     return true;
@@ -217,14 +225,14 @@ static enum plain_way lines(struct model *model)
     enum plain_way way;
     model_show_first(model, PLACE_DESIGN);
     printf("%s\n", design_of(model)->brief->text[model->language].title);
-    say_section(model, SECTION_BRIEF);
+    print_brief_section(model, SECTION_BRIEF);
     printf("%s%s\n", design_of(model)->text,
            tr(model->language,
               "Edit the design with add, set and remove. Type y to verify it, or h for a hint.",
               "add, set, remove로 설계를 고치세요. y를 입력하면 검증하고, h를 입력하면 힌트가 "
               "나옵니다."));
     do
-        way = plain_commands(model, 0, own_line);
+        way = plain_commands(model, 0, handle_design_command);
     while (way == PLAIN_LINE);
     return way;
 }
@@ -243,10 +251,10 @@ const struct screen design_screen = {.name = "design",
 
 /* --- The brief's text ------------------------------------------------------------------------- */
 
-static bool offers_known(const struct model *model)
+static bool offers_reference_design(const struct model *model)
 {
     const struct design *design = design_of(model);
-    return design->reviews && design->brief->cheaper && !design_is_known(design);
+    return design->reviews && design->brief->cheaper && !design_is_reference(design);
 }
 
 static const struct action reading_keys[] = {
@@ -254,8 +262,8 @@ static const struct action reading_keys[] = {
     {"o",
      IN_HELP,
      {"open the reference design", "참고 설계 열기"},
-     .call = design_take_known,
-     .here = offers_known},
+     .call = design_open_reference,
+     .here = offers_reference_design},
     {.also = scroll_keys},
     {.also = escape_keys},
     {0}};

@@ -11,18 +11,18 @@
 #include "lab/screens/brief/screen.h"
 #include "lab/tui/ui/controls.h"
 
-#define UNDO_MOST     64
-#define BRIEFS_LISTED 64
+#define DESIGN_MAX_UNDO 64
+#define BRIEFS_LISTED   64
 
 struct design {
     struct brief *brief; /* NULL if no brief is open. */
     char *text;
-    char *before[UNDO_MOST]; /* The texts that undo returns to, the newest last. */
+    char *before[DESIGN_MAX_UNDO]; /* The texts that undo returns to, the newest last. */
     uint32_t before_count;
     /* The cheaper reference design, once it has been opened. It does not count as the user's. */
     char *known;
     char *saved; /* The text as it was last saved to a file. */
-    char saved_path[PLACE_BYTES];
+    char saved_path[CONTENT_PATH_BYTES];
     bool reopens; /* The session is closed only in order to restart it. */
     bool changed; /* The command at the prompt has changed the design. */
 
@@ -66,9 +66,9 @@ void design_restart(struct model *model);
 bool design_do(struct model *model, const struct plan *plan);
 bool design_has_routes(const struct model *model);
 void design_undo(struct model *model);
-void design_take_known(struct model *model);
+void design_open_reference(struct model *model);
 void design_save(struct model *model);
-bool design_is_known(const struct design *design);
+bool design_is_reference(const struct design *design);
 /* Returns NULL past the last hint. */
 const char *design_hint(const struct model *model, uint32_t index);
 /* Returns the cost of the hosts on the screen, excluding those that the brief provides. */
@@ -77,9 +77,10 @@ extern const struct listener design_listener;
 
 /* storage.c, which keeps designs in the progress file */
 /* The caller frees the result. */
-char *kept_design(const struct model *model, const struct brief *brief);
-void kept_look(const struct model *model, const struct brief *brief, struct listed_brief *listed);
-void kept_store(struct model *model, bool passed);
+char *stored_design_load(const struct model *model, const struct brief *brief);
+void stored_design_read_status(const struct model *model, const struct brief *brief,
+                               struct listed_brief *listed);
+void stored_design_save(struct model *model, bool passed);
 
 /* trials.c */
 enum need_verdict { NOT_VERIFIED, PASSES, FAILS };

@@ -6,7 +6,7 @@
 
 #include "lab/screens/brief/state.h"
 
-char *kept_design(const struct model *model, const struct brief *brief)
+char *stored_design_load(const struct model *model, const struct brief *brief)
 {
     struct saved_design saved;
     char *text = NULL;
@@ -14,7 +14,8 @@ char *kept_design(const struct model *model, const struct brief *brief)
                                                                                         : NULL;
 }
 
-void kept_look(const struct model *model, const struct brief *brief, struct listed_brief *listed)
+void stored_design_read_status(const struct model *model, const struct brief *brief,
+                               struct listed_brief *listed)
 {
     struct saved_design saved;
     listed->begun = progress_design_find(model->progress, brief->id, DESIGN_LAST, &saved, NULL);
@@ -24,7 +25,7 @@ void kept_look(const struct model *model, const struct brief *brief, struct list
         listed->best = listed->won ? saved.won : saved.cents;
 }
 
-void kept_store(struct model *model, bool passed)
+void stored_design_save(struct model *model, bool passed)
 {
     const struct design *design = design_of(model);
     const struct money month = design_monthly_cost(model).month;

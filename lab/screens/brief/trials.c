@@ -76,13 +76,13 @@ bool trials_next_event(const char **lines, struct trial_event *event)
     return false;
 }
 
-static bool trying_step(struct model *model, void *trying)
+static bool verification_step(struct model *model, void *trying)
 {
     model->redraw = true;
     return brief_trying_step(trying, TASK_EVENTS, &TEXT(refusal)) == BRIEF_MORE;
 }
 
-static void trying_end(struct model *model, void *trying, enum task_outcome how)
+static void verification_end(struct model *model, void *trying, enum task_outcome how)
 {
     struct design *design = design_of(model);
     brief_trying_close(trying);
@@ -92,14 +92,14 @@ static void trying_end(struct model *model, void *trying, enum task_outcome how)
     design->tried = design->result.done || design->cursor;
     if (*refusal)
         model_tell(model, "%s", refusal);
-    if (design->result.done && design->result.passed && !design_is_known(design))
-        kept_store(model, true);
+    if (design->result.done && design->result.passed && !design_is_reference(design))
+        stored_design_save(model, true);
     drive_play(model, true);
 }
 
 void trials_begin(struct model *model)
 {
-    static const struct long_task task = {.step = trying_step, .end = trying_end};
+    static const struct long_task task = {.step = verification_step, .end = verification_end};
     struct design *design = design_of(model);
     const struct brief_options options = {.language = model->language};
     if (design->replays)
@@ -117,7 +117,7 @@ void trials_begin(struct model *model)
 
 /* --- The replay, which pauses at the moment of the failure ------------------------------------ */
 
-static uint64_t broke_ns(const struct design *design)
+static uint64_t requirement_failure_ns(const struct design *design)
 {
     return design->result.needs[design->cursor - 1].since_ns;
 }
@@ -127,7 +127,7 @@ static bool replay_step(struct model *model, void *state)
     (void)state;
     if (model->drive.since_look_ns >= SECOND_NS / DRAWS_PER_SECOND)
         model_look(model);
-    return !session_approach(model->session, broke_ns(design_of(model)), TASK_EVENTS);
+    return !session_approach(model->session, requirement_failure_ns(design_of(model)), TASK_EVENTS);
 }
 
 static void replay_end(struct model *model, void *state, enum task_outcome how)
@@ -136,7 +136,7 @@ static void replay_end(struct model *model, void *state, enum task_outcome how)
     if (how == TASK_DROPPED)
         return;
     if (how == TASK_DONE)
-        session_advance(model->session, broke_ns(design_of(model)), 0);
+        session_advance(model->session, requirement_failure_ns(design_of(model)), 0);
     drive_play(model, false);
 }
 

@@ -70,8 +70,8 @@ void view_embed(const struct model *model, struct canvas *canvas)
     if (model->guide) {
         model->guide->take_stage(&stage, model);
     } else {
-        stage_take(&stage, model);
-        stage_take_twins(&stage);
+        stage_init(&stage, model);
+        stage_init_comparison(&stage);
     }
     int top = 1 + (canvas->rows >= ROOMY_ROWS), bar_rows = canvas->large ? 5 : 2;
     struct rect body = {top, 1, canvas->rows - top - bar_rows, canvas->columns - 2};

@@ -11,9 +11,9 @@
 #include "lab/app/open/open.h"
 #include "lab/tui/term/host.h"
 
-#define END_SHOWN_NS  (4 * SECOND_NS)
-#define AFTER_LAST_NS (10 * SECOND_NS) /* A run is often shared right after its fault. */
-#define ROUND_MOST_S  90               /* A longer run is played faster. */
+#define END_SHOWN_NS     (4 * SECOND_NS)
+#define AFTER_LAST_NS    (10 * SECOND_NS) /* A run is often shared right after its fault. */
+#define MAX_EMBED_LOOP_S 90               /* A longer run is played faster. */
 
 static void world_begin(struct model *model)
 {
@@ -23,13 +23,13 @@ static void world_begin(struct model *model)
                         ? shared_ns + AFTER_LAST_NS
                         : session_usual_end(model->session);
     for (int was = -1; embed->end_ns != TIME_NEVER && was != model->drive.speed &&
-                       embed->end_ns / MS_NS / drive_speed(&model->drive) > ROUND_MOST_S;) {
+                       embed->end_ns / MS_NS / drive_speed(&model->drive) > MAX_EMBED_LOOP_S;) {
         was = model->drive.speed;
         drive_faster(model, 1);
     }
 }
 
-static void begin(struct model *model)
+static void start_embed_playback(struct model *model)
 {
     struct embed *embed = embed_of(model);
     embed->over_ns = 0;
@@ -44,16 +44,16 @@ static void begin(struct model *model)
 static void open_embed(struct model *model, uint64_t which)
 {
     *embed_of(model) = (struct embed){.lesson = which};
-    begin(model);
+    start_embed_playback(model);
 }
 
-static void begin_again(struct model *model)
+static void restart_embed_playback(struct model *model)
 {
     char file[LINE_BYTES];
     memcpy(file, model->file, sizeof file);
     if (!embed_of(model)->lesson)
         model_open_script(model, file, model->script, strlen(model->script));
-    begin(model);
+    start_embed_playback(model);
 }
 
 static bool is_over(const struct model *model)
@@ -83,14 +83,14 @@ static void time_passed(struct model *model, uint64_t elapsed_ns)
         drive_play(model, false);
     embed->over_ns += elapsed_ns + 1;
     if (embed->over_ns > END_SHOWN_NS)
-        begin_again(model);
+        restart_embed_playback(model);
 }
 
 static void press_pause(struct model *model)
 {
     struct embed *embed = embed_of(model);
     embed->paused = !embed->paused;
-    if (!embed->over_ns && (!model->guide || guided_run(model) != GUIDED_NOT))
+    if (!embed->over_ns && (!model->guide || guided_run(model) != GUIDED_NONE))
         drive_play(model, !embed->paused);
 }
 

@@ -147,12 +147,12 @@ bool explore_open_from_address(struct model *model, const struct address *addres
 
 static void open_built_in_experiment(struct model *model, uint64_t index)
 {
-    char name[PLACE_BYTES] = "";
+    char name[CONTENT_PATH_BYTES] = "";
     uint32_t count;
     struct content *places = content_paths_list(SHELF_EXPERIMENTS, &count);
     content_paths_order(SHELF_EXPERIMENTS, places, count, NULL);
     if (index < count)
-        place_word(places[index].path, &TEXT(name));
+        content_short_name(places[index].path, &TEXT(name));
     content_paths_free(places, count);
     explore_open_from_request(model, &(struct explore_request){.name = name});
 }

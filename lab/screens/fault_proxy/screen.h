@@ -8,9 +8,9 @@
 #include "lab/app/model/screens.h"
 #include "lab/serve/proxy/fault_proxy.h"
 
-#define PLUG_LOG 8
+#define PROXY_LOG_ENTRIES 8
 
-struct plug_event {
+struct proxy_screen_event {
     uint64_t time_ns;
     uint32_t line;
     /* If set, `what` is an enum line_news. Otherwise it is the enum line_state that a key
@@ -19,14 +19,14 @@ struct plug_event {
     unsigned what;
 };
 
-struct plug_state {
+struct proxy_screen_state {
     struct through *through;
     uint32_t chosen, count; /* The selected server and the number of servers. */
-    struct line_look looks[TARGETS_MAX];
+    struct line_snapshot looks[TARGETS_MAX];
     /* The current time and the time of the last snapshot, since the screen opened. */
     uint64_t time_ns, looked_ns;
     uint64_t began_ns;
-    struct plug_event log[PLUG_LOG]; /* Newest first. */
+    struct proxy_screen_event log[PROXY_LOG_ENTRIES]; /* Newest first. */
     uint32_t logged;
 };
 
@@ -34,10 +34,10 @@ struct plug_state {
  * this table. */
 extern const struct screen *const through_screens[];
 
-struct plug_state *plug_of(const struct model *model);
+struct proxy_screen_state *proxy_screen_of(const struct model *model);
 /* The caller keeps ownership of `through`, whose clock is model->wall_ns. */
-void plug_show(struct model *model, struct through *through);
-void plug_news(void *model, uint32_t line, enum line_news news);
+void proxy_screen_show(struct model *model, struct through *through);
+void proxy_screen_log_event(void *model, uint32_t line, enum line_news news);
 void view_through(const struct model *model, struct canvas *canvas);
 
 #endif

@@ -18,7 +18,7 @@
 #include "lab/session/language/help.h"
 #include "lab/session/language/script.h"
 
-static void ask(struct model *model)
+static void open_search_prompt(struct model *model)
 {
     model->asking = FIELD_SEARCH;
     model->message[0] = 0;
@@ -28,7 +28,7 @@ static void ask(struct model *model)
 static void open_search(struct model *model, uint64_t which)
 {
     if (which != FOUND_ALL_ANSWERS) {
-        ask(model);
+        open_search_prompt(model);
         return;
     }
     search_list_answers(model, found_of(model));
@@ -58,7 +58,7 @@ static void submit(struct model *model)
 }
 
 /* On a screen, `help WORD` is a search unless the word has a page of its own. */
-static bool take_help(struct model *model, const char *line)
+static bool handle_help_as_search(struct model *model, const char *line)
 {
     char page[LINE_BYTES] = "";
     line = line_text_after(line, "help");
@@ -108,7 +108,7 @@ static void open_found_system(struct model *model, const char *name)
         error_add(&TEXT_CLEARED(model->message), &error, model->language);
         return;
     }
-    building_rescue(model);
+    building_autosave(model);
     model_home(model);
     if (model_open_file(model, path))
         model_start_system(model);
@@ -174,11 +174,11 @@ const struct screen search_field = {
 
 static const struct action keys[] = {
     {.also = select_keys}, {"Enter", ON_LINE, {"open", "열기"}, .call = open_result},
-    {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = ask},
+    {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = open_search_prompt},
     {.also = page_keys},   {0}};
 
 static const struct listener listener = {
-    .released = ranking_release, .language = translate_results, .takes = take_help};
+    .released = ranking_release, .language = translate_results, .takes = handle_help_as_search};
 
 const struct screen found_screen = {.name = "found",
 

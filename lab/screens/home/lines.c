@@ -9,7 +9,7 @@
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/home/labels.h"
 
-static void say_lessons(const struct home *home, enum language language)
+static void print_lesson_list(const struct home *home, enum language language)
 {
     struct home_row rows[HOME_ROWS];
     uint32_t count = home_rows(home, rows);
@@ -51,7 +51,7 @@ static bool find_experiment(const struct model *model, const char *name, uint32_
     return false;
 }
 
-static void say_home(const struct model *model)
+static void print_home_menu(const struct model *model)
 {
     const struct home *home = home_of(model);
     plain_say(model, WORD_PROGRAM);
@@ -60,7 +60,7 @@ static void say_home(const struct model *model)
                home->lessons[home->review - 1]->number,
                home->lessons[home->review - 1]->text[model->language].title);
     print_experiments(model);
-    say_lessons(home, model->language);
+    print_lesson_list(home, model->language);
     if (home_has_book(model))
         printf("b  %s\n", home->by_chapter
                               ? tr(model->language, "List by topic", "주제별 보기")
@@ -72,7 +72,7 @@ static void say_home(const struct model *model)
 static void switch_list(struct model *model)
 {
     home_switch_view(model);
-    say_home(model);
+    print_home_menu(model);
 }
 
 /* Opens what the input line names, or else prints what the user can type. */
@@ -110,7 +110,7 @@ enum plain_way home_lines(struct model *model)
     char line[LINE_BYTES];
     unsigned offers =
         PLAIN_AT_HOME | (home_get_experiments(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
-    say_home(model);
+    print_home_menu(model);
     while (model->screen == PLACE_HOME) {
         enum plain_way way = plain_read(model, line, sizeof line, offers);
         if (way == PLAIN_OVER)

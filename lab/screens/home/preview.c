@@ -56,7 +56,7 @@ void preview_close(struct model *model)
 static void open_lesson_in(struct model *shown, const struct lesson *lesson)
 {
     const char *world = lesson->world_path;
-    char folder[PLACE_BYTES];
+    char folder[CONTENT_PATH_BYTES];
     uint32_t index;
     text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
     if (home_folder(shown, folder, &index))

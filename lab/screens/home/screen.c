@@ -22,7 +22,7 @@ static void press_choose(struct model *model)
     progress_language_keep(model->progress, model->language);
 }
 
-static void say_drop(struct model *model)
+static void show_file_drop_hint(struct model *model)
 {
     model_tell(model, "%s",
                tr(model->language, "Drop a file on this page, or type the name of a world.",
@@ -34,7 +34,7 @@ static void press_file(struct model *model)
     model->asking = FIELD_FILE;
     model->message[0] = 0;
     if (host_is_page())
-        say_drop(model);
+        show_file_drop_hint(model);
     field_clear(&model->field);
 }
 
@@ -150,10 +150,10 @@ static void open_selected(struct model *model)
         open_lesson(model);
 }
 
-static const char *open_words(const struct model *model, uint32_t scroll_most)
+static const char *open_key_label(const struct model *model, uint32_t max_scroll)
 {
     const struct home *home = home_of(model);
-    (void)scroll_most;
+    (void)max_scroll;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
     if (home_get_selected_experiment(model) || home->cursor == HOME_ALL_QUESTIONS)
@@ -162,9 +162,9 @@ static const char *open_words(const struct model *model, uint32_t scroll_most)
     return resumes ? tr(model->language, "continue", "이어서") : NULL;
 }
 
-static const char *file_words(const struct model *model, uint32_t scroll_most)
+static const char *file_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return model->columns < CANVAS_LARGE_COLUMNS
                ? NULL
                : tr(model->language, "open your compose file", "compose 파일 열기");
@@ -175,9 +175,9 @@ static void toggle_pause(struct model *model)
     preview_of(model)->paused = !preview_of(model)->paused;
 }
 
-static const char *pause_words(const struct model *model, uint32_t scroll_most)
+static const char *pause_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return preview_of(model)->paused ? tr(model->language, "run the preview", "미리 보기 실행")
                                      : NULL;
 }
@@ -210,17 +210,17 @@ static const struct listener listener = {.restored = home_restore_view,
 /* Opens the typed file path or world name. */
 static bool open_typed(struct model *model)
 {
-    char path[PLACE_BYTES];
+    char path[CONTENT_PATH_BYTES];
     struct error error;
     struct text why = TEXT(model->message);
-    place_typed(model->field.text, path);
+    content_expand_tilde(model->field.text, path);
     char *world = strcmp(path, "-") == 0 ? strdup(path) : content_paths_world(path, &error);
     bool opened = world && model_open_file(model, world);
     if (opened)
         model_start_system(model);
     /* The web build has no `outage list`. */
     if (!world && host_is_page() && error.id == ERROR_NO_PLACE) {
-        say_drop(model);
+        show_file_drop_hint(model);
     } else if (!world) {
         text_clear(&why);
         error_add(&why, &error, model->language);
@@ -251,13 +251,13 @@ static const struct action keys[] = {
      {"start", "시작"},
      .call = open_selected,
      .here = home_has_book,
-     .says = open_words},
+     .says = open_key_label},
     {"Enter",
      ON_LINE,
      {"start", "시작"},
      .call = open_selected,
      .here = has_room_for_enter,
-     .says = open_words},
+     .says = open_key_label},
     {"]",
      ON_LINE,
      {"answer", "답 보기"},
@@ -275,13 +275,13 @@ static const struct action keys[] = {
      .here = is_review_due},
     {.also = lesson_list_keys},
     {"/", ON_LINE, {"search", "검색"}, .call = open_search, .group = KEYS_GENERAL},
-    {"o", ON_LINE, {"open a file", "파일 열기"}, .call = press_file, .says = file_words},
+    {"o", ON_LINE, {"open a file", "파일 열기"}, .call = press_file, .says = file_key_label},
     {"Space",
      IN_HELP,
      {"pause the preview", "미리 보기 멈춤"},
      .call = toggle_pause,
      .here = has_lessons,
-     .says = pause_words},
+     .says = pause_key_label},
     {"Tab", IN_HELP, {"menu", "메뉴"}, .call = open_menu, .here = is_phone},
     {0}};
 

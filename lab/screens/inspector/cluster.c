@@ -19,7 +19,7 @@ static uint32_t troubled_node(const struct world *world)
         if ((!node->up || node->paused) && (!found || cluster_replica(world, id, 0)))
             found = id;
         for (uint32_t other = 0; !found && (other = component_next(world, other, KIND_STORE));)
-            if (node->up && cluster_belief(world, id, other) != BELIEF_WELL)
+            if (node->up && cluster_belief(world, id, other) != BELIEF_HEALTHY)
                 found = other;
     }
     return found;
@@ -36,17 +36,18 @@ static const char *detection_text(struct stage *stage, const struct world *world
         if (id == troubled || !cluster_has(world, id) || !node->up || node->paused)
             continue;
         views[cluster_belief(world, id, troubled)]++;
-        failing += !cluster_says_ok(world, id);
+        failing += !cluster_state_is_ok(world, id);
     }
     return PRINT("State of %s on the other nodes: healthy %u, fail? %u, fail %u. Nodes with "
                  "cluster_state:fail: %u.",
                  "%s에 대한 다른 노드의 판단은 정상 %u대, fail? %u대, fail %u대입니다. "
                  "cluster_state:fail인 노드는 %u대입니다.",
-                 component_label(stage, troubled), views[BELIEF_WELL], views[BELIEF_SILENT],
+                 component_label(stage, troubled), views[BELIEF_HEALTHY], views[BELIEF_SUSPECTED],
                  views[BELIEF_FAILED], failing);
 }
 
-static void describe_row(struct stage *stage, const struct cluster_seat *seat, const char **cells)
+static void describe_row(struct stage *stage, const struct cluster_master_info *seat,
+                         const char **cells)
 {
     const struct world *world = model_world(stage->model);
     const struct part *node = look_part_id(stage->looks[0], seat->node);
@@ -71,12 +72,12 @@ bool cluster_draw(struct stage *stage, struct canvas *canvas, struct rect area,
                   const struct part *part)
 {
     const struct world *world = model_world(stage->model);
-    struct cluster_seat seats[MAX_MASTERS];
+    struct cluster_master_info seats[MAX_MASTERS];
     struct canvas picture;
     uint32_t served = 0;
     if (part->kind != KIND_STORE || !cluster_has(world, part->id))
         return false;
-    int count = ui_min(MAX_MASTERS, (int)cluster_seats(world, seats, MAX_MASTERS));
+    int count = ui_min(MAX_MASTERS, (int)cluster_list_masters(world, seats, MAX_MASTERS));
     for (int i = 0; i < count; i++)
         served += seats[i].answers ? seats[i].slots : 0;
     draw_caption(canvas, &area,

@@ -24,7 +24,7 @@ static bool apply(struct model *model, const struct plan *plan)
 {
     const struct menu_design *design = &menu_of(model)->design;
     bool changes_design = design->brief && code_editor_of(model)->mode != CODE_BREAKING;
-    bool done = (changes_design ? design->apply : building_do)(model, plan);
+    bool done = (changes_design ? design->apply : building_apply_plan)(model, plan);
     follow_selection(model);
     return done;
 }

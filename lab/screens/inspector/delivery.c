@@ -149,33 +149,33 @@ static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
     const struct room *room = room_of(stage->model);
-    const char *place =
+    const char *room_text =
         PRINT("Room %u of %u.", "%u번 채팅방(전체 %u개).", room->number + 1, room->rooms);
-    struct room_told told[ROOM_TOLD];
+    struct room_told explanations[ROOM_TOLD];
     (void)part;
     if (!room->messages || !room->count) {
         draw_caption(
             canvas, &area,
             SAY("Nobody has sent a message in this room yet.", "이 방에는 아직 메시지가 없습니다."),
-            place);
+            room_text);
         return;
     }
     uint32_t at = room_chosen(room);
     struct delivery delivery = {room, room_message_at(room, at), .readers = room_readers(room, at)};
     delivery.late_ns = room_late_ns(delivery.message, delivery.readers, room->seats.count);
-    place = joined(stage, place, " ", storage_text(stage, delivery.message));
+    room_text = joined(stage, room_text, " ", storage_text(stage, delivery.message));
     draw_caption(canvas, &area,
                  PRINT("The message sent at %s s reached %u of %u members.",
                        "%s초에 보낸 메시지를 %u명이 받았습니다(전체 %u명).",
                        stage_seconds(stage, (int64_t)delivery.message->sent_ns),
                        delivery.message->got, room->seats.count),
-                 joined(stage, place, " ", route_text(stage, &delivery)));
+                 joined(stage, room_text, " ", route_text(stage, &delivery)));
     draw_footnote(canvas, &area, earlier_text(stage, room));
     const char *causes = NULL;
-    uint32_t count = room_tell(room, model_world(stage->model), at, stage->model->language, told,
-                               canvas->large ? ROOM_TOLD : 3);
+    uint32_t count = room_tell(room, model_world(stage->model), at, stage->model->language,
+                               explanations, canvas->large ? ROOM_TOLD : 3);
     for (uint32_t i = 0; i < count; i++)
-        causes = joined(stage, causes, "\n", told[i].words);
+        causes = joined(stage, causes, "\n", explanations[i].words);
     draw_servers(stage, canvas, &area, &delivery,
                  area.rows - ui_paragraph_rows(area.columns, causes));
     ui_paragraph(canvas, area, 0, STYLE_TEXT, causes);

@@ -116,7 +116,7 @@ static const char *footnote(struct stage *stage, const struct topic *topic)
                                         figure_text(stage, part, "leads")));
     }
     for (uint32_t i = 0; i < topic->partitions; i++) {
-        struct partition_seat seat = partition_seat(topic->world, topic->broker, i);
+        struct partition_status seat = partition_status(topic->world, topic->broker, i);
         replicas = __builtin_popcount(seat.replicas);
         min_isr = ui_min(min_isr, __builtin_popcount(seat.isr));
     }
@@ -136,7 +136,7 @@ static const char *footnote(struct stage *stage, const struct topic *topic)
 }
 
 static const char *leader_text(struct stage *stage, const struct topic *topic,
-                               const struct partition_seat *seat)
+                               const struct partition_status *seat)
 {
     const char *name = component_label(stage, seat->leader);
     if (!seat->leader)
@@ -151,7 +151,7 @@ static const char *leader_text(struct stage *stage, const struct topic *topic,
 static void describe_row(struct stage *stage, const struct topic *topic, uint32_t partition,
                          const char **cells)
 {
-    struct partition_seat seat = partition_seat(topic->world, topic->broker, partition);
+    struct partition_status seat = partition_status(topic->world, topic->broker, partition);
     cells[0] = stage_count(stage, partition);
     cells[1] = leader_text(stage, topic, &seat);
     for (uint32_t i = 0; i < partition_brokers(topic->world, topic->broker); i++) {

@@ -45,11 +45,11 @@ static int messages_read(const struct queue_state *queue, const struct part *mem
                          struct queue_message messages[MAX_MESSAGES])
 {
     if (member == queue->home)
-        return (int)queue_line_read(queue->world, member->id, 1, messages, MAX_MESSAGES);
+        return (int)queue_read_ready_messages(queue->world, member->id, 1, messages, MAX_MESSAGES);
     if (member->kind != KIND_WORKER || !is_running(member))
         return 0;
-    return ui_min(MAX_MESSAGES,
-                  (int)queue_hands_read(queue->world, member->id, messages, MAX_MESSAGES));
+    return ui_min(MAX_MESSAGES, (int)queue_read_worker_messages(queue->world, member->id, messages,
+                                                                MAX_MESSAGES));
 }
 
 /* --- text ------------------------------------------------------------------------------------- */
@@ -59,7 +59,7 @@ static const char *headline(struct stage *stage, const struct queue_state *queue
     int64_t growth = 0, ready = look_number(stage->looks[0], queue->home, "ready");
     const char *count = stage_count(stage, ready);
     if (!queue->home)
-        return queue_is_shared(queue->world, queue->id)
+        return queue_is_quorum(queue->world, queue->id)
                    ? SAY("The queue is unavailable until a majority of its brokers elects a "
                          "leader.",
                          "브로커 과반이 리더를 선출할 때까지 큐를 사용할 수 없습니다.")
@@ -182,7 +182,7 @@ static const char *message_list(struct stage *stage, const struct queue_message 
 static const char *role_of(struct stage *stage, const struct queue_state *queue,
                            const struct part *member)
 {
-    bool quorum = queue_is_shared(queue->world, queue->id);
+    bool quorum = queue_is_quorum(queue->world, queue->id);
     if (member->kind == KIND_WORKER)
         return SAY("worker", "워커");
     if (stage_state(stage, 0, member))
@@ -209,10 +209,11 @@ static void describe_row(struct stage *stage, const struct queue_state *queue, i
     if (metric_rate(stage->looks[0], member, worker ? "done+done_twice" : "published", &rate))
         cells[2] = worker ? PRINT("%s/s done", "처리 %s/s", stage_count(stage, rate))
                           : PRINT("%s/s in", "유입 %s/s", stage_count(stage, rate));
-    cells[3] = worker ? PRINT(count && messages[0].acked ? "%s held" : "%s unacked", "보유 %s건",
-                              stage_count(stage, queue_hands_read(queue->world, member->id,
-                                                                  messages, MAX_MESSAGES)))
-                      : PRINT("%s ready", "대기 %s건", figure_text(stage, member, "ready"));
+    cells[3] = worker
+                   ? PRINT(count && messages[0].acked ? "%s held" : "%s unacked", "보유 %s건",
+                           stage_count(stage, queue_read_worker_messages(queue->world, member->id,
+                                                                         messages, MAX_MESSAGES)))
+                   : PRINT("%s ready", "대기 %s건", figure_text(stage, member, "ready"));
     int cursor = ui_min((int)inspector_of(stage->model)->cursor, count - 1);
     cells[4] = message_list(stage, messages, count, at == queue->selected ? cursor : -1, columns);
 }

@@ -117,11 +117,11 @@ static struct rect draw_header(struct stage *stage, struct canvas *canvas)
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage taken;
-    struct stage *stage = &taken;
+    static struct stage stage_storage;
+    struct stage *stage = &stage_storage;
     const struct tab *tab = current(model);
     const struct part *part = inspected(model);
-    stage_take(stage, model);
+    stage_init(stage, model);
     struct rect area = draw_header(stage, canvas);
     struct ui_marker markers[UI_MAX_MARKERS];
     struct status_bar bar = live_status(stage, markers);

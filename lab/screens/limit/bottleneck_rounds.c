@@ -56,13 +56,13 @@ static char *script_write(struct model *model, const struct limit_changes *moved
 }
 
 /* Saves the result for the system without fixes, for comparison with the next search. */
-static void answer_keep(struct walk *walk)
+static void save_baseline_result(struct walk *walk)
 {
     if (walk->search && !walk->round && walk_limit(walk))
         walk->last.brief = limit_brief_of(limit_result(walk->search));
 }
 
-static void answer_begin(struct walk *walk, const char *script)
+static void begin_baseline_result(struct walk *walk, const char *script)
 {
     uint64_t hash = 1;
     for (; *script; script++)
@@ -93,9 +93,9 @@ static bool search_open(struct model *model, const struct limit_changes *moved, 
                                           .seeds = LIMIT_SEEDS,
                                           .language = model->language};
     struct limit_search *search = limit_open(script, bytes, &options, &trouble);
-    answer_keep(walk);
+    save_baseline_result(walk);
     if (search && !start)
-        answer_begin(walk, script);
+        begin_baseline_result(walk, script);
     free(script);
     if (!search) {
         model_tell(model, "%s", trouble.words);
@@ -135,7 +135,7 @@ static bool change_merge(struct limit_changes *all, const struct limit_change *c
     return true;
 }
 
-bool walk_on(struct model *model)
+bool walk_next_round(struct model *model)
 {
     struct walk *walk = walk_of(model);
     struct limit_changes moved = walk->moved;
@@ -171,14 +171,14 @@ bool walk_set_goal(struct model *model, const char *goal)
     return true;
 }
 
-bool walk_keep(struct model *model)
+bool walk_apply_fixes(struct model *model)
 {
     const struct limit_changes *moved = &walk_of(model)->moved;
     struct plan plan;
     plan_begin(&plan, model_world(model));
     for (uint32_t i = 0; i < moved->count; i++)
         plan_set(&plan, moved->list[i].part, moved->list[i].key, moved->list[i].value);
-    if (!building_do(model, &plan))
+    if (!building_apply_plan(model, &plan))
         return false;
     char line[COMMAND_BYTES];
     for (size_t at = 0; plan_next(&plan, &at, line);)
@@ -189,7 +189,7 @@ bool walk_keep(struct model *model)
 void walk_close(struct model *model)
 {
     struct walk *walk = walk_of(model);
-    answer_keep(walk);
+    save_baseline_result(walk);
     if (walk->search)
         limit_close(walk->search);
     preview_world_close(&walk->specimen);
@@ -197,7 +197,7 @@ void walk_close(struct model *model)
     walk->round = walk->moved.count = 0;
 }
 
-void walk_forget(struct model *model)
+void walk_reset(struct model *model)
 {
     walk_close(model);
     walk_of(model)->goal[0] = 0;
@@ -215,12 +215,12 @@ bool walk_has_unseen_run(const struct walk *walk)
 bool walk_is_answered(const struct walk *walk)
 {
     return walk->search && walk->phase != WALK_GUESS && !walk_has_unseen_run(walk) &&
-           limit_result(walk->search)->stage > LIMIT_SEEDING;
+           limit_result(walk->search)->stage > LIMIT_VERIFYING;
 }
 
-bool walk_is_naming(const struct walk *walk)
+bool walk_is_finding_bottleneck(const struct walk *walk)
 {
-    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_NAMING;
+    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_DIAGNOSING;
 }
 
 uint64_t walk_limit(const struct walk *walk)
@@ -229,21 +229,21 @@ uint64_t walk_limit(const struct walk *walk)
     return result && result->outcome == LIMIT_FOUND ? result->limit : 0;
 }
 
-uint64_t walk_trying(const struct walk *walk)
+uint64_t walk_next_load(const struct walk *walk)
 {
     const struct limit_result *result = limit_result(walk->search);
     if (walk_is_answered(walk))
         return 0;
     if (walk_has_unseen_run(walk))
         return result->tried[walk->seen].load;
-    if (walk_is_naming(walk))
+    if (walk_is_finding_bottleneck(walk))
         return result->limit;
     return result->trying ? result->trying
            : walk->seen   ? result->tried[walk->seen - 1].load
                           : result->raised.start;
 }
 
-const struct limit_wall *walk_wall(const struct walk *walk)
+const struct limit_wall *walk_bottleneck(const struct walk *walk)
 {
     const struct limit_result *result = walk_limit(walk) ? limit_result(walk->search) : NULL;
     return result && result->walls[0].moved.count ? result->walls : NULL;
@@ -300,7 +300,7 @@ int64_t walk_latency_goal_ns(const struct walk *walk)
     return goal_ns < INT64_MAX / 8 ? (int64_t)goal_ns : 0;
 }
 
-const struct limit_brief *walk_before(const struct walk *walk)
+const struct limit_brief *walk_previous_result(const struct walk *walk)
 {
     bool changed =
         walk->before.brief.known && !walk->round && walk->before.world != walk->last.world;
@@ -309,7 +309,7 @@ const struct limit_brief *walk_before(const struct walk *walk)
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
-static bool is_on(const struct model *model)
+static bool is_limit_screen_open(const struct model *model)
 {
     return model->screen == PLACE_LIMIT && walk_of(model)->search;
 }
@@ -318,7 +318,8 @@ static bool is_searching(const struct walk *walk)
 {
     const struct limit_result *result = limit_result(walk->search);
     /* The last stage measures a smaller fix, and the system without its mitigations. */
-    bool is_rest_unused = result->stage == LIMIT_MOVING && walk->fix_lifts && !result->cures.count;
+    bool is_rest_unused =
+        result->stage == LIMIT_TESTING_FIXES && walk->fix_lifts && !result->cures.count;
     return result->stage != LIMIT_DONE && !is_rest_unused;
 }
 
@@ -327,17 +328,17 @@ static bool has_run_to_show(const struct walk *walk)
     return walk->phase == WALK_RUNS && walk_has_unseen_run(walk);
 }
 
-bool walk_moves(const struct model *model)
+bool walk_is_active(const struct model *model)
 {
     const struct walk *walk = walk_of(model);
-    return is_on(model) &&
+    return is_limit_screen_open(model) &&
            (is_searching(walk) || has_run_to_show(walk) || preview_world_runs(&walk->specimen) ||
             walk_shown_load(walk) != walk->specimen.load);
 }
 
 /* Clears the message when the result arrives, because "Enter does nothing here" is no longer
  * true then. */
-static void notice_end(struct model *model, bool was_answered)
+static void clear_message_on_result(struct model *model, bool was_answered)
 {
     if (!was_answered && walk_is_answered(walk_of(model)))
         model->message[0] = 0;
@@ -363,7 +364,7 @@ static bool advance_search(struct walk *walk)
     const struct limit_result *result = limit_result(walk->search);
     enum limit_stage stage = result->stage;
     limit_work(walk->search, TASK_EVENTS);
-    if (stage <= LIMIT_NAMING && result->stage > LIMIT_NAMING) {
+    if (stage <= LIMIT_DIAGNOSING && result->stage > LIMIT_DIAGNOSING) {
         walk->fix = result->walls[0].moved;
         walk->fix_lifts = raise_connection_limits(&walk->fix);
     }
@@ -373,13 +374,13 @@ static bool advance_search(struct walk *walk)
 void walk_time(struct model *model, uint64_t elapsed_ns)
 {
     struct walk *walk = walk_of(model);
-    if (!is_on(model))
+    if (!is_limit_screen_open(model))
         return;
     walk->since_ns += walk->phase == WALK_RUNS ? elapsed_ns : 0;
     if (has_run_to_show(walk) && walk->since_ns >= STEP_SHOWN_NS) {
         walk->seen++;
         walk->since_ns = 0;
-        notice_end(model, false);
+        clear_message_on_result(model, false);
         model->redraw = true;
     }
     update_progress(model, elapsed_ns);
@@ -393,7 +394,7 @@ void walk_time(struct model *model, uint64_t elapsed_ns)
 bool walk_work(struct model *model)
 {
     struct walk *walk = walk_of(model);
-    if (!is_on(model))
+    if (!is_limit_screen_open(model))
         return false;
     bool was_ready = walk->specimen.ready;
     if (preview_world_work(&walk->specimen)) {
@@ -404,7 +405,7 @@ bool walk_work(struct model *model)
         return false;
     bool was_answered = walk_is_answered(walk);
     model->redraw |= advance_search(walk);
-    notice_end(model, was_answered);
+    clear_message_on_result(model, was_answered);
     return true;
 }
 

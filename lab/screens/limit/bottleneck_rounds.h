@@ -52,14 +52,14 @@ static inline struct walk *walk_of(const struct model *model)
 bool walk_open(struct model *model);
 /* Applies the fix and starts the next round. On failure, returns false as above and keeps the
  * current round. */
-bool walk_on(struct model *model);
+bool walk_next_round(struct model *model);
 /* Repeats this round with other goals. Fails like walk_open(). */
 bool walk_set_goal(struct model *model, const char *goal);
 /* Applies the fixes to the open world as a single undo step. Fails like walk_open(). */
-bool walk_keep(struct model *model);
+bool walk_apply_fixes(struct model *model);
 void walk_close(struct model *model);
 /* Like walk_close(), but also clears the goal and earlier results, for when the world is closed. */
-void walk_forget(struct model *model);
+void walk_reset(struct model *model);
 
 /* Returns whether a run has ended but has not been shown yet. */
 bool walk_has_unseen_run(const struct walk *walk);
@@ -67,13 +67,14 @@ bool walk_has_unseen_run(const struct walk *walk);
 bool walk_is_answered(const struct walk *walk);
 /* Returns whether the search is identifying the bottleneck. If that is the load generator, more
  * runs follow. */
-bool walk_is_naming(const struct walk *walk);
+bool walk_is_finding_bottleneck(const struct walk *walk);
 /* Returns the limit, or 0 if it is not shown yet or there is none. */
 uint64_t walk_limit(const struct walk *walk);
-uint64_t walk_trying(const struct walk *walk); /* Returns the load of the run that is shown next. */
+uint64_t
+walk_next_load(const struct walk *walk); /* Returns the load of the run that is shown next. */
 /* Returns this round's bottleneck once it is shown, or NULL if none is known or no setting
  * relieves it. */
-const struct limit_wall *walk_wall(const struct walk *walk);
+const struct limit_wall *walk_bottleneck(const struct walk *walk);
 
 /* Fills `runs` with the runs that have appeared, sorted by load, and returns their number. */
 int walk_runs(const struct walk *walk, const struct limit_tried *runs[LIMIT_TRIED_MAX]);
@@ -83,7 +84,7 @@ const struct limit_tried *walk_selected(const struct walk *walk);
 uint64_t walk_shown_load(const struct walk *walk);
 int64_t walk_latency_goal_ns(const struct walk *walk); /* Returns 0 if there is no latency goal. */
 /* Returns the result from before the system was changed, or NULL if it was not changed. */
-const struct limit_brief *walk_before(const struct walk *walk);
+const struct limit_brief *walk_previous_result(const struct walk *walk);
 
 /* Such a run ended early with a growing queue, so its p99 means nothing. */
 static inline bool run_is_overloaded(const struct limit_tried *run)
@@ -92,7 +93,7 @@ static inline bool run_is_overloaded(const struct limit_tried *run)
 }
 
 /* Callbacks for the screen's listener. */
-bool walk_moves(const struct model *model);
+bool walk_is_active(const struct model *model);
 void walk_time(struct model *model, uint64_t elapsed_ns);
 bool walk_work(struct model *model);
 /* Runs the whole search at once, for use without an event loop. */

@@ -29,7 +29,7 @@ struct plot {
 };
 
 /* Computes log2 bit by bit, because the program does not always link the math library. */
-static double octaves(uint64_t load)
+static double load_log2(uint64_t load)
 {
     double rest = load ? (double)load : 1, result = 0, bit = 1;
     for (; rest >= 2; result++)
@@ -45,7 +45,7 @@ static double octaves(uint64_t load)
 
 static int column_of(const struct plot *plot, uint64_t load)
 {
-    double share = (octaves(load) - plot->low) / (plot->high - plot->low);
+    double share = (load_log2(load) - plot->low) / (plot->high - plot->low);
     share = share < 0 ? 0 : share > 1 ? 1 : share;
     return plot->area.column + (int)(share * (plot->area.columns - 1) + 0.5);
 }
@@ -79,8 +79,8 @@ static void scale(struct plot *plot)
         min = guess < min && guess >= floor ? guess : min;
         max = guess > max && guess <= ceiling ? guess : max;
     }
-    plot->low = octaves(min) - 0.5;
-    plot->high = octaves(max) + 0.5;
+    plot->low = load_log2(min) - 0.5;
+    plot->high = load_log2(max) + 0.5;
     int64_t slowest_ns = 2 * MS_NS;
     for (int i = 0; i < plot->count; i++) {
         if (plot->runs[i]->held && plot->runs[i]->judged.p99_ns > slowest_ns)
@@ -151,9 +151,9 @@ static void axes(const struct plot *plot)
     static const uint64_t tenths[] = {10, 20, 50, 15, 30, 40, 70};
     for (int i = 0; i < (plot->high - plot->low < 4 ? 7 : 3); i++)
         for (uint64_t tick = tenths[i] % 10 ? tenths[i] : tenths[i] / 10;
-             octaves(tick) <= plot->high; tick *= 10) {
+             load_log2(tick) <= plot->high; tick *= 10) {
             const char *text = findings_short_load(plot->stage, plot->walk, tick);
-            if (octaves(tick) >= plot->low)
+            if (load_log2(tick) >= plot->low)
                 label(plot, bottom + 2, column_of(plot, tick) - ui_width(text) / 2, STYLE_MUTED,
                       text);
         }
@@ -194,7 +194,8 @@ struct marker {
     enum style style;
 };
 
-static int markers_take(const struct plot *plot, struct marker markers[LIMIT_GUESSES_MOST + 1])
+static int collect_load_markers(const struct plot *plot,
+                                struct marker markers[LIMIT_GUESSES_MAX + 1])
 {
     const struct walk *walk = plot->walk;
     enum language language = plot->stage->model->language;
@@ -258,7 +259,7 @@ const char *limit_chart_title(struct stage *stage, const struct walk *walk)
 void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
                  const struct walk *walk)
 {
-    struct marker markers[LIMIT_GUESSES_MOST + 1];
+    struct marker markers[LIMIT_GUESSES_MAX + 1];
     int tops[LIMIT_TRIED_MAX];
     struct plot plot = {.stage = stage, .canvas = canvas, .walk = walk};
     plot.shows_resource = saturation_find_resource(walk, &plot.resource);
@@ -272,7 +273,7 @@ void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
     plot.count = ui_min(walk_runs(walk, plot.runs), plot.area.columns);
     scale(&plot);
     axes(&plot);
-    int count = markers_take(&plot, markers);
+    int count = collect_load_markers(&plot, markers);
     for (int i = 0; i < count; i++)
         for (int row = plot.marker_row + 1; row < plot.area.row + plot.area.rows; row++)
             canvas_write(canvas, row, column_of(&plot, markers[i].load), 0, STYLE_LINE, "┊");

@@ -31,7 +31,7 @@ const char *findings_unit(const struct walk *walk, enum language language)
         [LIMIT_REQUESTS] = {"requests/s", "요청/초"},
         [LIMIT_WRITES] = {"writes/s", "쓰기/초"},
         [LIMIT_MESSAGES] = {"messages/s", "메시지/초"},
-        [LIMIT_PEOPLE] = {"users", "명 동시 접속"},
+        [LIMIT_USERS] = {"users", "명 동시 접속"},
         [LIMIT_CONNECTIONS] = {"connections", "커넥션"},
         [LIMIT_EACH_SENDS] = {"messages/s each", "메시지/초"}};
     return raised->unit < LIMIT_OTHER ? units[raised->unit][language] : raised->key;
@@ -131,11 +131,11 @@ struct guess_verdict findings_verdict(struct stage *stage, const struct walk *wa
             stage_print(stage, tr(language, "Closest guess: %s", "가장 가까운 예측: %s"), names)};
 }
 
-void findings_tell(const struct model *model, struct text *to)
+void findings_append_result(const struct model *model, struct text *to)
 {
     static struct stage stage; /* It is too large for the stack. */
     const struct walk *walk = walk_of(model);
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     struct guess_verdict verdict = findings_verdict(&stage, walk);
     const char *wall = limit_result(walk->search)->walls[0].words[model->language];
     /* The screen behind the overlay shows the exact number. */
@@ -157,6 +157,6 @@ void findings_tell(const struct model *model, struct text *to)
     if (walk->fix_lifts)
         result->walls[0].moved = walk->fix;
     bool with_next = !model->slices || (!walk->bets.count && !walk->fix_lifts);
-    limit_findings_add(to, result, walk_before(walk), with_next, model->language);
+    limit_findings_add(to, result, walk_previous_result(walk), with_next, model->language);
     free(result);
 }

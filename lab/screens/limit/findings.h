@@ -24,7 +24,7 @@ struct guess_verdict {
 struct guess_verdict findings_verdict(struct stage *stage, const struct walk *walk);
 
 /* Appends the whole result as text. */
-void findings_tell(const struct model *model, struct text *to);
+void findings_append_result(const struct model *model, struct text *to);
 /* Appends the reason why the lowest failing load fails. */
 void findings_failure_add(struct text *to, struct stage *stage, const struct walk *walk);
 

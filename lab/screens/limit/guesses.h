@@ -5,7 +5,7 @@
 #include "lab/base/paste/chat.h"
 #include "lab/course/progress/progress.h"
 
-#define LIMIT_GUESSES_MOST 5 /* This many names fit below the axis. */
+#define LIMIT_GUESSES_MAX 5 /* This many names fit below the axis. */
 
 struct limit_guesses {
     struct bet {
@@ -13,7 +13,7 @@ struct limit_guesses {
         char name[SAVED_NAME_BYTES];
         char writer[CHAT_NAME_BYTES]; /* The full name in the chat, or "" if the guess was typed. */
         int64_t number;
-    } at[LIMIT_GUESSES_MOST];
+    } at[LIMIT_GUESSES_MAX];
     uint32_t count;
 };
 
@@ -21,15 +21,15 @@ enum limit_guesses_read { LIMIT_GUESSES_READ, LIMIT_GUESSES_NO_NUMBER, LIMIT_GUE
 
 /* Parses and adds guesses such as "40k", a Korean numeral, or "Ann 4k, Bo 60k". On an error,
  * nothing is added. */
-enum limit_guesses_read limit_guesses_add(struct limit_guesses *bets, const char *words);
+enum limit_guesses_read limit_guesses_add(struct limit_guesses *guesses, const char *words);
 /* Parses a load such as "40k" or "500/s". */
 bool limit_guesses_number(const char *words, int64_t *number);
 /* Adds a guess from the chat, replacing that writer's earlier guess. Returns false if the list
  * is full. */
-bool limit_guesses_put(struct limit_guesses *bets, const char *writer, int64_t number);
-const char *limit_guesses_name(const struct limit_guesses *bets, uint32_t who);
+bool limit_guesses_set(struct limit_guesses *guesses, const char *writer, int64_t number);
+const char *limit_guesses_name(const struct limit_guesses *guesses, uint32_t index);
 /* Distance is measured on a logarithmic axis, so half the limit is as far off as twice the
  * limit. */
-bool limit_guesses_is_nearest(const struct limit_guesses *bets, uint32_t who, uint64_t limit);
+bool limit_guesses_is_nearest(const struct limit_guesses *guesses, uint32_t index, uint64_t limit);
 
 #endif

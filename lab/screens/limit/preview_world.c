@@ -8,10 +8,11 @@
 #include "lab/world_edit/plan.h"
 #include "lab/session/snapshot/metric_history.h"
 
-#define SCRIPT_BYTES (1u << 20)
-#define WARM_NS      (2 * SECOND_NS) /* Warm-up time, because rates cover the last second. */
+#define SCRIPT_BYTES       (1u << 20)
+#define PREVIEW_WARM_UP_NS (2 * SECOND_NS) /* Warm-up time, because rates cover the last second.   \
+                                            */
 /* The run is limited, because an overloaded world grows without bound. */
-#define RUNS_NS (60 * SECOND_NS)
+#define PREVIEW_MAX_RUN_NS (60 * SECOND_NS)
 
 static bool hides_nothing(void *user, const char *metric)
 {
@@ -20,10 +21,10 @@ static bool hides_nothing(void *user, const char *metric)
     return false;
 }
 
-static void look_now(struct preview_world *specimen)
+static void take_preview_snapshot(struct preview_world *preview)
 {
-    look_take(&specimen->look, session_variant(specimen->session, 0)->world, hides_nothing, NULL);
-    specimen->ready = true;
+    look_take(&preview->look, session_variant(preview->session, 0)->world, hides_nothing, NULL);
+    preview->ready = true;
 }
 
 static void on_sample(void *user, struct session *session)
@@ -32,17 +33,18 @@ static void on_sample(void *user, struct session *session)
                           session_variant(session, 0)->world);
 }
 
-static struct session *session_at(struct preview_world *specimen, const struct limit_search *search,
-                                  const struct limit_changes *fix)
+static struct session *open_preview_session(struct preview_world *preview,
+                                            const struct limit_search *search,
+                                            const struct limit_changes *fix)
 {
     const struct session_options options = {.sample_ns = LOOK_SAMPLE_NS,
-                                            .output = {.user = specimen, .sample = on_sample}};
+                                            .output = {.user = preview, .sample = on_sample}};
     struct error error;
     struct text script = {malloc(SCRIPT_BYTES), SCRIPT_BYTES, 0, false};
     if (!script.at)
         return NULL;
     text_clear(&script);
-    limit_script_add(&script, search, specimen->load, 0);
+    limit_script_add(&script, search, preview->load, 0);
     for (uint32_t i = 0; fix && i < fix->count; i++) {
         text_printf(&script, "set %s", fix->list[i].part);
         pair_add(&script, fix->list[i].key, fix->list[i].value);
@@ -73,59 +75,59 @@ static uint64_t connecting_ns(struct session *session, const char *client)
     return seconds * SECOND_NS;
 }
 
-void preview_world_open(struct preview_world *specimen, const struct limit_search *search,
+void preview_world_open(struct preview_world *preview, const struct limit_search *search,
                         uint64_t load, const struct limit_changes *fix)
 {
-    if (load == specimen->load)
+    if (load == preview->load)
         return;
-    preview_world_close(specimen);
-    specimen->load = load;
-    specimen->session = load ? session_at(specimen, search, fix) : NULL;
-    if (!specimen->session)
+    preview_world_close(preview);
+    preview->load = load;
+    preview->session = load ? open_preview_session(preview, search, fix) : NULL;
+    if (!preview->session)
         return;
-    specimen->goal_ns =
-        WARM_NS + connecting_ns(specimen->session, limit_result(search)->raised.part);
-    specimen->end_ns = specimen->goal_ns + RUNS_NS;
+    preview->goal_ns =
+        PREVIEW_WARM_UP_NS + connecting_ns(preview->session, limit_result(search)->raised.part);
+    preview->end_ns = preview->goal_ns + PREVIEW_MAX_RUN_NS;
 }
 
-void preview_world_close(struct preview_world *specimen)
+void preview_world_close(struct preview_world *preview)
 {
-    session_close(specimen->session);
-    look_release(&specimen->look);
-    memset(specimen, 0, sizeof *specimen);
+    session_close(preview->session);
+    look_release(&preview->look);
+    memset(preview, 0, sizeof *preview);
 }
 
-bool preview_world_runs(const struct preview_world *specimen)
+bool preview_world_runs(const struct preview_world *preview)
 {
-    return specimen->session && session_now(specimen->session) < specimen->end_ns;
+    return preview->session && session_now(preview->session) < preview->end_ns;
 }
 
-bool preview_world_time(struct preview_world *specimen, uint64_t elapsed_ns)
+bool preview_world_time(struct preview_world *preview, uint64_t elapsed_ns)
 {
-    if (!preview_world_runs(specimen))
+    if (!preview_world_runs(preview))
         return false;
-    uint64_t now_ns = session_now(specimen->session), next_ns = now_ns + elapsed_ns;
-    if (next_ns > specimen->goal_ns)
-        specimen->goal_ns = next_ns < specimen->end_ns ? next_ns : specimen->end_ns;
-    specimen->since_ns += elapsed_ns;
-    if (specimen->since_ns < SECOND_NS / BEATS_PER_SECOND)
+    uint64_t now_ns = session_now(preview->session), next_ns = now_ns + elapsed_ns;
+    if (next_ns > preview->goal_ns)
+        preview->goal_ns = next_ns < preview->end_ns ? next_ns : preview->end_ns;
+    preview->since_ns += elapsed_ns;
+    if (preview->since_ns < SECOND_NS / BEATS_PER_SECOND)
         return false;
-    specimen->since_ns = 0;
-    if (++specimen->beat % (BEATS_PER_SECOND / DRAWS_PER_SECOND) == 0 && specimen->ready)
-        look_now(specimen);
+    preview->since_ns = 0;
+    if (++preview->beat % (BEATS_PER_SECOND / DRAWS_PER_SECOND) == 0 && preview->ready)
+        take_preview_snapshot(preview);
     return true;
 }
 
-bool preview_world_work(struct preview_world *specimen)
+bool preview_world_work(struct preview_world *preview)
 {
-    if (!preview_world_runs(specimen) || session_now(specimen->session) >= specimen->goal_ns)
+    if (!preview_world_runs(preview) || session_now(preview->session) >= preview->goal_ns)
         return false;
-    session_advance(specimen->session, specimen->goal_ns, TASK_EVENTS);
+    session_advance(preview->session, preview->goal_ns, TASK_EVENTS);
     /* The session has failed, for example because the world reached a size limit. */
-    if (session_state(specimen->session) == SESSION_FAILED)
-        specimen->end_ns = 0;
-    bool warm = session_now(specimen->session) >= specimen->goal_ns;
-    if (!preview_world_runs(specimen) || (warm && !specimen->ready))
-        look_now(specimen);
+    if (session_state(preview->session) == SESSION_FAILED)
+        preview->end_ns = 0;
+    bool warm = session_now(preview->session) >= preview->goal_ns;
+    if (!preview_world_runs(preview) || (warm && !preview->ready))
+        take_preview_snapshot(preview);
     return true;
 }

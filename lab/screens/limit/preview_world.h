@@ -19,13 +19,13 @@ struct preview_world {
 
 /* Does nothing if the world already has this load. A load of 0 closes the world. `fix` may be
  * NULL. */
-void preview_world_open(struct preview_world *specimen, const struct limit_search *search,
+void preview_world_open(struct preview_world *preview, const struct limit_search *search,
                         uint64_t load, const struct limit_changes *fix);
-void preview_world_close(struct preview_world *specimen);
-bool preview_world_runs(const struct preview_world *specimen);
-bool preview_world_time(struct preview_world *specimen,
+void preview_world_close(struct preview_world *preview);
+bool preview_world_runs(const struct preview_world *preview);
+bool preview_world_time(struct preview_world *preview,
                         uint64_t elapsed_ns); /* Returns true if the picture needs a redraw. */
 /* Runs one time slice. Returns false if no work was due. */
-bool preview_world_work(struct preview_world *specimen);
+bool preview_world_work(struct preview_world *preview);
 
 #endif

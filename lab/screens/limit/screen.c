@@ -25,7 +25,7 @@
 
 /* Returns whether a search cannot reveal a lesson's answer. A lesson has asked all its questions
  * once it reaches Vary. */
-static bool gives_nothing_away(const struct model *model)
+static bool is_search_spoiler_free(const struct model *model)
 {
     return model->session && !session_hides(model->session) &&
            (!model->guide || (!guide_asks(model) && model->screen == screen_named(model, "vary")));
@@ -37,9 +37,9 @@ static bool has_load(const struct model *model)
 }
 
 /* Returns the reason why the system cannot be searched, or NULL if it can. */
-static const char *refusal(const struct model *model)
+static const char *get_search_refusal(const struct model *model)
 {
-    if (!gives_nothing_away(model))
+    if (!is_search_spoiler_free(model))
         return tr(model->language,
                   "The search would reveal an answer. It is available after your last guess.",
                   "탐색하면 정답이 드러납니다. 예측을 모두 마친 뒤에 사용할 수 있습니다.");
@@ -68,7 +68,7 @@ static void set_phase(struct model *model, enum walk_phase phase)
 
 static bool enter(struct model *model)
 {
-    const char *why = refusal(model);
+    const char *why = get_search_refusal(model);
     if (why)
         model_tell(model, "%s", why);
     if (why || !walk_open(model))
@@ -113,19 +113,19 @@ static void go_back(struct model *model)
 
 /* --- Guesses ---------------------------------------------------------------------------------- */
 
-static void tell_too_many(struct model *model)
+static void report_too_many_guesses(struct model *model)
 {
     model_tell(model,
                tr(model->language, "Up to %d people can guess.",
                   "예측은 최대 %d명까지 입력할 수 있습니다."),
-               LIMIT_GUESSES_MOST);
+               LIMIT_GUESSES_MAX);
 }
 
 static bool guesses_add(struct model *model, struct limit_guesses *bets, const char *words)
 {
     enum limit_guesses_read read = limit_guesses_add(bets, words);
     if (read == LIMIT_GUESSES_TOO_MANY)
-        tell_too_many(model);
+        report_too_many_guesses(model);
     else if (read == LIMIT_GUESSES_NO_NUMBER)
         model_tell(
             model, "%s",
@@ -148,7 +148,7 @@ static void begin(struct model *model)
 {
     struct walk *walk = walk_of(model);
     if (!guesses_add(model, &walk->draft, model->field.text) ||
-        (walk->phase == WALK_NEXT_GUESS && !walk_on(model)))
+        (walk->phase == WALK_NEXT_GUESS && !walk_next_round(model)))
         return;
     walk->bets = walk->draft;
     set_phase(model, WALK_RUNS);
@@ -160,7 +160,7 @@ static const struct action guess_keys[] = {
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = go_back},
     {0}};
 
-static bool reads_load(void *user, const char *words)
+static bool is_load_guess(void *user, const char *words)
 {
     int64_t number;
     (void)user;
@@ -170,14 +170,14 @@ static bool reads_load(void *user, const char *words)
 static bool name_first(const struct model *model, struct chat_line *line, struct text *why)
 {
     (void)model, (void)why;
-    chat_name_first(line, reads_load, NULL);
+    chat_split_leading_name(line, is_load_guess, NULL);
     return true;
 }
 
 static bool understands(const struct model *model, struct chat_said *said)
 {
     int64_t number;
-    bool read = chat_answer(said->text, reads_load, NULL, said->value) &&
+    bool read = chat_answer(said->text, is_load_guess, NULL, said->value) &&
                 limit_guesses_number(said->value, &number);
     if (read)
         word_amount(&TEXT(said->shown), model->language, number, "");
@@ -186,22 +186,22 @@ static bool understands(const struct model *model, struct chat_said *said)
     return read;
 }
 
-static void take_chat(struct model *model, const struct chat_said *said, uint32_t count)
+static void add_chat_guesses(struct model *model, const struct chat_said *said, uint32_t count)
 {
     int64_t number;
     for (uint32_t i = 0; i < count; i++)
         if (limit_guesses_number(said[i].value, &number) &&
-            !limit_guesses_put(&walk_of(model)->draft, said[i].name, number))
-            tell_too_many(model);
+            !limit_guesses_set(&walk_of(model)->draft, said[i].name, number))
+            report_too_many_guesses(model);
 }
 
 static const struct chat_reader reader = {
-    .unwrap = name_first, .understands = understands, .take = take_chat};
+    .unwrap = name_first, .understands = understands, .take = add_chat_guesses};
 
 const struct screen limit_guess_field = {.chat = &reader, .keys = guess_keys};
 
 /* Handles `limit`, or `limit 4k, 60k` with the guesses. */
-static bool takes_line(struct model *model, const char *line)
+static bool handle_limit_command(struct model *model, const char *line)
 {
     struct limit_guesses bets = {0};
     const char *guesses = line_text_after(line, "limit");
@@ -267,7 +267,7 @@ static bool can_replay(const struct model *model)
 
 static bool has_fix(const struct model *model)
 {
-    return shows_runs(model) && walk_wall(walk_of(model));
+    return shows_runs(model) && walk_bottleneck(walk_of(model));
 }
 
 static bool has_changes(const struct model *model)
@@ -298,12 +298,12 @@ static void try_fix(struct model *model)
     if (walk_of(model)->bets.count)
         set_phase(model, WALK_NEXT_GUESS);
     else
-        walk_on(model);
+        walk_next_round(model);
 }
 
 static void apply(struct model *model)
 {
-    if (!walk_keep(model))
+    if (!walk_apply_fixes(model))
         return;
     leave(model);
     model_tell(model, "%s",
@@ -338,7 +338,7 @@ static void add_wrapped(struct text *to, const char *text, int columns)
 static void show_details(struct model *model)
 {
     char words[ANSWER_BYTES] = "";
-    findings_tell(model, &TEXT(words));
+    findings_append_result(model, &TEXT(words));
     add_wrapped(&TEXT(model->answer), words, model->columns - OVERLAY_MARGINS);
     text_add(&TEXT(model->last_command), tr(model->language, "Details", "상세 결과"));
     model->overlay = OVERLAY_ANSWER;
@@ -348,7 +348,7 @@ static void show_details(struct model *model)
 static void copy_result(struct model *model)
 {
     char words[ANSWER_BYTES] = "";
-    findings_tell(model, &TEXT(words));
+    findings_append_result(model, &TEXT(words));
     host_copy(words);
     model_tell(model, "%s", tr(model->language, "Copied the result.", "결과를 복사했습니다."));
 }
@@ -377,12 +377,12 @@ static const struct action offers[] = {{"m",
                                         .call = press_limit,
                                         .on = SHOWS_PARTS | SHOWS_CLOCK,
                                         .group = KEYS_ANALYZE,
-                                        .here = gives_nothing_away,
+                                        .here = is_search_spoiler_free,
                                         .useful = has_load},
                                        {0}};
-static const struct listener listener = {.closed = walk_forget,
-                                         .takes = takes_line,
-                                         .moves = walk_moves,
+static const struct listener listener = {.closed = walk_reset,
+                                         .takes = handle_limit_command,
+                                         .moves = walk_is_active,
                                          .time = walk_time,
                                          .work = walk_work};
 
@@ -394,4 +394,4 @@ const struct screen limit_screen = {.name = "limit",
                                     .keys = keys,
                                     .offers = offers,
                                     .listener = &listener,
-                                    .tell = findings_tell};
+                                    .tell = findings_append_result};

@@ -11,7 +11,7 @@
 
 static bool is_retesting(const struct walk *walk)
 {
-    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_SEEDING;
+    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_VERIFYING;
 }
 
 /* Every text has a short form, because a load of six digits leaves little room at 80 columns. */
@@ -34,7 +34,7 @@ static const char *describe_limit_bounds(struct stage *stage, const struct walk 
         *(runs[i]->held ? &passed : &failed) = runs[i]->load;
     if (is_retesting(walk)) {
         enum language language = stage->model->language;
-        const char *load = findings_short_load(stage, walk, walk_trying(walk));
+        const char *load = findings_short_load(stage, walk, walk_next_load(walk));
         return UI_FIT(columns,
                       stage_print(stage,
                                   tr(language, "Checking that %s lasts...",
@@ -65,9 +65,9 @@ static const char *describe_current_run(struct stage *stage, const struct walk *
         [LIMIT_MEASURING] = {"measuring", "측정 중"}};
     enum language language = stage->model->language;
     const struct limit_progress *progress = &walk->progress;
-    uint32_t number =
-        1 + (walk_is_naming(walk) || is_retesting(walk) ? limit_result(walk->search)->runs
-                                                        : walk->seen);
+    uint32_t number = 1 + (walk_is_finding_bottleneck(walk) || is_retesting(walk)
+                               ? limit_result(walk->search)->runs
+                               : walk->seen);
     const char *activity =
         walk_has_unseen_run(walk)
             ? tr(language, "finished", "완료")
@@ -101,7 +101,7 @@ void search_status_draw(struct stage *stage, struct canvas *canvas, struct rect 
     enum language language = stage->model->language;
     const struct limit_progress *progress = &walk->progress;
     ui_text(canvas, area.row, area.column, 0, STYLE_STRONG,
-            walk_is_naming(walk)
+            walk_is_finding_bottleneck(walk)
                 ? UI_FIT(area.columns,
                          tr(language, "Identifying the bottleneck...", "병목을 찾는 중입니다..."),
                          tr(language, "Finding bottleneck...", "병목 찾는 중..."))

@@ -25,8 +25,8 @@ struct view {
 
 /* Draws the text, or `shorter` if the text does not fit, and removes the rows used from the
  * area. */
-static void take_text(const struct view *view, struct rect *area, enum style style,
-                      const char *text, const char *shorter)
+static void draw_limit_paragraph(const struct view *view, struct rect *area, enum style style,
+                                 const char *text, const char *shorter)
 {
     if (ui_paragraph_rows(area->columns, text) > area->rows)
         text = shorter;
@@ -78,10 +78,10 @@ static void guess_card(const struct view *view, struct rect area)
     bool large = view->canvas->large;
     struct rect inside = card(
         view, area, (struct ui_frame){tr(language, "Your guess", "예측"), .border = STYLE_YOU});
-    take_text(view, &inside, STYLE_STRONG,
-              tr(language, "What is the highest load that still meets the goal?",
-                 "목표를 충족하는 최대 부하는 얼마일까요?"),
-              NULL);
+    draw_limit_paragraph(view, &inside, STYLE_STRONG,
+                         tr(language, "What is the highest load that still meets the goal?",
+                            "목표를 충족하는 최대 부하는 얼마일까요?"),
+                         NULL);
     live_take_rows(&inside, 1);
     struct rect field = live_take_rows(&inside, large ? 3 : 1);
     field.columns = large ? 48 : 40;
@@ -89,7 +89,7 @@ static void guess_card(const struct view *view, struct rect area)
              &(struct ui_field){model->field.text,
                                 tr(language, "such as 500 or 4k", "예: 500, 4천"),
                                 findings_unit(view->walk, language),
-                                draft->count && draft->count < LIMIT_GUESSES_MOST
+                                draft->count && draft->count < LIMIT_GUESSES_MAX
                                     ? limit_guesses_name(draft, draft->count)
                                     : NULL,
                                 .focused = model->asking == FIELD_LOAD, .padded = large});
@@ -108,7 +108,7 @@ static void guess_card(const struct view *view, struct rect area)
     for (uint32_t i = 0; i < draft->count; i++)
         guesses = stage_print(view->stage, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
                               limit_guesses_name(draft, i), GROUPED((uint64_t)draft->at[i].number));
-    take_text(view, &inside, STYLE_MUTED, guesses, guesses);
+    draw_limit_paragraph(view, &inside, STYLE_MUTED, guesses, guesses);
 }
 
 static void system_caption(const struct view *view, struct rect *body)
@@ -213,8 +213,8 @@ static struct rect number(const struct view *view, struct rect area, enum style 
 static void search_top(const struct view *view, struct rect area)
 {
     enum language language = view->language;
-    bool naming = walk_is_naming(view->walk);
-    uint64_t load = walk_trying(view->walk);
+    bool naming = walk_is_finding_bottleneck(view->walk);
+    uint64_t load = walk_next_load(view->walk);
     if (load)
         area = number(view, area, STYLE_STRONG, load, "",
                       naming ? tr(language, "passed", "통과")
@@ -230,7 +230,7 @@ static void result_top(const struct view *view, struct rect area)
     char words[WORDS_BYTES] = "", brief[WORDS_BYTES] = "";
     if (!walk_limit(view->walk)) {
         limit_answer_add(&TEXT(words), result, language);
-        take_text(view, &area, STYLE_WARN | STYLE_BOLD, words, words);
+        draw_limit_paragraph(view, &area, STYLE_WARN | STYLE_BOLD, words, words);
         return;
     }
     double ratio = (double)result->limit / (double)result->raised.start;
@@ -243,12 +243,12 @@ static void result_top(const struct view *view, struct rect area)
                               ratio < 1 ? 2 : ratio < 10, ratio));
     struct guess_verdict verdict = findings_verdict(stage, view->walk);
     if (verdict.badge && result->outcome == LIMIT_FOUND && result->broke.count &&
-        !walk_before(view->walk) && !limit_recovery_is_hard(result))
+        !walk_previous_result(view->walk) && !limit_recovery_is_hard(result))
         findings_failure_add(&TEXT(words), stage, view->walk);
-    else if (result->stage > LIMIT_GOING_BACK)
-        limit_back_add(&TEXT(words), result, language);
-    if (walk_before(view->walk)) {
-        limit_brief_add(&TEXT(brief), walk_before(view->walk), language);
+    else if (result->stage > LIMIT_TESTING_RECOVERY)
+        limit_recovery_append(&TEXT(words), result, language);
+    if (walk_previous_result(view->walk)) {
+        limit_brief_add(&TEXT(brief), walk_previous_result(view->walk), language);
         text_printf(&TEXT(words), tr(language, "Before your change: %s.", "변경 전: %s"), brief);
     }
     const char *summary = growth_runs_out_soon(&result->forecast)
@@ -266,7 +266,7 @@ static void result_top(const struct view *view, struct rect area)
     ui_text(view->canvas, line.row, column, 0, STYLE_STRONG,
             UI_FIT(line.column + line.columns - column, verdict.sentence,
                    verdict.sentence ? "" : summary));
-    take_text(view, &area, STYLE_TEXT, words, NULL);
+    draw_limit_paragraph(view, &area, STYLE_TEXT, words, NULL);
 }
 
 static void usage_card(const struct view *view, struct rect area, const struct limit_tried *run)
@@ -291,7 +291,7 @@ static void usage_card(const struct view *view, struct rect area, const struct l
         if (language == LANGUAGE_EN && *name >= 'a' && *name <= 'z' &&
             strncmp(name, "fsync", 5) != 0)
             *name -= 'a' - 'A';
-        take_text(view, &inside, STYLE_STRONG, name, name);
+        draw_limit_paragraph(view, &inside, STYLE_STRONG, name, name);
         live_take_rows(&inside, inside.rows > 4);
     }
     struct limit_usage usages[LIMIT_USAGES + 1];
@@ -333,7 +333,7 @@ static void runs_card(const struct view *view, struct rect area)
 /* Describes the estimated limit after the fix. Users who are guessing get a question instead. */
 static const char *after_fix(const struct view *view, bool with_name)
 {
-    const struct limit_wall *wall = walk_wall(view->walk);
+    const struct limit_wall *wall = walk_bottleneck(view->walk);
     const char *next =
         with_name && view->result->wall_count > 1 ? wall[1].words[view->language] : "";
     if (view->walk->bets.count || view->walk->fix_lifts || wall->limit == LIMIT_UNKNOWN)
@@ -346,20 +346,20 @@ static const char *after_fix(const struct view *view, bool with_name)
                      "예상 한계는 약 %s, 병목은 %s입니다.")
                 : tr(view->language, "Estimated limit: %s.%s", "예상 한계는 약 %s입니다.%s"),
         findings_short_load(view->stage, view->walk,
-                            wall->breaks_at ? limit_about(wall->limit) : wall->limit),
+                            wall->breaks_at ? limit_round_down(wall->limit) : wall->limit),
         wall->breaks_at ? next : "");
 }
 
 static void next_card(const struct view *view, struct rect area)
 {
     enum language language = view->language;
-    const struct limit_wall *wall = walk_wall(view->walk);
+    const struct limit_wall *wall = walk_bottleneck(view->walk);
     bool large = view->canvas->large;
     if (view->stage->model->asking) { /* Enter submits the goal now, so the buttons are hidden. */
         struct rect hint = card(
             view, area,
             (struct ui_frame){tr(language, "Edit the goal", "목표 수정"), .border = STYLE_YOU});
-        take_text(
+        draw_limit_paragraph(
             view, &hint, STYLE_TEXT,
             tr(language,
                "Type the new goal at the bottom of the screen. Separate conditions with commas.",
@@ -374,13 +374,15 @@ static void next_card(const struct view *view, struct rect area)
                               .primary = !wall, .padded = large};
     if (wall) {
         inside.rows--;
-        take_text(view, &inside, STYLE_TEXT, findings_changes(view->stage, &view->walk->fix),
-                  stage_print(view->stage,
-                              tr(language, "Change %u settings (" UI_YOU("i") " lists them).",
-                                 "설정 %u개를 바꿉니다(" UI_YOU("i") ": 목록 보기)."),
-                              wall->moved.count));
+        draw_limit_paragraph(
+            view, &inside, STYLE_TEXT, findings_changes(view->stage, &view->walk->fix),
+            stage_print(view->stage,
+                        tr(language, "Change %u settings (" UI_YOU("i") " lists them).",
+                           "설정 %u개를 바꿉니다(" UI_YOU("i") ": 목록 보기)."),
+                        wall->moved.count));
         inside.rows++;
-        take_text(view, &inside, STYLE_STRONG, after_fix(view, true), after_fix(view, false));
+        draw_limit_paragraph(view, &inside, STYLE_STRONG, after_fix(view, true),
+                             after_fix(view, false));
         column =
             2 +
             ui_button(view->canvas, row, column,
@@ -390,11 +392,11 @@ static void next_card(const struct view *view, struct rect area)
                                               : tr(language, "Try this fix", "해결책 적용해 보기"),
                                           .primary = true, .padded = large});
     } else {
-        take_text(view, &inside, STYLE_TEXT,
-                  tr(language,
-                     "No setting raises this limit. To handle more load, change the design.",
-                     "설정으로는 이 한계를 높일 수 없어 설계를 바꿔야 합니다."),
-                  NULL);
+        draw_limit_paragraph(
+            view, &inside, STYLE_TEXT,
+            tr(language, "No setting raises this limit. To handle more load, change the design.",
+               "설정으로는 이 한계를 높일 수 없어 설계를 바꿔야 합니다."),
+            NULL);
     }
     if (column + ui_button_width(view->canvas, &watch) <= inside.column + inside.columns)
         ui_button(view->canvas, row, column, &watch);
@@ -447,7 +449,7 @@ static void draw_forecast(const struct view *view, struct rect *body)
     if (!walk_limit(view->walk) || !view->result->forecast.resource)
         return;
     growth_forecast_append(&TEXT(words), &view->result->forecast, view->language);
-    take_text(view, body, STYLE_WARN | STYLE_BOLD, words, words);
+    draw_limit_paragraph(view, body, STYLE_WARN | STYLE_BOLD, words, words);
 }
 
 static const char *describe_chart(const struct view *view, const struct limit_tried *run)
@@ -491,6 +493,6 @@ void view_limit(const struct model *model, struct canvas *canvas)
     static struct stage stage; /* It is too large for the stack. */
     const struct walk *walk = walk_of(model);
     const struct view view = {&stage, canvas, model->language, walk, limit_result(walk->search)};
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     (walk->phase == WALK_RUNS ? runs_view : system_view)(&view, header(&view));
 }

@@ -13,7 +13,7 @@
 
 #define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
 
-_Static_assert(CHAT_PEOPLE == ONCALL_GROUP_MOST, "all who write have a place");
+_Static_assert(CHAT_PEOPLE == ONCALL_GROUP_MAX, "all who write have a place");
 
 void on_call_group_find(struct model *model)
 {
@@ -46,61 +46,64 @@ static bool is_open(const struct model *model)
     return !on_call_of(model)->of_meeting;
 }
 
-static bool shown_as(struct chat_said *said, const char *words, bool taken)
+static bool set_chat_line_preview(struct chat_said *said, const char *words, bool accepted)
 {
     snprintf(said->shown, sizeof said->shown, "%s", words);
-    return taken;
+    return accepted;
 }
 
 /* --- At the prompt ---------------------------------------------------------------------------- */
 
 /* A line without an author is treated as a command, except while the lab is asking the questions
  * of a note. */
-static enum oncall_line kind_of(const struct oncall *oncall, const struct chat_said *said)
+static enum oncall_line classify_call_chat_line(const struct oncall *oncall,
+                                                const struct chat_said *said)
 {
     bool asked = oncall_asks(oncall) > ONCALL_ASKS_BET;
-    return oncall_line_is(oncall, said->name[0] || !asked ? said->name : "somebody", said->text);
+    return oncall_classify_line(oncall, said->name[0] || !asked ? said->name : "somebody",
+                                said->text);
 }
 
-static bool call_understands(const struct model *model, struct chat_said *said)
+static bool parse_call_chat_line(const struct model *model, struct chat_said *said)
 {
     static const char *const kinds[][LANGUAGES] = {[ONCALL_LINE_TALK] = {"small talk", "잡담"},
                                                    [ONCALL_LINE_NOTE] = {"note", "메모"},
                                                    [ONCALL_LINE_BET] = {"prediction", "예측"},
                                                    [ONCALL_LINE_COMMAND] = {"command", "명령"}};
-    enum oncall_line kind = kind_of(on_call_of(model)->oncall, said);
+    enum oncall_line kind = classify_call_chat_line(on_call_of(model)->oncall, said);
     if (kind == ONCALL_LINE_NOTE && !said->name[0] && said->text[0] != '#')
         snprintf(said->value, sizeof said->value, "# %.*s", CHAT_TEXT_BYTES - 3, said->text);
-    return shown_as(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
+    return set_chat_line_preview(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
 }
 
 /* No preview is needed, because the incident itself holds each change until Enter is pressed. */
-static bool call_at_once(const struct model *model, const struct chat_said *said, uint32_t count)
+static bool call_skips_preview(const struct model *model, const struct chat_said *said,
+                               uint32_t count)
 {
     (void)model, (void)said, (void)count;
     return true;
 }
 
-static void call_take(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_call_chat(struct model *model, const struct chat_said *said, uint32_t count)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
-    uint32_t heard = 0;
-    while (heard < count && oncall_hear(oncall, said[heard].name, said[heard].value))
-        heard++;
-    oncall_answer(oncall);
+    uint32_t queued = 0;
+    while (queued < count && oncall_chat_enqueue(oncall, said[queued].name, said[queued].value))
+        queued++;
+    oncall_acknowledge(oncall);
     on_call_follow(model);
-    if (heard < count)
+    if (queued < count)
         model_tell(model,
                    tr(model->language, "The queue is full, so the last %u lines were dropped.",
                       "대기열이 가득 차서 마지막 %u줄을 버렸습니다."),
-                   count - heard);
+                   count - queued);
 }
 
 const struct chat_reader call_chat = {.people = people,
                                       .open = is_open,
-                                      .understands = call_understands,
-                                      .at_once = call_at_once,
-                                      .take = call_take,
+                                      .understands = parse_call_chat_line,
+                                      .at_once = call_skips_preview,
+                                      .take = apply_call_chat,
                                       .every = true,
                                       .nameless = true,
                                       .talk = true};
@@ -114,55 +117,57 @@ static bool reads_as_number(void *user, const char *words)
     return lesson_guess_number(words, &number);
 }
 
-static bool retro_understands(const struct model *model, struct chat_said *said)
+static bool parse_retro_chat_line(const struct model *model, struct chat_said *said)
 {
     const struct on_call *call = on_call_of(model);
     if (call->betting)
         return chat_answer(said->text, reads_as_number, NULL, said->value)
-                   ? shown_as(said, said->value, true)
-                   : shown_as(said, tr(model->language, "no number", "숫자가 없습니다"), false);
-    enum oncall_line kind = oncall_line_is(call->oncall, "somebody", said->text);
+                   ? set_chat_line_preview(said, said->value, true)
+                   : set_chat_line_preview(
+                         said, tr(model->language, "no number", "숫자가 없습니다"), false);
+    enum oncall_line kind = oncall_classify_line(call->oncall, "somebody", said->text);
     if (kind == ONCALL_LINE_BET || kind == ONCALL_LINE_COMMAND)
-        return shown_as(
+        return set_chat_line_preview(
             said, tr(model->language, "the incident has ended", "장애 대응이 끝났습니다"), false);
     const char *words = said->text, *rest = said->text;
     if (result_line_next(&rest, &(struct result_line){0}))
-        return shown_as(
+        return set_chat_line_preview(
             said,
             tr(model->language, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
             false);
-    uint32_t question = oncall_retro_place(call->oncall, said->name, &words);
+    uint32_t question = oncall_retro_match_question(call->oncall, said->name, &words);
     bool own =
         words != said->text ||
         (said->name[0] && strcmp(oncall_retro_writer(call->oncall, question), said->name) == 0);
-    return shown_as(said,
-                    own ? oncall_retro_question(call->oncall, question)
-                        : tr(model->language, "the next unanswered question", "다음 미응답 질문"),
-                    true);
+    return set_chat_line_preview(
+        said,
+        own ? oncall_retro_question(call->oncall, question)
+            : tr(model->language, "the next unanswered question", "다음 미응답 질문"),
+        true);
 }
 
-static void guesses_take(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_retry_guesses(struct model *model, const struct chat_said *said, uint32_t count)
 {
     struct on_call *call = on_call_of(model);
     call->guess_count = 0;
-    for (uint32_t i = 0; i < count && call->guess_count < ONCALL_GROUP_MOST; i++) {
+    for (uint32_t i = 0; i < count && call->guess_count < ONCALL_GROUP_MAX; i++) {
         snprintf(call->guesses[call->guess_count].who, ONCALL_NAME_BYTES, "%s", said[i].name);
         call->guess_count +=
             lesson_guess_number(said[i].value, &call->guesses[call->guess_count].failed);
     }
-    on_call_again(model, -1);
+    on_call_retry(model, -1);
 }
 
-static void retro_take(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_retro_chat(struct model *model, const struct chat_said *said, uint32_t count)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     if (on_call_of(model)->betting) {
-        guesses_take(model, said, count);
+        apply_retry_guesses(model, said, count);
         return;
     }
     for (uint32_t i = 0; i < count; i++) {
         const char *words = said[i].text;
-        uint32_t question = oncall_retro_place(oncall, said[i].name, &words);
+        uint32_t question = oncall_retro_match_question(oncall, said[i].name, &words);
         oncall_retro_write_as(oncall, question, said[i].name, words);
     }
     for (uint32_t i = 0; i < count; i++)
@@ -174,6 +179,6 @@ static void retro_take(struct model *model, const struct chat_said *said, uint32
 
 const struct chat_reader retro_chat = {.people = people,
                                        .open = is_open,
-                                       .understands = retro_understands,
-                                       .take = retro_take,
+                                       .understands = parse_retro_chat_line,
+                                       .take = apply_retro_chat,
                                        .nameless = true};

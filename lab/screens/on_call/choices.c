@@ -51,7 +51,7 @@ static void add_value_parts(struct choices *choices)
         add_choice(choices, choices->call->known[i].name, "", 0);
 }
 
-void choices_take(struct choices *choices, const struct model *model)
+void choices_collect(struct choices *choices, const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
     const struct field *field = &model->field;

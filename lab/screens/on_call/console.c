@@ -126,7 +126,7 @@ struct completion {
     unsigned count;
 };
 
-static void take_candidate(void *user, const char *word, const char *help)
+static void merge_completion_candidate(void *user, const char *word, const char *help)
 {
     struct completion *completion = user;
     (void)help;
@@ -149,7 +149,7 @@ static void prompt_draw(const struct model *model, struct canvas *canvas, struct
     int column = input_draw(canvas, area, prompt, field);
     const char *last = strrchr(field->text, ' ') ? strrchr(field->text, ' ') + 1 : field->text;
     if (*last && field->cursor == field->used)
-        oncall_complete(oncall, field->text, take_candidate, &completion);
+        oncall_complete(oncall, field->text, merge_completion_candidate, &completion);
     if (completion.count && strncmp(completion.word, last, strlen(last)) == 0)
         column = ui_text(canvas, area.row, column, end, STYLE_MUTED,
                          UI_FIT(end - column, completion.word + strlen(last)));
@@ -202,7 +202,7 @@ static void commands_draw(struct canvas *canvas, struct rect area, enum language
 static void question_add(struct text *to, const struct oncall *oncall, enum language language)
 {
     const struct oncall_bet *bets;
-    uint32_t count = oncall_bets_open(oncall, &bets), queued = oncall_heard_waiting(oncall);
+    uint32_t count = oncall_bets_open(oncall, &bets), queued = oncall_chat_queued_count(oncall);
     if (*oncall_question(oncall))
         text_printf(to, UI_STRONG("%s") "\n", oncall_question(oncall));
     for (uint32_t i = 0; i < count; i++)
@@ -256,7 +256,7 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
     struct rect inside = ui_frame(canvas, area, 1 + large, &frame);
     question_add(&TEXT(question), call->oncall, language);
     static struct choices choices; /* It is too large for the stack. */
-    choices_take(&choices, model);
+    choices_collect(&choices, model);
     int rows = *question                          ? ui_paragraph_rows(inside.columns, question)
                : large                            ? COMMANDS_SHOWN + 1
                : inside.rows > 8 || choices.count ? ONCALL_PURPOSES

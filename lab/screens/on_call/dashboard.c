@@ -166,8 +166,8 @@ static void format_value(char *to, size_t bytes, int64_t value, const void *grap
 
 /* Loads the latest scrapes that fit. In a retry, they alternate with the first attempt's
  * scrapes, which are grey. */
-static void plot_take(struct plot *plot, struct oncall *oncall, const struct oncall_graph *graph,
-                      uint32_t index, int columns)
+static void load_scrape_plot(struct plot *plot, struct oncall *oncall,
+                             const struct oncall_graph *graph, uint32_t index, int columns)
 {
     struct scraped points[4 * MAX_SAMPLES];
     uint64_t now_ns = oncall_now(oncall), minute_ns = 60 * SECOND_NS;
@@ -176,7 +176,7 @@ static void plot_take(struct plot *plot, struct oncall *oncall, const struct onc
     uint64_t step_ns =
         count < 2 ? 15 * SECOND_NS : points[count - 1].at_ns - points[count - 2].at_ns;
     uint64_t last_ns = count ? points[count - 1].at_ns : now_ns;
-    int attempts = 1 + oncall_knows(oncall);
+    int attempts = 1 + oncall_is_replay(oncall);
     int samples =
         ui_max(2, ui_min(ui_min(columns, MAX_SAMPLES), attempts * (int)(last_ns / step_ns)));
     uint64_t span_ns = (uint64_t)((samples - 1) / attempts) * step_ns,
@@ -235,7 +235,7 @@ static void chart_draw(struct canvas *canvas, struct rect area, struct oncall *o
 {
     struct plot plot;
     int row = area.row + area.rows - 1;
-    plot_take(&plot, oncall, graph, index, area.columns - CHART_GUTTER);
+    load_scrape_plot(&plot, oncall, graph, index, area.columns - CHART_GUTTER);
     plot.chart.language = language;
     const struct fitted_axis axis = {graph, plot.chart.series.max};
     if (graph->measure == ONCALL_LATENCY && axis.max > FITTED_MAX) {
@@ -293,7 +293,7 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
             int start = column + titles[i % 2] + 3,
                 width = ui_min(value - 1, column + columns - 8) - start;
             ui_text_ellipsis(canvas, row, column + 2, start - 1, STYLE_TEXT, graphs[i].words);
-            plot_take(&plot, oncall, &graphs[i], (uint32_t)i, width);
+            load_scrape_plot(&plot, oncall, &graphs[i], (uint32_t)i, width);
             for (int k = 0; k < plot.chart.series.count; k++)
                 if (plot.values[k] != UI_NO_VALUE && plot.styles[k] == STYLE_LINE)
                     plot.values[k] = UI_NO_VALUE; /* A sparkline has no grey bars. */

@@ -74,7 +74,7 @@ struct choices {
     } words[MAX_CHOICES];
     int count;
 };
-void choices_take(struct choices *choices, const struct model *model);
+void choices_collect(struct choices *choices, const struct model *model);
 void choices_draw(const struct choices *choices, struct canvas *canvas, struct rect area,
                   enum language language);
 

@@ -6,7 +6,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/course/incident/play/shared_results.h"
 
-static void line_show(struct model *model)
+static void show_result_line(struct model *model)
 {
     char line[LINE_FOR_CHAT_BYTES];
     struct text text = TEXT_CLEARED(line);
@@ -20,25 +20,25 @@ static void line_show(struct model *model)
         line);
 }
 
-static void press_named(struct model *model)
+static void submit_result_name(struct model *model)
 {
     if (!share_text_name_take(model, oncall_nights(on_call_of(model)->oncall)->own))
         return;
     model->asking = FIELD_NONE;
-    line_show(model);
+    show_result_line(model);
 }
 
 static const struct action naming_keys[] = {
-    {"Enter", ON_LINE, {"copy my result", "내 결과 복사"}, .call = press_named},
+    {"Enter", ON_LINE, {"copy my result", "내 결과 복사"}, .call = submit_result_name},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};
 static const struct screen naming_field = {
     .keys = naming_keys, .stands = FIELD_IN_PROMPT, .label = {"your name", "이름"}};
 
-static void press_line(struct model *model)
+static void share_result_line(struct model *model)
 {
     if (oncall_nights(on_call_of(model)->oncall)->own[0]) {
-        line_show(model);
+        show_result_line(model);
         return;
     }
     share_text_name_offer(model);
@@ -46,7 +46,7 @@ static void press_line(struct model *model)
 }
 
 const struct action night_line_keys[] = {
-    {"y", IF_ROOM, {"copy result", "결과 복사"}, .call = press_line}, {0}};
+    {"y", IF_ROOM, {"copy result", "결과 복사"}, .call = share_result_line}, {0}};
 
 /* --- Pasted result lines ---------------------------------------------------------------------- */
 
@@ -76,7 +76,7 @@ static void take(struct model *model, const struct chat_said *said, uint32_t cou
     for (uint32_t i = 0; i < count; i++) {
         struct night night;
         char why[LINE_BYTES] = "";
-        if (night_read(oncall, said[i].text, &night, &TEXT(why)) && !nights_take(oncall, &night))
+        if (night_read(oncall, said[i].text, &night, &TEXT(why)) && !nights_add(oncall, &night))
             model_tell(model, "%s",
                        tr(model->language,
                           "The table holds the results of at most eight other people.",

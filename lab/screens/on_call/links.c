@@ -34,7 +34,7 @@ static void click_command(struct model *model, const struct oncall_command *comm
     }
     field_insert(&model->field, *command->arguments ? " " : "");
     if (typed.used)
-        prompt_keep(model, typed.text);
+        prompt_history_append(model, typed.text);
 }
 
 static void click_component(struct field *field, const char *name)
@@ -54,7 +54,7 @@ static void click_component(struct field *field, const char *name)
 static void click_choice(struct model *model, int index)
 {
     static struct choices choices; /* It is too large for the stack. */
-    choices_take(&choices, model);
+    choices_collect(&choices, model);
     if (index < choices.count)
         field_insert(&model->field, choices.words[index].rest);
 }

@@ -169,8 +169,8 @@ static void copy_link(struct model *model)
 
 static void open_file(struct model *model)
 {
-    char path[PLACE_BYTES];
-    place_typed(model->field.text, path);
+    char path[CONTENT_PATH_BYTES];
+    content_expand_tilde(model->field.text, path);
     if (model->field.used && on_call_open(model, path))
         model->asking = FIELD_NONE;
 }

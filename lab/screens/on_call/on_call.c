@@ -55,7 +55,7 @@ void on_call_copy_link(struct model *model, const char *id, uint64_t seed)
         address);
 }
 
-static void truth_forget(struct on_call *call)
+static void release_system_snapshot(struct on_call *call)
 {
     if (call->truth)
         look_release(call->truth);
@@ -63,7 +63,7 @@ static void truth_forget(struct on_call *call)
     call->truth = NULL;
 }
 
-static void truth_take(struct on_call *call)
+static void take_system_snapshot(struct on_call *call)
 {
     struct world *world = oncall_retro_world(call->oncall);
     if (world && !call->truth && (call->truth = calloc(1, sizeof *call->truth)))
@@ -73,7 +73,7 @@ static void truth_take(struct on_call *call)
 static void close_all(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    truth_forget(call);
+    release_system_snapshot(call);
     if (call->oncall) {
         call->group = *oncall_group(call->oncall);
         /* The roles rotate after a finished incident. */
@@ -88,10 +88,10 @@ static void close_all(struct model *model)
 
 bool on_call_open(struct model *model, const char *name)
 {
-    return on_call_open_night(model, name, 0);
+    return on_call_open_with_seed(model, name, 0);
 }
 
-bool on_call_open_night(struct model *model, const char *name, uint64_t seed)
+bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed)
 {
     char why[sizeof model->message];
     struct text text = TEXT_CLEARED(why);
@@ -103,7 +103,7 @@ bool on_call_open_night(struct model *model, const char *name, uint64_t seed)
         return false;
     }
     model_close_session(model);
-    truth_forget(on_call_of(model));
+    release_system_snapshot(on_call_of(model));
     oncall_close(on_call_of(model)->oncall);
     on_call_of(model)->oncall = oncall_open(incident, &options, &error);
     if (!on_call_of(model)->oncall) {
@@ -120,7 +120,7 @@ bool on_call_open_night(struct model *model, const char *name, uint64_t seed)
     return true;
 }
 
-void on_call_again(struct model *model, int64_t failed)
+void on_call_retry(struct model *model, int64_t failed)
 {
     struct on_call *call = on_call_of(model);
     struct error error = {0};
@@ -149,7 +149,7 @@ static void field_open(struct model *model)
     model->asking = FIELD_CALL;
 }
 
-static void trouble_tell(struct model *model)
+static void leave_broken_incident(struct model *model)
 {
     char words[sizeof model->message];
     error_add(&TEXT_CLEARED(words), oncall_trouble(on_call_of(model)->oncall), model->language);
@@ -187,7 +187,7 @@ static void stage_follow(struct model *model)
         model->asking = FIELD_RETRO; /* The three questions come first. */
         break;
     case ONCALL_BROKEN:
-        trouble_tell(model);
+        leave_broken_incident(model);
         break;
     }
 }
@@ -197,7 +197,7 @@ void on_call_follow(struct model *model)
     struct on_call *call = on_call_of(model);
     if (!call->oncall)
         return;
-    oncall_heard_go_on(call->oncall);
+    oncall_chat_run_queued(call->oncall);
     stage_follow(model);
     uint32_t said = call->oncall ? oncall_said_count(call->oncall) : 0;
     if (said == call->said || model->screen != PLACE_CALL)
@@ -210,7 +210,7 @@ void on_call_follow(struct model *model)
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
-static bool is_counting(const struct on_call *call)
+static bool is_simulating_responses(const struct on_call *call)
 {
     return call->stage == ONCALL_OVER && !call->counted &&
            oncall_retro_asked(call->oncall) == ONCALL_QUESTIONS;
@@ -240,7 +240,7 @@ static void preview_work(struct model *model)
                      : NULL;
         call->previewed = call->cursor + 1;
     } else {
-        oncall_pass(call->preview, 0, SLICE_EVENTS);
+        oncall_advance(call->preview, 0, SLICE_EVENTS);
     }
     model->redraw = model->redraw || !wants_preview(model);
 }
@@ -249,7 +249,7 @@ static bool moves(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
     return wants_preview(model) ||
-           (call->oncall && (call->stage < ONCALL_PAUSED || is_counting(call)));
+           (call->oncall && (call->stage < ONCALL_PAUSED || is_simulating_responses(call)));
 }
 
 static void time_passed(struct model *model, uint64_t elapsed_ns)
@@ -257,8 +257,8 @@ static void time_passed(struct model *model, uint64_t elapsed_ns)
     struct on_call *call = on_call_of(model);
     if (!call->oncall || call->stage >= ONCALL_PAUSED)
         return;
-    oncall_pass(call->oncall, elapsed_ns, SLICE_EVENTS);
-    if (call->ahead[0] && !oncall_busy(call->oncall) && !oncall_heard_waiting(call->oncall) &&
+    oncall_advance(call->oncall, elapsed_ns, SLICE_EVENTS);
+    if (call->ahead[0] && !oncall_busy(call->oncall) && !oncall_chat_queued_count(call->oncall) &&
         oncall_type(call->oncall, call->ahead)) /* The typed-ahead line has been accepted. */
         call->ahead[0] = 0;
     on_call_follow(model);
@@ -273,23 +273,23 @@ static bool work(struct model *model)
     if (!call->oncall)
         return wants_preview(model);
     if (call->stage != ONCALL_OVER)
-        truth_forget(call);
-    if (is_counting(call)) {
-        truth_take(call);
+        release_system_snapshot(call);
+    if (is_simulating_responses(call)) {
+        take_system_snapshot(call);
         call->counted = !oncall_retro_work(call->oncall, SLICE_EVENTS);
         if (call->counted)
-            oncall_keep(call->oncall, model->progress, call->started_ms, now_ms(model));
+            oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model));
         model->redraw = true;
         return !call->counted;
     }
     if (call->stage != ONCALL_QUIET)
         return false;
-    oncall_pass(call->oncall, 0, SLICE_EVENTS);
+    oncall_advance(call->oncall, 0, SLICE_EVENTS);
     on_call_follow(model);
     return call->oncall && call->stage == ONCALL_QUIET;
 }
 
-const struct listener on_call_listener = {.holds = on_call_holds,
+const struct listener on_call_listener = {.holds = on_call_warn_before_leaving,
                                           .closed = close_all,
                                           .language = language_changed,
                                           .moves = moves,

@@ -126,7 +126,7 @@ static void write_table_row(struct document *document, const char *mark, const c
 
 static void write_group_results(struct document *document)
 {
-    static struct night rows[NIGHT_ROWS_MOST];
+    static struct night rows[NIGHT_ROWS_MAX];
     uint32_t count = nights_rows(document->oncall, rows);
     if (!count)
         return;
@@ -134,7 +134,7 @@ static void write_group_results(struct document *document)
     for (const struct night *row = rows; row < rows + count; row++) {
         char text[TEXT_BYTES];
         text_printf(&TEXT(text), UI_YOU("%s") "%s%s", row->name, *row->name ? "  " : "", row->did);
-        write_table_row(document, "", text, false, row->of, (uint64_t)row->of[INCIDENT_DARK]);
+        write_table_row(document, "", text, false, row->of, (uint64_t)row->of[INCIDENT_DOWNTIME]);
     }
     document_paragraph(document, 4, STYLE_MUTED, nights_remark(document->oncall));
 }
@@ -198,14 +198,15 @@ static void write_result(struct document *document)
         if (i == 0)
             write_table_heading(document, tr(language, "Before any response", "대응 이전"));
         write_table_row(document, "", periods[i].words, false, periods[i].losses.of,
-                        (uint64_t)periods[i].losses.of[INCIDENT_DARK] / SECOND_NS);
+                        (uint64_t)periods[i].losses.of[INCIDENT_DOWNTIME] / SECOND_NS);
     }
     oncall_compared_period_add(call->oncall, &TEXT(words));
     write_table_heading(document, words);
     for (uint32_t i = 0, count = oncall_ways(call->oncall, ways, MAX_WAYS); i < count; i++) {
         yours = ways[i].yours ? ways[i] : yours;
         write_table_row(document, marks[ways[i].met], ways[i].words, ways[i].yours,
-                        ways[i].losses.of, (uint64_t)ways[i].losses.of[INCIDENT_DARK] / SECOND_NS);
+                        ways[i].losses.of,
+                        (uint64_t)ways[i].losses.of[INCIDENT_DOWNTIME] / SECOND_NS);
         oncall_missed_goals_add(call->oncall, &TEXT_CLEARED(words), &ways[i]);
         if (*words)
             document_paragraph(document, 6, STYLE_MUTED, words);
@@ -247,7 +248,7 @@ static void write_system(struct document *document)
     static struct stage stage; /* It is too large for the stack. */
     const struct map_options options = {.hosts = true, .edit = drop_rates};
     struct canvas part;
-    stage_take(&stage, document->model);
+    stage_init(&stage, document->model);
     stage.looks[0] = on_call_of(document->model)->truth;
     stage.before[0] = NULL;
     struct rect area = {.columns = document->area.columns};

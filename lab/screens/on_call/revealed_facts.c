@@ -16,7 +16,7 @@ int known_index(const struct on_call *call, const char *name)
     return -1;
 }
 
-static void names_take(struct on_call *call, const char *text)
+static void collect_component_names(struct on_call *call, const char *text)
 {
     for (size_t length; *text; text += length ? length : 1) {
         char name[NAME_BYTES] = "";
@@ -39,7 +39,7 @@ static unsigned occurrences(const char *text, const char *word)
 }
 
 /* `show` prints "lb-1  balancer  on host-1", and then the settings. */
-static void settings_take(struct known *known, const char *answer)
+static void parse_show_output(struct known *known, const char *answer)
 {
     static const char *const settings[] = {"\n  to ", "\n  calls ", "\n  replicaof ", "\n  from "};
     const char *kind = answer + strlen(known->name) + 2;
@@ -58,7 +58,8 @@ static void settings_take(struct known *known, const char *answer)
 }
 
 /* Extracts facts from a command's output. Most facts quote the output verbatim. */
-static void answer_take(struct known *known, const struct oncall_said *said, enum language language)
+static void extract_output_facts(struct known *known, const struct oncall_said *said,
+                                 enum language language)
 {
     static const char *const quoted[] = {"role:", "connected_slaves:", "master_link_status:"};
     const char *answer = said->words, *after_name = answer + strlen(known->name);
@@ -88,7 +89,7 @@ static void answer_take(struct known *known, const struct oncall_said *said, enu
                                                                             : strcspn(value, "\n")),
                     value);
     } else if (named && strncmp(after_name, "  ", 2) == 0) {
-        settings_take(&now, answer);
+        parse_show_output(&now, answer);
         memcpy(known->kind, now.kind, sizeof now.kind);
         memcpy(known->calls, now.calls, sizeof now.calls);
     }
@@ -106,7 +107,7 @@ void known_update(struct on_call *call, uint32_t first, enum language language)
         struct oncall_graph graphs[ONCALL_GRAPHS];
         call->known_count = 0;
         if (oncall_page(call->oncall, &alert))
-            names_take(call, alert.condition);
+            collect_component_names(call, alert.condition);
         if (call->known_count) {
             text_printf(&TEXT(call->known[0].facts[0]), UI_BAD("%s"), alert.name);
             call->known[0].inspected_ns = oncall_paged(call->oncall);
@@ -114,7 +115,7 @@ void known_update(struct on_call *call, uint32_t first, enum language language)
         oncall_part_add(call->oncall, &text, INCIDENT_SERVICE);
         for (uint32_t i = 0, count = oncall_graphs(call->oncall, graphs); i < count; i++)
             text_printf(&text, " %s", graphs[i].words);
-        names_take(call, overview);
+        collect_component_names(call, overview);
     }
     for (uint32_t i = first; i < oncall_said_count(call->oncall); i++) {
         struct oncall_said said = oncall_said(call->oncall, i);
@@ -126,10 +127,10 @@ void known_update(struct on_call *call, uint32_t first, enum language language)
                 said.at_ns = oncall_said(call->oncall, k).at_ns;
                 break;
             }
-        names_take(call, said.subject);
-        names_take(call, said.words);
+        collect_component_names(call, said.subject);
+        collect_component_names(call, said.words);
         if (known_index(call, said.subject) >= 0)
-            answer_take(&call->known[known_index(call, said.subject)], &said, language);
+            extract_output_facts(&call->known[known_index(call, said.subject)], &said, language);
     }
 }
 

@@ -13,14 +13,14 @@
 
 /* --- The page --------------------------------------------------------------------------------- */
 
-static void press_call_take(struct model *model)
+static void press_acknowledge(struct model *model)
 {
     if (on_call_of(model)->stage == ONCALL_RINGING)
-        oncall_answer(on_call_of(model)->oncall);
+        oncall_acknowledge(on_call_of(model)->oncall);
     on_call_follow(model);
 }
 
-static void press_call_role(struct model *model)
+static void press_rotate_roles(struct model *model)
 {
     oncall_group(on_call_of(model)->oncall)->turn++;
 }
@@ -35,16 +35,16 @@ static void copy_link(struct model *model)
 
 /* Submits a line. While a command or a `wait` is running, one line can be typed ahead, as in a
  * shell. */
-static bool take(struct model *model, const char *line)
+static bool submit_console_line(struct model *model, const char *line)
 {
     struct on_call *call = on_call_of(model);
-    bool taken = oncall_type(call->oncall, line);
+    bool accepted = oncall_type(call->oncall, line);
     bool is_busy = oncall_busy(call->oncall) || call->stage == ONCALL_WAITING;
-    if (!taken && is_busy && !call->ahead[0]) {
+    if (!accepted && is_busy && !call->ahead[0]) {
         snprintf(call->ahead, sizeof call->ahead, "%s", line);
-        taken = true;
+        accepted = true;
     }
-    if (!taken) {
+    if (!accepted) {
         model_tell(model, "%s",
                    call->stage == ONCALL_PAUSED
                        ? tr(model->language,
@@ -66,7 +66,7 @@ static bool take(struct model *model, const char *line)
 }
 
 /* Submits an answer in the retrospective, or the prediction for the retry. */
-static void press_call_line(struct model *model)
+static void submit_retro_field(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     int64_t failed = -1;
@@ -78,7 +78,7 @@ static void press_call_line(struct model *model)
             return;
         }
         call->guess_count = 0;
-        on_call_again(model, failed);
+        on_call_retry(model, failed);
         return;
     }
     oncall_retro_write(call->oncall, model->field.text);
@@ -114,17 +114,17 @@ void console_submit(struct model *model)
     snprintf(line, sizeof line, "%s", model->field.text);
     if (!line[strspn(line, " ")] && oncall_asks(on_call_of(model)->oncall) == ONCALL_ASKS_COMMAND)
         expand_output(model);
-    else if (take(model, line))
-        prompt_keep(model, line);
+    else if (submit_console_line(model, line))
+        prompt_history_append(model, line);
 }
 
 /* A prediction is entered with a single key. */
-static bool press_call_bet(struct model *model, const struct key *key)
+static bool press_prediction(struct model *model, const struct key *key)
 {
     const char line[2] = {(char)key->letter, 0};
     if (model->field.used)
         return false;
-    take(model, line);
+    submit_console_line(model, line);
     return true;
 }
 
@@ -158,7 +158,7 @@ static void press_call_stop(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     call->ahead[0] = 0;
-    oncall_heard_drop(call->oncall);
+    oncall_chat_clear(call->oncall);
     if (oncall_busy(call->oncall))
         oncall_cancel(call->oncall);
     else
@@ -166,7 +166,7 @@ static void press_call_stop(struct model *model)
     on_call_follow(model);
 }
 
-bool on_call_holds(struct model *model)
+bool on_call_warn_before_leaving(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     if (model->screen != PLACE_CALL || call->leaving == call->said + 1)
@@ -192,7 +192,7 @@ static void press_call_leave(struct model *model)
         call->first_choice = 0;
         return;
     }
-    if (working && oncall_leave_out(call->oncall)) {
+    if (working && oncall_dismiss_question(call->oncall)) {
         on_call_follow(model);
         return;
     }
@@ -201,7 +201,7 @@ static void press_call_leave(struct model *model)
         model->asking = FIELD_NONE;
         return;
     }
-    if (on_call_holds(model))
+    if (on_call_warn_before_leaving(model))
         return;
     model_home(model);
     on_call_list(model); /* Offer the next incident. */
@@ -276,7 +276,7 @@ static bool is_group(const struct model *model)
     return oncall_role_person(on_call_of(model)->oncall, ONCALL_HANDS)[0] != 0;
 }
 
-static const char *enter_words(const struct model *model, uint32_t scroll_most)
+static const char *console_enter_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     const struct oncall *oncall = on_call_of(model)->oncall;
@@ -287,7 +287,7 @@ static const char *enter_words(const struct model *model, uint32_t scroll_most)
                : NULL;
 }
 
-static const char *pause_words(const struct model *model, uint32_t scroll_most)
+static const char *console_pause_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return on_call_of(model)->stage == ONCALL_PAUSED ? tr(model->language, "resume", "재개") : NULL;
@@ -343,11 +343,11 @@ static const struct action call_keys[] = {
      ON_LINE,
      {"run the command", "명령 실행"},
      .call = console_submit,
-     .says = enter_words},
+     .says = console_enter_label},
     {"0-4", /* The question lists the numbers that can be chosen. */
      IN_HELP,
      {"predict a graph", "그래프 예측"},
-     .act = press_call_bet,
+     .act = press_prediction,
      .here = asks_prediction},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = press_call_leave, .here = is_asked},
     {.also = history_keys, .line = IF_ROOM},
@@ -356,12 +356,12 @@ static const struct action call_keys[] = {
      {"pause", "일시 정지"},
      .act = press_call_pause,
      .useful = can_pause,
-     .says = pause_words},
+     .says = console_pause_label},
     {"Tab", IN_HELP, {"complete", "자동 완성"}, .call = press_complete},
     {"Shift Tab",
      IF_ROOM,
      {"rotate roles", "역할 교대"},
-     .call = press_call_role,
+     .call = press_rotate_roles,
      .here = is_group},
     {.also = earlier_keys},
     {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = press_call_stop},
@@ -369,7 +369,7 @@ static const struct action call_keys[] = {
     {.also = leave_keys},
     {0}};
 static const struct action line_keys[] = {
-    {"Enter", ON_LINE, {"continue", "계속"}, .call = press_call_line},
+    {"Enter", ON_LINE, {"continue", "계속"}, .call = submit_retro_field},
     {.also = earlier_keys},
     {"?", ON_LINE, {"help", "도움말"}, .act = press_call_help},
     {.also = leave_keys},
@@ -383,9 +383,13 @@ const struct screen call_field = {.shows = SHOWS_SHELL,
 const struct screen retro_field = {.keys = line_keys, .chat = &retro_chat};
 
 static const struct action phone_keys[] = {
-    {"Enter", ON_LINE, {"acknowledge", "호출 확인"}, .call = press_call_take, .useful = is_ringing},
+    {"Enter",
+     ON_LINE,
+     {"acknowledge", "호출 확인"},
+     .call = press_acknowledge,
+     .useful = is_ringing},
     {.also = scroll_keys},
-    {"Tab", ON_LINE, {"rotate roles", "역할 교대"}, .call = press_call_role, .here = is_group},
+    {"Tab", ON_LINE, {"rotate roles", "역할 교대"}, .call = press_rotate_roles, .here = is_group},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link, .here = has_link},
     {.also = leave_keys},
     {0}};

@@ -50,7 +50,7 @@ struct on_call {
     struct {
         char who[ONCALL_NAME_BYTES];
         int64_t failed;
-    } guesses[ONCALL_GROUP_MOST];
+    } guesses[ONCALL_GROUP_MAX];
     uint32_t guess_count;
     struct oncall_group group; /* The group is kept from one incident to the next. */
     bool of_meeting;           /* The group's names come from the last meeting. */

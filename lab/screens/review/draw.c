@@ -94,7 +94,7 @@ static void selection_draw(const struct model *model, struct canvas *canvas, str
         ui_button(canvas, row, column, &button);
 }
 
-static const char *summary_words(struct stage *stage, const struct project_view *view)
+static const char *format_review_summary(struct stage *stage, const struct project_view *view)
 {
     const struct model *model = stage->model;
     const struct review *review = view->review;
@@ -134,14 +134,14 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
 {
     static struct stage stage; /* It is too large for the web page's stack. */
     const struct project_view *view = project_view_of(model);
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     struct rect body =
         page_header(canvas, &(struct page_header){.title = TR("Review", "프로젝트 검토"),
                                                   .note = model_note(&stage, view)});
     if (!view->review)
         return;
     live_take_last_rows(&body, live_foot_rows(model, canvas));
-    const char *words = summary_words(&stage, view);
+    const char *words = format_review_summary(&stage, view);
     ui_paragraph(canvas, live_take_rows(&body, ui_paragraph_rows(body.columns, words) + 1), 0,
                  STYLE_TEXT, words);
     int count = view->is_searched ? (int)view->review->finding_count : 0;

@@ -26,7 +26,7 @@ static bool open_world(struct model *model, const char *script)
 {
     struct project_view *view = project_view_of(model);
     char saved[sizeof model->message] = "";
-    if (building_rescue(model))
+    if (building_autosave(model))
         memcpy(saved, model->message, sizeof saved);
     view->is_switching = true;
     bool opened = model_open_script(model, view->name, script, strlen(script));
@@ -72,13 +72,13 @@ static bool search_step(struct model *model, void *state)
     return has_more;
 }
 
-static void search_end(struct model *model, void *state, enum task_outcome how)
+static void search_end(struct model *model, void *state, enum task_outcome outcome)
 {
     const struct review *review = state;
     struct project_view *view = project_view_of(model);
     uint32_t wanted = view->wanted;
     view->wanted = 0;
-    view->is_searched = how == TASK_DONE;
+    view->is_searched = outcome == TASK_DONE;
     if (!view->is_searched)
         return;
     if (view->cursor >= review->finding_count)
@@ -112,7 +112,7 @@ static void show(struct model *model)
         task_begin(model, &task, view->review);
 }
 
-static void forget(struct model *model)
+static void close_project_review(struct model *model)
 {
     struct project_view *view = project_view_of(model);
     if (view->is_switching)
@@ -136,7 +136,7 @@ bool project_view_open(struct model *model, const char *folder, uint32_t finding
     view->review =
         review_open(&(struct review_options){.language = model->language, .folder = view->folder});
     if (!view->review || !open_world(model, view->review->world)) {
-        forget(model);
+        close_project_review(model);
         return false;
     }
     show(model);
@@ -250,7 +250,8 @@ static const struct action offers[] = {{"F",
                                         .group = KEYS_ANALYZE,
                                         .here = has_project},
                                        {0}};
-static const struct listener listener = {.closed = forget, .language = follow_language};
+static const struct listener listener = {.closed = close_project_review,
+                                         .language = follow_language};
 
 const struct screen project_screen = {.name = "project",
                                       .bytes = sizeof(struct project_view),

@@ -137,7 +137,7 @@ void view_sandbox(const struct model *model, struct canvas *canvas)
     enum language language = model->language;
     struct rect body = home_body(canvas);
     int count = (int)sandbox->count;
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     stage.looks[0] = &sandbox->preview;
     home_header(model, canvas, TAB_SANDBOX);
     card_draw(

@@ -73,7 +73,7 @@ static void result_draw(struct served_view *view, struct canvas *canvas, struct 
 {
     struct rect area = card_take(canvas, body, SAY("Result", "결과"), 3);
     struct panel_row reruns[PANEL_MAX];
-    unsigned count = serving_offers_again(view->model) ? serving_panel(view->model, reruns) : 0;
+    unsigned count = serving_offers_rerun(view->model) ? serving_panel(view->model, reruns) : 0;
     uint32_t lost = view->keys.counts.lost;
     bool tall = area.rows > 3;
     if (area.rows < 2)
@@ -101,9 +101,9 @@ void served_card_draw(struct served_view *view, struct canvas *canvas, struct re
                       int list_rows)
 {
     int spare = body->rows - list_rows;
-    if (view->model->asking == FIELD_PULL)
+    if (view->model->asking == FIELD_FAULT_GUESS)
         guess_draw(view, canvas, body);
-    else if (view->phase == SERVING_BACK)
+    else if (view->phase == SERVING_RECOVERED)
         result_draw(view, canvas, body);
     else if (spare >= CONNECT_MIN_ROWS && connect_port(view->model, view->store))
         connect_draw(

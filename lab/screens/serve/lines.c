@@ -23,7 +23,7 @@
 struct service {
     struct model model;
     struct serve *serve;
-    bool said; /* The current command has printed output. */
+    bool has_printed; /* The current command has printed output. */
     bool over;
     int status;
 };
@@ -44,17 +44,17 @@ static void on_text(void *user, int variant, const char *words)
     struct service *service = user;
     const struct variant *of =
         variant < 0 ? NULL : session_variant(service->model.session, (uint32_t)variant);
-    service->said = true;
+    service->has_printed = true;
     if (of && of->name[0])
         printf("[%s]\n", of->name);
     say(words);
 }
 
-static void on_guest(void *user, const struct external_app_output *output)
+static void on_external_app_output(void *user, const struct external_app_output *output)
 {
     const struct service *service = user;
     if (service->serve)
-        serve_hears(service->serve, output);
+        serve_handle_output(service->serve, output);
 }
 
 static void on_news(void *user, const char *words)
@@ -63,7 +63,7 @@ static void on_news(void *user, const char *words)
     say(words);
 }
 
-static void say_error(const struct service *service, const struct error *error)
+static void print_serve_error(const struct service *service, const struct error *error)
 {
     char line[2048];
     error_add(&TEXT_CLEARED(line), error, service->model.language);
@@ -79,7 +79,7 @@ static void run_line(struct service *service, char *line)
     trim_input_line(line);
     if (line[0] == '\0')
         return;
-    service->said = false;
+    service->has_printed = false;
     app_answer(model, line, &answer);
     /* Update the ports before printing the confirmation, so that its reader finds them up to
      * date. */
@@ -89,7 +89,7 @@ static void run_line(struct service *service, char *line)
         service->status = answer.meaning == MEANS_HOME ? SERVED_HOME : 0;
     } else if (answer.meaning == MEANS_HELP) {
         plain_help(model, PLAIN_AT_COMMANDS | PLAIN_SERVING);
-    } else if (answer.meaning != MEANS_DONE || !service->said || lab_command_writes(line)) {
+    } else if (answer.meaning != MEANS_DONE || !service->has_printed || lab_command_writes(line)) {
         plain_show(model, &answer);
     }
     fflush(stdout);
@@ -110,7 +110,7 @@ static void run(struct service *service)
         if (status == STDIN_LINE)
             run_line(service, line);
         if (!serve_turn(service->serve)) {
-            say_error(service, session_error(service->model.session));
+            print_serve_error(service, session_error(service->model.session));
             service->status = STATUS_WRONG;
             break;
         }
@@ -167,7 +167,7 @@ static int serve_world(struct service *service, const char *path, uint16_t port)
     }
     for (uint32_t i = 0; serve_port(service->serve, i); i++) {
         text_clear(&text);
-        serve_port_words(service->serve, serve_port(service->serve, i), &text);
+        serve_port_describe(service->serve, serve_port(service->serve, i), &text);
         say(words);
     }
     if (isatty(STDIN_FILENO))
@@ -179,14 +179,14 @@ static int serve_world(struct service *service, const char *path, uint16_t port)
     return service->status;
 }
 
-int served_lines(const struct screen *const *screens, const struct serve_asked *asked,
+int served_lines(const struct screen *const *screens, const struct serve_arguments *asked,
                  enum language language)
 {
     static struct service service;
     struct model *model = &service.model;
     model_init(model, screens, language);
     model->host = &service;
-    model->hear = on_guest;
+    model->hear = on_external_app_output;
     model->say = on_text;
     batch_guard();
     int status = serve_world(&service, asked->path, asked->port);

@@ -10,9 +10,9 @@
 
 #define SAY(en, ko) tr(view->language, en, ko)
 
-static const char *cleaned(struct served_view *view, const char *untrusted)
+static const char *sanitize_app_text(struct served_view *view, const char *untrusted)
 {
-    char copy[EXTERNAL_APP_SAID_BYTES + 96] = "";
+    char copy[EXTERNAL_APP_COMMAND_BYTES + 96] = "";
     struct text text = TEXT(copy);
     text_add(&text, untrusted);
     language_clean(&text, 0);
@@ -24,18 +24,19 @@ static void commands_draw(struct served_view *view, struct canvas *canvas, struc
     struct stage *stage = &view->stage;
     int end = area.column + area.columns, time_columns = 0;
     const struct world *world = model_world(view->model);
-    struct external_app_said said;
+    struct external_app_logged_command said;
     uint32_t first = 0;
     /* The clock and the counters come from a snapshot, which the list must not be ahead of. */
-    while (external_app_said(world, view->app->id, first, &said) &&
+    while (external_app_logged_command(world, view->app->id, first, &said) &&
            said.asked_ns > view->model->look.now_ns && first < UI_TABLE_ROWS)
         first++;
     first = first < UI_TABLE_ROWS ? first : 0; /* A busy app would otherwise have an empty list. */
-    for (int i = 0;
-         i < area.rows && external_app_said(world, view->app->id, first + (uint32_t)i, &said);
+    for (int i = 0; i < area.rows &&
+                    external_app_logged_command(world, view->app->id, first + (uint32_t)i, &said);
          i++) {
-        const char *time = live_time(stage, said.asked_ns), *response = cleaned(view, said.answer);
-        const char *command = cleaned(view, said.words);
+        const char *time = live_time(stage, said.asked_ns),
+                   *response = sanitize_app_text(view, said.answer);
+        const char *command = sanitize_app_text(view, said.words);
         bool slow = !said.blocks &&
                     (!said.answered_ns || said.answered_ns - said.asked_ns > SERVED_SLOW_NS);
         if (!said.answered_ns)
@@ -65,11 +66,11 @@ static const char *key_state(struct served_view *view, const struct external_app
         [EXTERNAL_APP_KEY_SAFE] = {UI_GOOD("✓ on disk"), UI_GOOD("✓ 저장됨")},
         [EXTERNAL_APP_KEY_AT_RISK] = {UI_WARN("not yet"), UI_WARN("저장 전")},
         [EXTERNAL_APP_KEY_OLD] = {UI_WARN("older value"), UI_WARN("이전 값만")},
-        [EXTERNAL_APP_KEY_GONE] = {UI_BAD("× lost"), UI_BAD("× 유실")},
-        [EXTERNAL_APP_KEY_WAS] = {UI_BAD("× reverted"), UI_BAD("× 이전 값")},
-        [EXTERNAL_APP_KEY_BACK] = {UI_BAD("× back"), UI_BAD("× 되살아남")},
+        [EXTERNAL_APP_KEY_LOST] = {UI_BAD("× lost"), UI_BAD("× 유실")},
+        [EXTERNAL_APP_KEY_REVERTED] = {UI_BAD("× reverted"), UI_BAD("× 이전 값")},
+        [EXTERNAL_APP_KEY_RESURRECTED] = {UI_BAD("× back"), UI_BAD("× 되살아남")},
         [EXTERNAL_APP_KEY_UNDELETE] = {UI_WARN("not yet"), UI_WARN("저장 전")}};
-    if (!view->serving->guessed && view->phase != SERVING_BACK)
+    if (!view->serving->guessed && view->phase != SERVING_RECOVERED)
         return UI_HIDDEN;
     if (key->rewritten)
         return SAY(UI_BAD("× lost, rewritten"), UI_BAD("× 유실 후 다시 씀"));
@@ -84,17 +85,18 @@ static const char *key_value(struct served_view *view, const struct external_app
 {
     struct world *world = model_world(view->model);
     char written[80] = "", now[80] = "";
-    bool deleted = key->state == EXTERNAL_APP_KEY_BACK || key->state == EXTERNAL_APP_KEY_UNDELETE;
+    bool deleted =
+        key->state == EXTERNAL_APP_KEY_RESURRECTED || key->state == EXTERNAL_APP_KEY_UNDELETE;
     if (view->serving->no_values)
         return "***";
     if (!deleted)
         store_write_value(&TEXT(written), world, key->write);
-    const char *value = deleted ? SAY("deleted", "삭제") : cleaned(view, written);
+    const char *value = deleted ? SAY("deleted", "삭제") : sanitize_app_text(view, written);
     if (key->rewritten ||
-        (key->state != EXTERNAL_APP_KEY_WAS && key->state != EXTERNAL_APP_KEY_BACK))
+        (key->state != EXTERNAL_APP_KEY_REVERTED && key->state != EXTERNAL_APP_KEY_RESURRECTED))
         return value;
     store_key_value(&TEXT(now), world, key->store, key->key);
-    return stage_print(&view->stage, "%s → %s", value, cleaned(view, now));
+    return stage_print(&view->stage, "%s → %s", value, sanitize_app_text(view, now));
 }
 
 static void keys_draw(struct served_view *view, struct canvas *canvas, struct rect area)
@@ -112,7 +114,7 @@ static void keys_draw(struct served_view *view, struct canvas *canvas, struct re
             ui_selection(canvas, (struct rect){row, area.column, 1, area.columns});
         int state_at = ui_right(canvas, row, end, STYLE_TEXT, key_state(view, key));
         ui_text_ellipsis(canvas, row, area.column + 2, value_at - 1, STYLE_CODE,
-                         cleaned(view, name));
+                         sanitize_app_text(view, name));
         ui_text_ellipsis(canvas, row, value_at, state_at - 1, STYLE_TEXT, key_value(view, key));
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(first + i - selected));
     }
@@ -130,8 +132,8 @@ void served_lists_draw(struct served_view *view, struct canvas *canvas, struct r
     ui_heading(canvas, area.row, area.column, columns,
                SAY("Commands from your app", "앱이 보낸 명령"), SAY("newest first", "최신순"));
     ui_heading(canvas, area.row, right, columns, SAY("Acknowledged keys", "성공 응답을 받은 키"),
-               view->phase == SERVING_BACK ? SAY("current state", "현재 상태")
-                                           : SAY("on disk?", "디스크 저장"));
+               view->phase == SERVING_RECOVERED ? SAY("current state", "현재 상태")
+                                                : SAY("on disk?", "디스크 저장"));
     live_take_rows(&area, area.rows >= 7 && canvas->large ? 2 : 1);
     area.rows = ui_min(area.rows - (canvas->large && area.rows > 5), UI_TABLE_ROWS);
     if (view->phase == SERVING_WAITS)

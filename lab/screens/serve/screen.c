@@ -26,11 +26,11 @@ static bool press_serve(struct model *model, const struct key *key)
 
 static bool can_serve(const struct model *model)
 {
-    return !serve_missing(model->language);
+    return !serve_unavailable_reason(model->language);
 }
 
 /* Records the guess, which may be empty, and injects the fault that waited for it. */
-static void press_pull_lock(struct model *model)
+static void submit_fault_guess(struct model *model)
 {
     struct serving *serving = serving_of(model);
     const char *words = model->field.text;
@@ -53,11 +53,12 @@ static void press_pull_lock(struct model *model)
 }
 
 /* Opens the trace of the write to the selected key. */
-static void press_served_key(struct model *model)
+static void trace_selected_key(struct model *model)
 {
     struct served_keys keys;
     serving_keys(model, &keys);
-    if (keys.count == 0 || (!serving_of(model)->guessed && serving_stage(model) != SERVING_BACK)) {
+    if (keys.count == 0 ||
+        (!serving_of(model)->guessed && serving_stage(model) != SERVING_RECOVERED)) {
         model_tell(model, "%s",
                    keys.count ? tr(model->language,
                                    "The trace would give away the answer. Inject a fault first.",
@@ -73,10 +74,10 @@ static void press_served_key(struct model *model)
 }
 
 /* Esc dismisses the list of lost keys. */
-static bool press_served_seen(struct model *model, const struct key *key)
+static bool dismiss_served_result(struct model *model, const struct key *key)
 {
     (void)key;
-    if (serving_stage(model) != SERVING_BACK)
+    if (serving_stage(model) != SERVING_RECOVERED)
         return false;
     serving_of(model)->pulled_ns = 0;
     serving_of(model)->seen_ns = model->look.now_ns;
@@ -84,24 +85,24 @@ static bool press_served_seen(struct model *model, const struct key *key)
 }
 
 /* Values can be hidden, because other people may be watching the screen. */
-static void press_served_values(struct model *model)
+static void toggle_served_values(struct model *model)
 {
     serving_of(model)->no_values = !serving_of(model)->no_values;
 }
 
-static bool is_back(const struct model *model)
+static bool has_recovered(const struct model *model)
 {
-    return serving_stage(model) == SERVING_BACK;
+    return serving_stage(model) == SERVING_RECOVERED;
 }
 
-static bool is_not_back(const struct model *model)
+static bool has_not_recovered(const struct model *model)
 {
-    return !is_back(model);
+    return !has_recovered(model);
 }
 
 static bool press_result(struct model *model, const struct key *key)
 {
-    return serving_offers_again(model) ? panel_press(model, 0) : press_served_seen(model, key);
+    return serving_offers_rerun(model) ? panel_press(model, 0) : dismiss_served_result(model, key);
 }
 
 static bool press_rerun(struct model *model, const struct key *key)
@@ -109,28 +110,32 @@ static bool press_rerun(struct model *model, const struct key *key)
     return panel_press(model, key->letter - '1');
 }
 
-static const struct action pull_keys[] = {
-    {"Enter", ON_LINE, {"inject the fault", "장애 주입"}, .call = press_pull_lock},
+static const struct action fault_guess_keys[] = {
+    {"Enter", ON_LINE, {"inject the fault", "장애 주입"}, .call = submit_fault_guess},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};
 
-const struct screen pull_field = {.keys = pull_keys};
+const struct screen fault_guess_field = {.keys = fault_guess_keys};
 
 static const struct action keys[] = {
-    {"Enter", UNLISTED, .act = press_result, .here = is_back},
+    {"Enter", UNLISTED, .act = press_result, .here = has_recovered},
     {"1-2",
      IN_HELP,
      {"rerun with another setting", "다른 설정으로 재실행"},
      .act = press_rerun,
-     .here = serving_offers_again},
+     .here = serving_offers_rerun},
     {.also = recover_keys},
     {.also = select_keys},
-    {"i", ON_LINE, {"trace the write", "쓰기 추적"}, .call = press_served_key},
-    {"Enter", UNLISTED, .call = press_served_key},
+    {"i", ON_LINE, {"trace the write", "쓰기 추적"}, .call = trace_selected_key},
+    {"Enter", UNLISTED, .call = trace_selected_key},
     {"e", IF_ROOM, {"edit settings", "설정 변경"}, .call = menu_open_settings},
-    {"P", IF_ROOM, {"hide or show values", "값 숨기기/보이기"}, .call = press_served_values},
-    {"Esc", ON_LINE, {"close the result", "결과 닫기"}, .act = press_served_seen, .here = is_back},
-    {.also = connect_copy_keys, .here = is_not_back},
+    {"P", IF_ROOM, {"hide or show values", "값 숨기기/보이기"}, .call = toggle_served_values},
+    {"Esc",
+     ON_LINE,
+     {"close the result", "결과 닫기"},
+     .act = dismiss_served_result,
+     .here = has_recovered},
+    {.also = connect_copy_keys, .here = has_not_recovered},
     {.also = clock_keys},
     {.also = fault_keys},
     {.also = tab_keys},
@@ -144,14 +149,16 @@ static const struct action offers[] = {{"o",
                                         .here = can_serve,
                                         .group = KEYS_ANALYZE},
                                        {0}};
-static const struct listener listener = {
-    .closed = serving_reset, .guards = serving_guards, .takes = serving_asked, .did = serving_did};
+static const struct listener listener = {.closed = serving_reset,
+                                         .guards = serving_intercept_fault,
+                                         .takes = serving_handle_command,
+                                         .did = serving_after_command};
 
 const struct screen served_screen = {.name = "served",
                                      .bytes = sizeof(struct serving),
                                      .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
                                      .open = serving_show,
-                                     .row_clicked = press_served_key,
+                                     .row_clicked = trace_selected_key,
                                      .back = TO_BELOW,
                                      .draw = view_served,
                                      .keys = keys,

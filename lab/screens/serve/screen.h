@@ -6,9 +6,9 @@
 
 #include "lab/screens/serve/state.h"
 
-extern const struct screen pull_field;
-#define PLACE_SERVED (&served_screen)
-#define FIELD_PULL   (&pull_field)
+extern const struct screen fault_guess_field;
+#define PLACE_SERVED      (&served_screen)
+#define FIELD_FAULT_GUESS (&fault_guess_field)
 
 void view_served(const struct model *model, struct canvas *canvas);
 

@@ -95,7 +95,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
         if (!view->serving->guessed || view->keys.counts.lost == 0)
             detail = SAY("See how your app reacts, then press " UI_YOU("r") " to recover.",
                          "앱의 반응을 확인한 뒤 " UI_YOU("r") " 키로 복구하세요.");
-    } else if (view->phase == SERVING_BACK) {
+    } else if (view->phase == SERVING_RECOVERED) {
         headline = result_headline(view);
         detail = result_detail(view);
     } else if (!app_metric(view, "connections")) {
@@ -103,7 +103,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
                        "앱이 맺었던 커넥션이 지금은 모두 닫혀 있습니다.");
     }
     /* On a small screen, the Redis box has no room for these settings. */
-    if (view->model->asking == FIELD_PULL) {
+    if (view->model->asking == FIELD_FAULT_GUESS) {
         const struct world *world = model_world(view->model);
         detail = stage_print(
             stage,
@@ -158,15 +158,16 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
     const struct external_app_key_counts *counts = &view->keys.counts;
     const char *save = parameter_text(world, view->store->id, STORE_SAVE);
     const char *aof = parameter_get(world, view->store->id, STORE_APPENDONLY) ? "yes" : "no";
-    bool broken = view->phase == SERVING_BROKEN, lost = view->phase == SERVING_BACK && counts->lost;
+    bool broken = view->phase == SERVING_BROKEN,
+         lost = view->phase == SERVING_RECOVERED && counts->lost;
     uint32_t kept = counts->all - counts->lost, risk = view->serving->guessed ? counts->at_risk : 0;
     unsigned port = connect_port(view->model, view->store);
     const char *keys = stage_print(
         stage,
         counts->lost ? SAY(UI_BAD_BOLD("%s") " left", UI_BAD_BOLD("%s") " 남음") : UI_STRONG("%s"),
         key_count(view, kept));
-    struct external_app_said last;
-    bool active = external_app_said(world, view->app->id, 0, &last) &&
+    struct external_app_logged_command last;
+    bool active = external_app_logged_command(world, view->app->id, 0, &last) &&
                   last.asked_ns + SECOND_NS > view->model->look.now_ns;
     return (struct ui_node){
         .columns = 45,
@@ -226,7 +227,7 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     const struct world *world = model_world(view->model);
     const struct system_status *status = &view->model->look.status;
     struct external_app_key newest;
-    struct external_app_said said;
+    struct external_app_logged_command said;
     int64_t lost = external_app_keys(world, view->app->id, &newest, 1).lost;
     int64_t failed = app_metric(view, "refused") + app_metric(view, "timed_out");
     bool silent = app_metric(view, "no_answer") > (int64_t)SERVED_SLOW_NS;
@@ -235,7 +236,8 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     bool counts_writes = view->wiped && view->keys.counts.at_risk > 0;
     lost = counts_writes ? app_metric(view, "lost") : lost;
     const char *latency = NULL;
-    for (uint32_t i = 0; !latency && external_app_said(world, view->app->id, i, &said); i++)
+    for (uint32_t i = 0; !latency && external_app_logged_command(world, view->app->id, i, &said);
+         i++)
         if (said.answered_ns && !said.blocks)
             latency =
                 stage_value(stage, UNIT_DURATION, (int64_t)(said.answered_ns - said.asked_ns));
@@ -282,7 +284,7 @@ void view_served(const struct model *model, struct canvas *canvas)
     static struct served_view shared;
     struct served_view *view = &shared;
     struct stage *stage = &view->stage;
-    stage_take(stage, model);
+    stage_init(stage, model);
     view->model = model;
     view->serving = serving_of(model);
     view->language = model->language;
@@ -301,7 +303,7 @@ void view_served(const struct model *model, struct canvas *canvas)
                                                          .note = "",
                                                          .right = port ? address : ""});
     if (!view->app || !view->store) {
-        const char *missing = serve_missing(view->language);
+        const char *missing = serve_unavailable_reason(view->language);
         live_caption(canvas, &body, SAY("No app is connected.", "접속한 앱이 없습니다."),
                      missing ? missing
                              : SAY("Run " UI_CODE("outage serve") " to open a port.",
@@ -317,9 +319,9 @@ void view_served(const struct model *model, struct canvas *canvas)
     if (note_rows == 0 || body.rows - note_rows >= (canvas->large ? 24 : 13))
         picture_draw(view, canvas, &body);
     live_fault_bar(stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)),
-                   view->phase != SERVING_BACK && model->asking != FIELD_PULL);
+                   view->phase != SERVING_RECOVERED && model->asking != FIELD_FAULT_GUESS);
     live_take_rows(&body, body.rows - note_rows >= 9);
-    if (note_rows && model->asking != FIELD_PULL)
+    if (note_rows && model->asking != FIELD_FAULT_GUESS)
         ui_paragraph(canvas, live_take_rows(&body, note_rows), 0, STYLE_WARN, notes);
     served_card_draw(view, canvas, &body, view->phase == SERVING_WAITS ? 0 : 7);
     served_lists_draw(view, canvas, body);

@@ -37,11 +37,12 @@ enum serving_stage serving_stage(const struct model *model)
     if (!app || !store)
         return SERVING_WAITS;
     if (!store->up || store->paused || look_number(&model->look, store, "loading") ||
-        external_app_door(model_world(model), app, store->id) != DOOR_OPEN)
+        external_app_connect_result(model_world(model), app, store->id) != APP_CONNECT_ACCEPTED)
         return SERVING_BROKEN;
-    if (!external_app_said(model_world(model), app, 0, &(struct external_app_said){0}))
+    if (!external_app_logged_command(model_world(model), app, 0,
+                                     &(struct external_app_logged_command){0}))
         return SERVING_WAITS;
-    return serving_of(model)->pulled_ns ? SERVING_BACK : SERVING_RUNS;
+    return serving_of(model)->pulled_ns ? SERVING_RECOVERED : SERVING_RUNS;
 }
 
 static void keys_since(const struct model *model, uint64_t since_ns, struct served_keys *keys)
@@ -117,11 +118,11 @@ void serving_step(struct model *model, int by)
     model->row = step_within(model->row, by, keys.count ? keys.count - 1 : 0);
 }
 
-bool serving_asked(struct model *model, const char *line)
+bool serving_handle_command(struct model *model, const char *line)
 {
     if (strcmp(line, "serve") != 0)
         return false;
-    const char *why_not = serve_missing(model->language);
+    const char *why_not = serve_unavailable_reason(model->language);
     if (!why_not && !model->hear)
         why_not =
             tr(model->language, "Ports can only be opened in the sandbox or with `outage serve`.",
@@ -143,7 +144,7 @@ static bool is_fault(const char *line)
            verb_has(command_word(&parsed.whole, 0), VERB_INTERRUPTS);
 }
 
-bool serving_guards(struct model *model, const char *line)
+bool serving_intercept_fault(struct model *model, const char *line)
 {
     struct serving *serving = serving_of(model);
     if (serving->guessed || !serving_app(model) || !is_fault(line))
@@ -154,11 +155,11 @@ bool serving_guards(struct model *model, const char *line)
     field_set(&model->field, "");
     if (model->screen != PLACE_SERVED)
         model_show(model, PLACE_SERVED);
-    model->asking = FIELD_PULL;
+    model->asking = FIELD_FAULT_GUESS;
     return true;
 }
 
-void serving_did(struct model *model, const char *line)
+void serving_after_command(struct model *model, const char *line)
 {
     if (line_is_command(line, "again")) /* The guess was about the first run. */
         serving_of(model)->skipped = true;
@@ -192,8 +193,8 @@ static void row_add(const struct model *model, struct panel_row *rows, unsigned 
     snprintf(row->line, sizeof row->line, "%s %s", verb, name);
 }
 
-static void again_add(struct panel_row *rows, unsigned *count, const char *label, const char *store,
-                      const char *change)
+static void add_rerun_row(struct panel_row *rows, unsigned *count, const char *label,
+                          const char *store, const char *change)
 {
     struct panel_row *row = &rows[(*count)++];
     snprintf(row->words, sizeof row->words, "%s", label);
@@ -201,9 +202,9 @@ static void again_add(struct panel_row *rows, unsigned *count, const char *label
 }
 
 /* With appendfsync always, there is no safer AOF setting left to try. */
-bool serving_offers_again(const struct model *model)
+bool serving_offers_rerun(const struct model *model)
 {
-    if (serving_stage(model) != SERVING_BACK)
+    if (serving_stage(model) != SERVING_RECOVERED)
         return false;
     const struct world *world = model_world(model);
     const struct part *store = serving_store(model);
@@ -225,14 +226,14 @@ unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MA
         row_add(model, rows, &count, "start", store->name);
     } else if (store->paused) {
         row_add(model, rows, &count, "resume", store->name);
-    } else if (serving_offers_again(model)) {
+    } else if (serving_offers_rerun(model)) {
         if (!parameter_get(model_world(model), store->id, STORE_APPENDONLY))
-            again_add(rows, &count, tr(model->language, "Rerun with AOF", "AOF로 재실행"),
-                      store->name, "appendonly=yes");
-        again_add(rows, &count,
-                  tr(model->language, "Rerun with AOF + appendfsync always",
-                     "AOF + appendfsync always로 재실행"),
-                  store->name, "appendonly=yes appendfsync=always");
+            add_rerun_row(rows, &count, tr(model->language, "Rerun with AOF", "AOF로 재실행"),
+                          store->name, "appendonly=yes");
+        add_rerun_row(rows, &count,
+                      tr(model->language, "Rerun with AOF + appendfsync always",
+                         "AOF + appendfsync always로 재실행"),
+                      store->name, "appendonly=yes appendfsync=always");
     } else {
         row_add(model, rows, &count, "kill", store->name);
         row_add(model, rows, &count, "power-cut", machine->name);

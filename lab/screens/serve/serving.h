@@ -14,10 +14,10 @@
 #define SERVING_KEYS 200u
 
 enum serving_stage {
-    SERVING_WAITS,  /* No app has sent a command yet. */
-    SERVING_RUNS,   /* The app is running, and no result of a fault is pending. */
-    SERVING_BROKEN, /* The Redis that the app uses is not responding. */
-    SERVING_BACK    /* Redis responds again, and the lost keys are shown. */
+    SERVING_WAITS,    /* No app has sent a command yet. */
+    SERVING_RUNS,     /* The app is running, and no result of a fault is pending. */
+    SERVING_BROKEN,   /* The Redis that the app uses is not responding. */
+    SERVING_RECOVERED /* Redis responds again, and the lost keys are shown. */
 };
 
 /* Returns the app's component ID, or 0 if there is none. */
@@ -44,15 +44,16 @@ void serving_begin(struct model *model); /* Called when the ports have been open
 void serving_reset(struct model *model); /* Called when the world is closed. */
 
 /* Returns true if the line is a fault that has to wait for the guess, and opens the guess field. */
-bool serving_guards(struct model *model, const char *line);
-void serving_did(struct model *model, const char *line); /* Called after a command has run. */
+bool serving_intercept_fault(struct model *model, const char *line);
+void serving_after_command(struct model *model,
+                           const char *line); /* Called after a command has run. */
 
 /* Handles the `serve` command, which requests that the ports be opened. Returns false for any
  * other line. */
-bool serving_asked(struct model *model, const char *line);
+bool serving_handle_command(struct model *model, const char *line);
 
 /* Returns whether the digit keys offer a rerun with another setting. */
-bool serving_offers_again(const struct model *model);
+bool serving_offers_rerun(const struct model *model);
 /* Fills in the actions that the digit keys run now, and returns their number. */
 unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MAX]);
 

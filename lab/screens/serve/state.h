@@ -15,7 +15,7 @@ struct serving {
     uint32_t guess, keys; /* `keys` is the number of keys that the app had before the last fault. */
     uint32_t faults; /* The number of faults since the guess, which applies only to the first. */
     /* Counts of half-open connections, which the main loop keeps up to date. */
-    struct serve_deaf deaf;
+    struct serve_half_open deaf;
     /* The time of the last fault + 1, or 0 if there was none or its result was dismissed. */
     uint64_t pulled_ns;
     uint64_t seen_ns;      /* When the last list of losses was dismissed. */

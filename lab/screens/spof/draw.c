@@ -14,14 +14,14 @@
 
 enum { FAULT_COLUMNS = 13, MAX_NAME_COLUMNS = 24, WORDS_BYTES = 500 };
 
-static const char *share_words(struct stage *stage, uint64_t share)
+static const char *format_availability(struct stage *stage, uint64_t share)
 {
     return share == SPOF_UNKNOWN ? "-"
                                  : stage_print(stage, "%u%%", (unsigned)(share / PERCENT_ONE));
 }
 
-static const char *why_words(struct stage *stage, const struct spof *spof,
-                             const struct spof_part *part)
+static const char *format_spof_reason(struct stage *stage, const struct spof *spof,
+                                      const struct spof_part *part)
 {
     char words[WORDS_BYTES] = "";
     spof_why(&TEXT(words), spof, part, stage->model->language);
@@ -87,11 +87,12 @@ static void table_draw(struct stage *stage, struct canvas *canvas, struct rect a
         ui_text(canvas, row, faults, 0, STYLE_TEXT,
                 spof_fault_label(part->fault, stage->model->language));
         ui_right(canvas, row, shares, style,
-                 share_words(stage, spof_shown_availability(spof, part)));
+                 format_availability(stage, spof_shown_availability(spof, part)));
         ui_text(canvas, row, shares + 2, 0, style, part->spof ? "SPOF" : NULL);
         slices_draw(canvas, row, strip, slices, part);
         if (explains)
-            ui_text_ellipsis(canvas, row, why, end, STYLE_TEXT, why_words(stage, spof, part));
+            ui_text_ellipsis(canvas, row, why, end, STYLE_TEXT,
+                             format_spof_reason(stage, spof, part));
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - cursor));
     }
     ui_scrollbar(canvas, area.row + 1, end + 1, visible, first, visible, count);
@@ -99,12 +100,12 @@ static void table_draw(struct stage *stage, struct canvas *canvas, struct rect a
 
 /* Describes the selected row in full, with each client's availability if there are several
  * clients. */
-static const char *selection_words(struct stage *stage, const struct spof *spof,
-                                   const struct spof_part *part)
+static const char *describe_selected_spof(struct stage *stage, const struct spof *spof,
+                                          const struct spof_part *part)
 {
     const char *words =
         stage_print(stage, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
-                    part->name, why_words(stage, spof, part));
+                    part->name, format_spof_reason(stage, spof, part));
     if (part->acked_lost > 0)
         words = stage_print(
             stage,
@@ -112,7 +113,7 @@ static const char *selection_words(struct stage *stage, const struct spof *spof,
             words, GROUPED((uint64_t)part->acked_lost));
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
         words = stage_print(stage, "%s%s %s %s", words, i ? "," : TR(" Availability:", " 가용성:"),
-                            spof->clients[i], share_words(stage, part->answered[i]));
+                            spof->clients[i], format_availability(stage, part->answered[i]));
     return words;
 }
 
@@ -141,7 +142,7 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     static struct stage shown; /* It is too large for the web page's stack. */
     struct stage *stage = &shown;
     const struct spof *spof = singles_of(model)->spof;
-    stage_take(stage, model);
+    stage_init(stage, model);
     struct rect body = live_header(
         stage, canvas,
         &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점")});
@@ -150,7 +151,8 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     summary_draw(stage, canvas, &body);
     if (singles_of(model)->cursor >= spof->count)
         return;
-    const char *words = selection_words(stage, spof, &spof->parts[singles_of(model)->cursor]);
+    const char *words =
+        describe_selected_spof(stage, spof, &spof->parts[singles_of(model)->cursor]);
     struct rect foot = live_take_last_rows(&body, 3 + 3 * canvas->large);
     const struct map_options options = {.selected = model->selected, .edit = mark_spof};
     int spare = body.rows - 3 - ui_min((int)spof->count, body.rows / 2);

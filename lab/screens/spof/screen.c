@@ -40,8 +40,8 @@ static void show(struct model *model)
 {
     drive_play(model, false);
     follow_cursor(model);
-    if (model->screen != PLACE_SINGLES)
-        model_show(model, PLACE_SINGLES);
+    if (model->screen != PLACE_SPOF)
+        model_show(model, PLACE_SPOF);
 }
 
 static void show_found(struct model *model)
@@ -50,7 +50,7 @@ static void show_found(struct model *model)
         show(model);
 }
 
-static void ask_again(struct model *model)
+static void repeat_last_command(struct model *model)
 {
     char line[LINE_BYTES];
     memcpy(line, model->last_command, sizeof line);
@@ -58,7 +58,7 @@ static void ask_again(struct model *model)
 }
 
 /* `print spof.count` needs the same search. */
-static bool asks_metric(const char *line)
+static bool reads_spof_metric(const char *line)
 {
     struct script_line parsed;
     script_parse_line(&parsed, line);
@@ -70,12 +70,12 @@ static bool asks_metric(const char *line)
     return false;
 }
 
-static bool spof_screen_asked(struct model *model, const char *line)
+static bool handle_spof_command(struct model *model, const char *line)
 {
     if (session_hidden(model->session, "spof.parts"))
         return false;
     if (!lab_same_line(line, "report spof"))
-        return asks_metric(line) && singles_search(model, ask_again);
+        return reads_spof_metric(line) && singles_search(model, repeat_last_command);
     if (singles_of(model)->replay && session_now(model->session) >= singles_of(model)->at_ns)
         go_back(model);
     else if (singles_search(model, show_found))
@@ -120,9 +120,9 @@ static const struct action keys[] = {
     {.also = select_keys},
     {.also = escape_keys},
     {0}};
-static const struct listener listener = {.closed = singles_forget, .takes = spof_screen_asked};
+static const struct listener listener = {.closed = singles_forget, .takes = handle_spof_command};
 
-const struct screen spof_screen_screen = {.name = "singles",
+const struct screen spof_report_screen = {.name = "singles",
                                           .shows = SHOWS_DETAIL | SHOWS_WORK,
                                           .back = TO_BELOW,
                                           .draw = spof_screen_draw,

@@ -4,8 +4,8 @@
 
 #include "lab/app/model/screens.h"
 
-extern const struct screen spof_screen_screen;
-#define PLACE_SINGLES (&spof_screen_screen)
+extern const struct screen spof_report_screen;
+#define PLACE_SPOF (&spof_report_screen)
 
 void spof_screen_draw(const struct model *model, struct canvas *canvas);
 

@@ -17,7 +17,7 @@
 static struct plan plan; /* It is static because it is large, and keys are handled one at a time. */
 
 /* Keeps the message of `save` until the other screens have accepted the line. */
-static char said[LINE_BYTES];
+static char save_message[LINE_BYTES];
 
 static bool has_part(const struct model *model)
 {
@@ -31,8 +31,8 @@ static bool is_sandbox(const struct model *model)
 
 static void remove_part(struct model *model)
 {
-    char gone[LINE_BYTES / 2] = "";
-    struct text text = TEXT(gone);
+    char removed_names[LINE_BYTES / 2] = "";
+    struct text text = TEXT(removed_names);
     plan_remove(&plan, model_world(model), model->selected);
     for (uint32_t i = 0; i < plan.change_count; i++) {
         const char *name = plan.changes[i].name;
@@ -43,11 +43,11 @@ static void remove_part(struct model *model)
         text_add(&text, text.used ? ", " : "");
         text_add(&text, name);
     }
-    if (building_do(model, &plan))
+    if (building_apply_plan(model, &plan))
         model_tell(model,
                    tr(model->language, "Removed %s. Press u to undo.",
                       "삭제했습니다: %s. u를 누르면 되돌립니다."),
-                   gone);
+                   removed_names);
 }
 
 static void ask_to_save(struct model *model)
@@ -87,7 +87,7 @@ static bool save(struct model *model, const char *typed)
     if (!*name)
         building_name(model, name);
     bool saved = building_save(model, name);
-    memcpy(said, model->message, sizeof said);
+    memcpy(save_message, model->message, sizeof save_message);
     return saved;
 }
 
@@ -110,7 +110,7 @@ static bool plan_machine(const struct model *model, const char *line)
     return true;
 }
 
-static void offer_say(struct model *model)
+static void offer_to_create_host(struct model *model)
 {
     struct text to = TEXT(model->message);
     const char *name = plan.changes[0].name; /* plan_machine adds the host first. */
@@ -136,11 +136,11 @@ static bool guards(struct model *model, const char *line)
     if (!plan_machine(model, line))
         return false;
     if (strcmp(building->offered, line) == 0) {
-        building->made = building_do(model, &plan);
+        building->made = building_apply_plan(model, &plan);
         return !building->made;
     }
     snprintf(building->offered, sizeof building->offered, "%s", line);
-    offer_say(model);
+    offer_to_create_host(model);
     return true;
 }
 
@@ -151,7 +151,7 @@ static bool takes(struct model *model, const char *line)
     if (saved && building_of(model)->leaves)
         model_home(model);
     if (saved)
-        model_tell(model, "%s", said);
+        model_tell(model, "%s", save_message);
     return saved || made;
 }
 
@@ -170,7 +170,7 @@ static void looked(struct model *model)
         return;
     /* Stays set only while the name is being typed. */
     building->leaves = building->leaves && model->asking;
-    building_find_parts(model);
+    building_advance_to_components(model);
     broken_find(&building->broken, model_world(model), model->selected);
 }
 

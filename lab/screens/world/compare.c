@@ -50,7 +50,7 @@ static void caption_draw(struct stage *stage, struct canvas *canvas, struct rect
     enum language language = stage->model->language;
     struct live_event last;
     bool identical = !twins->changes[0] && !twins->changes[1];
-    if (identical && live_events_take(stage, &last, 1) && last.command[0] && last.time_ns > 0 &&
+    if (identical && live_events_collect(stage, &last, 1) && last.command[0] && last.time_ns > 0 &&
         last.time_ns == stage->looks[0]->now_ns)
         live_caption(
             canvas, body,

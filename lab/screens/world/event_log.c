@@ -28,17 +28,17 @@ static uint32_t *cursor_of(const struct model *model)
     return screen_state(model, &event_log_screen);
 }
 
-static struct log *log_take(const struct model *model)
+static struct log *build_event_log(const struct model *model)
 {
     static struct log log; /* It is too large for the stack. */
-    stage_take(&log.stage, model);
-    stage_take_twins(&log.stage);
+    stage_init(&log.stage, model);
+    stage_init_comparison(&log.stage);
     log.branch_count = 0;
     while (
         past_of(model)->branching && log.branch_count < MAX_BRANCHES &&
         session_branch(model->session, (uint32_t)log.branch_count, &log.branches[log.branch_count]))
         log.branch_count++;
-    log.count = log.branch_count + live_events_take(&log.stage, log.events, LIVE_EVENTS_MAX);
+    log.count = log.branch_count + live_events_collect(&log.stage, log.events, LIVE_EVENTS_MAX);
     log.selected = ui_min((int)*cursor_of(model), log.count - 1);
     return &log;
 }
@@ -111,7 +111,7 @@ static void row_draw(struct log *log, int index, struct canvas *canvas, struct r
 static void draw(const struct model *model, struct canvas *canvas)
 {
     enum language language = model->language;
-    struct log *log = log_take(model);
+    struct log *log = build_event_log(model);
     struct stage *stage = &log->stage;
     struct ui_marker markers[UI_MAX_MARKERS];
     struct ui_span spans[MAX_SPANS];
@@ -142,19 +142,19 @@ static void draw(const struct model *model, struct canvas *canvas)
 
 static void step(struct model *model, int by)
 {
-    const struct log *log = log_take(model);
+    const struct log *log = build_event_log(model);
     if (log->count > 0)
         *cursor_of(model) = step_within((uint32_t)log->selected, by, (uint32_t)log->count - 1);
 }
 
 static bool has_rows(const struct model *model)
 {
-    return log_take(model)->count > 0;
+    return build_event_log(model)->count > 0;
 }
 
 static void go_to_selected(struct model *model)
 {
-    const struct log *log = log_take(model);
+    const struct log *log = build_event_log(model);
     char line[LINE_BYTES];
     drive_play(model, false);
     model_back(model);
@@ -166,9 +166,9 @@ static void go_to_selected(struct model *model)
     }
 }
 
-static const char *enter_words(const struct model *model, uint32_t scroll_most)
+static const char *event_log_enter_label(const struct model *model, uint32_t scroll_most)
 {
-    const struct log *log = log_take(model);
+    const struct log *log = build_event_log(model);
     (void)scroll_most;
     return log->selected < log->branch_count ? tr(model->language, "switch branch", "브랜치 전환")
                                              : NULL;
@@ -193,7 +193,7 @@ static const struct action keys[] = {{.also = select_keys, .here = has_rows},
                                       {"rewind to it", "이 시점으로 되감기"},
                                       .call = go_to_selected,
                                       .here = has_rows,
-                                      .says = enter_words},
+                                      .says = event_log_enter_label},
                                      {.also = clock_keys},
                                      {.also = escape_keys},
                                      {"l", UNLISTED, .call = model_back},

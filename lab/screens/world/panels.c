@@ -258,7 +258,7 @@ static void draw_latency(struct stage *stage, struct canvas *canvas, struct rect
     const struct status_bar bar = live_status(stage, markers);
     struct status_series series;
     const char *note = tr(language, "successful requests only", "성공한 요청만 집계");
-    status_series_take(&series, &bar, 0, STATUS_LATENCY, bar.end_ns, STATUS_POINTS_MAX);
+    status_series_build(&series, &bar, 0, STATUS_LATENCY, bar.end_ns, STATUS_POINTS_MAX);
     for (int i = 0; i < series.series.count; i++)
         if (series.values[i] == INT64_MAX)
             note = tr(language, "× nothing succeeded", "× 성공한 요청 없음");

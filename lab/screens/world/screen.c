@@ -46,20 +46,20 @@ static const char *shorten_label(const struct model *model, const char *en, cons
                                                                   : NULL;
 }
 
-static const char *compare_words(const struct model *model, uint32_t scroll_most)
+static const char *compare_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return twins_exist(model) ? tr(model->language, "end the comparison", "비교 끝내기")
                               : shorten_label(model, "compare", "비교");
 }
 
-static const char *share_words(const struct model *model, uint32_t scroll_most)
+static const char *share_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return shorten_label(model, "share", "공유");
 }
 
-static const char *inspect_words(const struct model *model, uint32_t scroll_most)
+static const char *inspect_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return shorten_label(model, "inspect", "상세");
@@ -85,30 +85,30 @@ static bool has_findings(const struct model *model)
     return project && project->offers->here(model);
 }
 
-static const char *limit_words(const struct model *model, uint32_t scroll_most)
+static const char *limit_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return shorten_label(model, "limit", "한계");
 }
 
 static const struct action analysis_keys[] = {
-    {"i", ON_LINE, {"inspect", "상세 보기"}, .call = keys_inside, .says = inspect_words},
-    {"Enter", UNLISTED, .call = keys_inside},
+    {"i", ON_LINE, {"inspect", "상세 보기"}, .call = keys_open_selected, .says = inspect_key_label},
+    {"Enter", UNLISTED, .call = keys_open_selected},
     {"m",
      ON_LINE,
      {"find the limit", "한계 찾기"},
      .act = pass_key_on,
      .useful = has_load,
-     .says = limit_words},
+     .says = limit_key_label},
     {"b",
      ON_LINE,
      {"compare A/B", "A/B 비교"},
      .call = twins_toggle,
      .second = '&',
-     .says = compare_words},
+     .says = compare_key_label},
     {.also = twins_keys},
     {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
-    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_words},
+    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_key_label},
     {0}};
 
 static const struct action keys[] = {

@@ -43,11 +43,11 @@ static const char *build_suggested_plan(const struct model *model)
     static struct stage stage; /* It is too large for the stack. */
     if (!model_world(model))
         return NULL;
-    stage_take(&stage, model);
-    stage_take_twins(&stage);
+    stage_init(&stage, model);
+    stage_init_comparison(&stage);
     if (stage.sides > 1) /* A comparison has no caption that could give the reason. */
         return NULL;
-    const struct suggestion suggestion = finding_take(&stage, 0).suggestion;
+    const struct suggestion suggestion = finding_most_urgent(&stage, 0).suggestion;
     if (suggestion.action == SUGGEST_NOTHING ||
         (suggestion.can_wait && fault_key_applies(model, FAULT_KEY_RECOVER)))
         return NULL;
@@ -80,7 +80,7 @@ void suggestion_draw(const struct model *model, struct canvas *canvas, struct re
 static void run_suggestion(struct model *model)
 {
     if (build_suggested_plan(model))
-        building_do(model, &suggested_plan);
+        building_apply_plan(model, &suggested_plan);
 }
 
 const struct action suggestion_keys[] = {{"Enter",

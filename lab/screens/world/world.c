@@ -155,8 +155,8 @@ void view_world(const struct model *model, struct canvas *canvas)
     struct live_header header = {tr(model->language, "Sandbox", "샌드박스"),
                                  .cost = !twins_exist(model)};
     char variant[LINE_BYTES];
-    stage_take(&stage, model);
-    stage_take_twins(&stage);
+    stage_init(&stage, model);
+    stage_init_comparison(&stage);
     if (twins_exist(model) && model->twins.large) {
         twins_label_add(&TEXT(variant), model, model->twins.large - 1);
         header.note = stage_print(&stage, tr(model->language, "variant %c only", "변형 %c만 표시"),

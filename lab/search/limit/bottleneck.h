@@ -17,24 +17,25 @@
  * *of_generator is set if wall->moved holds settings of the load generator, which is not part of
  * the system. The caller should then search again with those settings.
  */
-bool limit_bottleneck_find(struct limit_trial_pool *bench, const struct limit_changes *before,
+bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *before,
                            uint64_t limit, uint64_t breaks_at, bool is_first,
                            struct limit_wall *wall, bool *of_generator);
 
 /* Does the same for a load that failed only in a longer run or with another seed, as `retest`
  * did. */
-bool limit_bottleneck_find_for_retest(struct limit_trial_pool *bench,
+bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
                                       const struct limit_step *retest, struct limit_wall *wall);
 
 /* Tests recovery from a load above result->limit, and fills in went_back, recovers_at,
  * recovers_after_ns and cured. */
-bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes *changes,
-                     struct limit_result *result);
+bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
+                         struct limit_result *result);
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
 /* Appends a sentence on the recovery from an overload, or nothing if that was not tested. */
-void limit_back_add(struct text *text, const struct limit_result *result, enum language language);
+void limit_recovery_append(struct text *text, const struct limit_result *result,
+                           enum language language);
 /* Returns whether the system kept failing after an overload, although the load was below its
  * limit. */
 bool limit_recovery_is_hard(const struct limit_result *result);

@@ -19,7 +19,7 @@ _Static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a
 
 /* --- Identical components --------------------------------------------------------------------- */
 
-static uint64_t mixed(uint64_t hash, uint64_t number)
+static uint64_t mix_likeness_hash(uint64_t hash, uint64_t number)
 {
     hash = (hash ^ number) * 0x9e3779b97f4a7c15u;
     return hash ^ hash >> 29;
@@ -38,30 +38,30 @@ static bool has_caller(const struct world *world, uint32_t target)
 
 /* Returns a hash that is equal for identical components, which have the same kind and the same
  * settings except for `join`. */
-static uint64_t likeness_of(const struct world *world, uint32_t id)
+static uint64_t hash_component_config(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    uint64_t hash = mixed(1, component_at(world, id)->kind);
+    uint64_t hash = mix_likeness_hash(1, component_at(world, id)->kind);
     if (kind->role == ROLE_USER)
-        return mixed(hash, id);
+        return mix_likeness_hash(hash, id);
     /* An idle server or database is not identical to a busy one. */
     if (component_at(world, id)->kind == KIND_SERVER ||
         sql_is_database(component_at(world, id)->kind))
-        hash = mixed(hash, has_caller(world, id));
+        hash = mix_likeness_hash(hash, has_caller(world, id));
     for (unsigned i = 0; kind->process && i < kind->parameter_count; i++) {
         char words[256];
         struct text text = TEXT_CLEARED(words);
         if (strcmp(kind->parameters[i].name, "join") != 0)
             parameter_add(&text, world, &kind->parameters[i], parameter_get(world, id, i));
         for (size_t k = 0; k <= text.used; k++)
-            hash = mixed(hash, (unsigned char)words[k]);
+            hash = mix_likeness_hash(hash, (unsigned char)words[k]);
     }
     return hash;
 }
 
 /* Computes the hash of every component. Machines are identical if their processes are. A machine
  * on which nothing runs is left out. */
-static bool likeness_take(struct bottleneck_groups *groups)
+static bool hash_all_components(struct bottleneck_groups *groups)
 {
     const struct world *world = groups->world;
     uint32_t last = 0;
@@ -73,7 +73,7 @@ static bool likeness_take(struct bottleneck_groups *groups)
         bool is_process = component_is_process(world, id);
         if (part->kind == KIND_MACHINE || (is_process && !part->up))
             continue;
-        groups->likeness[id] = part->kind == KIND_LINK ? id : likeness_of(world, id);
+        groups->likeness[id] = part->kind == KIND_LINK ? id : hash_component_config(world, id);
         if (is_process)
             groups->likeness[part->machine] += groups->likeness[id];
     }
@@ -84,8 +84,8 @@ static bool likeness_take(struct bottleneck_groups *groups)
 
 /* Writes the setting's value, including the changes so far. Returns false if the component has
  * no such setting. */
-static bool value_now(const struct bottleneck_groups *groups, uint32_t id, const char *key,
-                      struct text *to)
+static bool get_effective_setting(const struct bottleneck_groups *groups, uint32_t id,
+                                  const char *key, struct text *to)
 {
     const struct kind *kind = component_kind(groups->world, id);
     int row = parameter_find(kind, key);
@@ -115,8 +115,8 @@ static bool value_now(const struct bottleneck_groups *groups, uint32_t id, const
 
 /* Appends the raised value, raising each item if it is a list. Returns false if the setting is
  * off or unlimited. */
-static bool more_add(struct text *to, const struct bottleneck_row *row,
-                     const struct parameter *setting, const char *was, uint64_t least)
+static bool append_raised_value(struct text *to, const struct bottleneck_row *row,
+                                const struct parameter *setting, const char *was, uint64_t min)
 {
     char item[32];
     while (text_list_next(&was, item, sizeof item)) {
@@ -126,7 +126,7 @@ static bool more_add(struct text *to, const struct bottleneck_row *row,
             number > setting->maximum)
             return false;
         number = number * row->times / row->over;
-        number = number < least ? least : number;
+        number = number < min ? min : number;
         text_add(to, to->used != 0 ? "," : "");
         value_add_exact(to, number < setting->maximum ? number : setting->maximum, setting->unit,
                         setting->named);
@@ -150,34 +150,36 @@ static void numbers_raise(struct text *to, const struct bottleneck_row *row, con
 
 /* Returns the minimum for a raised value, because setting calls_connections must not shrink a
  * database connection pool. */
-static uint64_t least_of(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
-                         uint32_t id)
+static uint64_t min_raised_value(const struct bottleneck_groups *groups,
+                                 const struct bottleneck_row *row, uint32_t id)
 {
     char size[32];
     struct text text = TEXT(size);
     const struct kind *kind = component_kind(groups->world, id);
     if (strcmp(row->key, "calls_connections") != 0 ||
         parameter_is_written(groups->world, id, (unsigned)parameter_find(kind, row->key)) ||
-        !bottleneck_has_pool(groups->world, id) || !value_now(groups, id, "maximumPoolSize", &text))
+        !bottleneck_has_pool(groups->world, id) ||
+        !get_effective_setting(groups, id, "maximumPoolSize", &text))
         return 0;
     return 2 * strtoull(size, NULL, 10);
 }
 
 /* Fills in the group. Returns false if the setting cannot be a bottleneck in this component, or
  * cannot be raised further. */
-static bool group_take(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
-                       uint32_t id, struct bottleneck_group *group)
+static bool init_bottleneck_group(const struct bottleneck_groups *groups,
+                                  const struct bottleneck_row *row, uint32_t id,
+                                  struct bottleneck_group *group)
 {
     const struct world *world = groups->world;
     const struct kind *kind = component_kind(world, id);
     struct text was = TEXT(group->was), value = TEXT(group->value);
     *group = (struct bottleneck_group){.row = row, .first = id, .likeness = groups->likeness[id]};
-    if (group->likeness == 0 || !value_now(groups, id, row->key, &was) ||
+    if (group->likeness == 0 || !get_effective_setting(groups, id, row->key, &was) ||
         (row->counts && !row->counts(world, id)))
         return false;
-    int place = parameter_find(kind, row->key);
+    int parameter_index = parameter_find(kind, row->key);
     if (strcmp(component_at(world, id)->name, groups->raised->part) == 0 &&
-        parameter_find(kind, groups->raised->key) == place)
+        parameter_find(kind, groups->raised->key) == parameter_index)
         return false;
     if (bottleneck_is_generator(group) && strcmp(group->was, "auto") == 0) {
         text_clear(&was);
@@ -185,10 +187,10 @@ static bool group_take(const struct bottleneck_groups *groups, const struct bott
     }
     if (strcmp(row->key, "ip_local_port_range") == 0)
         text_add(&value, ALL_PORTS);
-    else if (kind->parameters[place].unit == UNIT_TEXT)
+    else if (kind->parameters[parameter_index].unit == UNIT_TEXT)
         numbers_raise(&value, row, group->was);
-    else if (!more_add(&value, row, &kind->parameters[place], group->was,
-                       least_of(groups, row, id)))
+    else if (!append_raised_value(&value, row, &kind->parameters[parameter_index], group->was,
+                                  min_raised_value(groups, row, id)))
         return false;
     return strcmp(group->was, group->value) != 0;
 }
@@ -200,40 +202,40 @@ bool bottleneck_is_generator(const struct bottleneck_group *group)
     return group->row->kind == KIND_CLIENT;
 }
 
-static bool are_twins(const struct bottleneck_group *a, const struct bottleneck_group *b)
+static bool are_groups_identical(const struct bottleneck_group *a, const struct bottleneck_group *b)
 {
     return a->row == b->row && a->likeness == b->likeness && strcmp(a->was, b->was) == 0;
 }
 
-static void row_take(struct bottleneck_groups *groups, const struct bottleneck_row *row)
+static void add_groups_for_row(struct bottleneck_groups *groups, const struct bottleneck_row *row)
 {
     const uint32_t begin = groups->count;
     for (uint32_t id = 0; groups->count < BOTTLENECK_GROUPS_MAX &&
                           (id = component_next(groups->world, id, row->kind)) != 0;) {
         struct bottleneck_group *group = &groups->list[groups->count];
-        bool is_new = group_take(groups, row, id, group);
+        bool is_new = init_bottleneck_group(groups, row, id, group);
         for (uint32_t i = begin; is_new && i < groups->count; i++)
-            is_new = !are_twins(&groups->list[i], group);
+            is_new = !are_groups_identical(&groups->list[i], group);
         groups->count += is_new;
     }
 }
 
-struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *bench,
+struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *pool,
                                                  const struct limit_changes *before)
 {
     struct bottleneck_groups *groups = calloc(1, sizeof *groups);
     if (groups == NULL)
         return NULL;
-    groups->world = limit_trial_pool_world(bench);
-    groups->raised = limit_trial_pool_raised(bench);
+    groups->world = limit_trial_pool_world(pool);
+    groups->raised = limit_trial_pool_raised(pool);
     groups->before = before;
-    if (!likeness_take(groups)) {
+    if (!hash_all_components(groups)) {
         free(groups);
         return NULL;
     }
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++)
         if (row->times != 0)
-            row_take(groups, row);
+            add_groups_for_row(groups, row);
     return groups;
 }
 
@@ -266,13 +268,15 @@ uint32_t bottleneck_group_next(const struct bottleneck_groups *groups,
     if (id == 0)
         return group->first;
     while ((id = component_next(groups->world, id, group->row->kind)) != 0)
-        if (groups->likeness[id] == group->likeness && group_take(groups, group->row, id, &other) &&
-            are_twins(group, &other) && (!group->only || is_saturated(group->only, group, id)))
+        if (groups->likeness[id] == group->likeness &&
+            init_bottleneck_group(groups, group->row, id, &other) &&
+            are_groups_identical(group, &other) &&
+            (!group->only || is_saturated(group->only, group, id)))
             break;
     return id;
 }
 
-static void words_put(char *to, size_t bytes, const char *words)
+static void copy_zero_padded(char *to, size_t bytes, const char *words)
 {
     struct text text = {.at = to, .bytes = bytes};
     memset(to, 0, bytes);
@@ -287,10 +291,10 @@ bool bottleneck_group_add(const struct bottleneck_groups *groups,
         if (count == LIMIT_CHANGES_MAX)
             return false;
         struct limit_change *change = &to->list[count];
-        words_put(change->part, sizeof change->part, component_at(groups->world, id)->name);
-        words_put(change->key, sizeof change->key, group->row->key);
-        words_put(change->value, sizeof change->value, group->value);
-        words_put(change->was, sizeof change->was, group->was);
+        copy_zero_padded(change->part, sizeof change->part, component_at(groups->world, id)->name);
+        copy_zero_padded(change->key, sizeof change->key, group->row->key);
+        copy_zero_padded(change->value, sizeof change->value, group->value);
+        copy_zero_padded(change->was, sizeof change->was, group->was);
     }
     to->count = count;
     return true;
@@ -298,8 +302,8 @@ bool bottleneck_group_add(const struct bottleneck_groups *groups,
 
 /* --- Saturation ------------------------------------------------------------------------------- */
 
-static void sight_note(struct bottleneck_signs *signs, const struct world *world, uint32_t id,
-                       const char *setting)
+static void record_saturation_sign(struct bottleneck_signs *signs, const struct world *world,
+                                   uint32_t id, const char *setting)
 {
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++) {
         if (row->hint == HINT_NONE || strcmp(row->sign ? row->sign : row->key, setting) != 0)
@@ -312,14 +316,14 @@ static void sight_note(struct bottleneck_signs *signs, const struct world *world
     }
 }
 
-void bottleneck_signs_look(struct session *session, uint64_t counted_ns, void *notes)
+void bottleneck_signs_record(struct session *session, uint64_t counted_ns, void *notes)
 {
     const struct world *world = session_variant(session, 0)->world;
-    struct wall_sight sights[WALL_SIGHTS_MOST];
+    struct resource_usage sights[RESOURCE_USAGES_MAX];
     for (uint32_t id = 0; counted_ns != 0 && (id = component_next(world, id, KIND_NONE)) != 0;)
-        for (unsigned i = 0, count = walls_of_part(world, id, sights); i < count; i++)
+        for (unsigned i = 0, count = component_resource_usage(world, id, sights); i < count; i++)
             if (sights[i].full || sights[i].refused != 0)
-                sight_note(notes, world, id, sights[i].setting);
+                record_saturation_sign(notes, world, id, sights[i].setting);
 }
 
 bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bottleneck_group *group,
@@ -338,9 +342,9 @@ bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bott
     return true;
 }
 
-bool bottleneck_signs_show(const struct bottleneck_signs *signs,
-                           const struct bottleneck_groups *groups,
-                           const struct bottleneck_group *group)
+bool bottleneck_signs_include(const struct bottleneck_signs *signs,
+                              const struct bottleneck_groups *groups,
+                              const struct bottleneck_group *group)
 {
     for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0;)
         if (is_saturated(signs, group, id))

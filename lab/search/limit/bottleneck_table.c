@@ -46,12 +46,12 @@ static bool is_replica(const struct world *world, uint32_t id)
     return is_database(world, id) && parameter_text(world, id, (unsigned)row)[0] != 0;
 }
 
-static bool asks(const struct world *world, uint32_t id, bool a_database)
+static bool has_call_target(const struct world *world, uint32_t id, bool wants_database)
 {
     const struct kind *kind = component_kind(world, id);
     uint32_t to;
     for (uint32_t i = 0; kind->leads_to && (to = kind->leads_to(world, id, i)) != 0; i++) {
-        if (a_database == sql_is_spoken(component_at(world, to)->kind))
+        if (wants_database == sql_is_spoken(component_at(world, to)->kind))
             return true;
     }
     return false;
@@ -59,14 +59,14 @@ static bool asks(const struct world *world, uint32_t id, bool a_database)
 
 bool bottleneck_has_pool(const struct world *world, uint32_t id)
 {
-    return asks(world, id, true);
+    return has_call_target(world, id, true);
 }
 
 /* If calls_connections is set explicitly, it is also the size of a database connection pool. */
-static bool has_lines(const struct world *world, uint32_t id)
+static bool has_outbound_connections(const struct world *world, uint32_t id)
 {
     int row = parameter_find(component_kind(world, id), "calls_connections");
-    return asks(world, id, false) || parameter_is_written(world, id, (unsigned)row);
+    return has_call_target(world, id, false) || parameter_is_written(world, id, (unsigned)row);
 }
 
 /* For WebSocket users, and for a client that sends as fast as it can, the connections are the
@@ -80,7 +80,7 @@ static bool sends_at_a_rate(const struct world *world, uint32_t id)
              parameter_is_set_to(world, id, "connections", "auto"));
 }
 
-static bool carries(const struct world *world, uint32_t machine, enum role role)
+static bool hosts_role(const struct world *world, uint32_t machine, enum role role)
 {
     for (uint32_t id = 0; (id = component_next_in(world, id, role)) != 0;)
         if (component_at(world, id)->machine == machine)
@@ -88,9 +88,9 @@ static bool carries(const struct world *world, uint32_t machine, enum role role)
     return false;
 }
 
-static bool serves(const struct world *world, uint32_t machine)
+static bool hosts_service(const struct world *world, uint32_t machine)
 {
-    return carries(world, machine, ROLE_SERVICE);
+    return hosts_role(world, machine, ROLE_SERVICE);
 }
 
 #define THREADS                                                                                    \
@@ -126,7 +126,7 @@ const struct bottleneck_row bottleneck_rows[] = {
      .words = {"the connection limit of {0}, where each request needs two connections",
                "요청마다 커넥션을 2개씩 쓰는 {0}의 커넥션 한도"}},
     {KIND_BALANCER, "limit_conn", 4, 1, .words = CONCURRENCY},
-    {KIND_MACHINE, "ip_local_port_range", 1, 1, .hint = HINT_HARD, .counts = serves,
+    {KIND_MACHINE, "ip_local_port_range", 1, 1, .hint = HINT_HARD, .counts = hosts_service,
      .words = {"ephemeral ports on {0}", "{0}의 임시 포트"}},
     {KIND_STORE, "maxclients", 4, 1, .hint = HINT_HARD, .words = CONNECTIONS},
     {KIND_NONE, "max_connections", 4, 1, .hint = HINT_HARD, .counts = is_database, .words = CONNECTIONS},
@@ -148,14 +148,14 @@ const struct bottleneck_row bottleneck_rows[] = {
      .words = {"the replication applier threads of {0}", "{0}의 복제 적용 스레드"}},
     {KIND_NONE, "maximumPoolSize", 2, 1, .hint = HINT_SOFT, .counts = bottleneck_has_pool,
      .words = {"the connection pool of {0}", "{0}의 커넥션 풀"}},
-    {KIND_SERVER, "calls_connections", 2, 1, .hint = HINT_SOFT, .counts = has_lines,
+    {KIND_SERVER, "calls_connections", 2, 1, .hint = HINT_SOFT, .counts = has_outbound_connections,
      .words = {"outbound connections of {0}", "{0}의 아웃바운드 커넥션"}},
     {KIND_PGBOUNCER, "default_pool_size", 2, 1, .hint = HINT_SOFT,
      .words = {"the server connection pool of {0}", "{0}의 서버 커넥션 풀"}},
     {KIND_WORKER, "prefetch", 4, 1, .words = {"the prefetch limit of {0}", "{0}의 prefetch 한도"}},
     {KIND_KAFKA, "partitions", 2, 1, .words = {"the partition count of {0}", "{0}의 파티션 수"}},
     {KIND_SERVER, "acceptCount", 10, 1, .hint = HINT_SOFT, .words = {"the accept queue of {0}", "{0}의 accept 큐"}},
-    {KIND_MACHINE, "somaxconn", 10, 1, .counts = serves, .words = {"the accept queue on {0}", "{0}의 accept 큐"}},
+    {KIND_MACHINE, "somaxconn", 10, 1, .counts = hosts_service, .words = {"the accept queue on {0}", "{0}의 accept 큐"}},
     {KIND_SERVER, "queue", 10, 1, .words = {"the request queue of {0}", "{0}의 요청 대기열"}},
     {KIND_SERVER, "queue_timeout", 4, 1, .words = {"the queue timeout of {0}", "{0}의 대기열 타임아웃"}},
     {KIND_SERVER, "heap", 2, 1, .hint = HINT_HARD, .words = {"the heap of {0}", "{0}의 힙"}},
@@ -166,8 +166,8 @@ const struct bottleneck_row bottleneck_rows[] = {
      .words = {"the single Redis thread of {0}", "{0}의 Redis 싱글 스레드"}},
     {KIND_ROUTE, WALL_ROUTE_LOCK, .hint = HINT_HARD, .words = {"lock contention in the route {0}", "{0} 라우트의 락 경합"}},
     {KIND_NONE, WALL_LOCKS, .hint = HINT_HARD, .words = {"row lock contention in {0}", "{0}의 행 락 경합"}},
-    {KIND_MACHINE, "ram", 2, 1, .hint = HINT_HARD, .counts = serves, .words = {"memory on {0}", "{0}의 메모리"}},
-    {KIND_MACHINE, "cores", 2, 1, .hint = HINT_HARD, .counts = serves, .words = {"CPU on {0}", "{0}의 CPU"}},
+    {KIND_MACHINE, "ram", 2, 1, .hint = HINT_HARD, .counts = hosts_service, .words = {"memory on {0}", "{0}의 메모리"}},
+    {KIND_MACHINE, "cores", 2, 1, .hint = HINT_HARD, .counts = hosts_service, .words = {"CPU on {0}", "{0}의 CPU"}},
     {KIND_MACHINE, "baseline-bandwidth", 2, 1, "bandwidth", HINT_HARD,
      .words = {"network bandwidth on {0} after the burst credits run out",
                "버스트 크레딧이 소진된 {0}의 네트워크 대역폭"}},
@@ -175,11 +175,11 @@ const struct bottleneck_row bottleneck_rows[] = {
      .words = {"network bandwidth on {0}", "{0}의 네트워크 대역폭"}},
     {KIND_LINK, "bandwidth", 2, 1, .words = {"the network link {0}", "네트워크 구간 {0}의 대역폭"}},
     {KIND_NETWORK, "bandwidth", 2, 1, .words = {"the network between the hosts", "호스트 간 네트워크 대역폭"}},
-    {KIND_MACHINE, "disk-size", 4, 1, .hint = HINT_HARD, .counts = serves,
+    {KIND_MACHINE, "disk-size", 4, 1, .hint = HINT_HARD, .counts = hosts_service,
      .words = {"disk space on {0}", "{0}의 디스크 공간"}},
-    {KIND_MACHINE, "fsync", 1, 4, WALL_DISK, HINT_HARD, .counts = serves,
+    {KIND_MACHINE, "fsync", 1, 4, WALL_DISK, HINT_HARD, .counts = hosts_service,
      .words = {"fsync latency on {0}", "{0}의 fsync 지연 시간"}},
-    {KIND_MACHINE, "disk-bandwidth", 4, 1, WALL_DISK, HINT_HARD, .counts = serves,
+    {KIND_MACHINE, "disk-bandwidth", 4, 1, WALL_DISK, HINT_HARD, .counts = hosts_service,
      .words = {"disk throughput on {0}", "{0}의 디스크 처리량"}},
     {KIND_NONE, "recovery_speed", 2, 1, .counts = is_replica, .words = {"log replay on {0}", "{0}의 로그 재생 속도"}},
     {KIND_SERVER, "external", 1, 2, .words = {"the external API that {0} calls", "{0}의 외부 API"}},

@@ -21,7 +21,7 @@ struct bottleneck_row {
     const char *key;
     /* The value is multiplied by times / over. If `times` is 0, the row is not a setting. */
     uint32_t times, over;
-    /* The `setting` of the matching struct wall_sight, or NULL if that equals `key`. */
+    /* The `setting` of the matching struct resource_usage, or NULL if that equals `key`. */
     const char *sign;
     enum bottleneck_hint hint;
     /* Returns whether the row applies to this component. NULL means always. */
@@ -57,7 +57,7 @@ struct bottleneck_groups {
 };
 
 /* Returns NULL if memory runs out. */
-struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *bench,
+struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *pool,
                                                  const struct limit_changes *before);
 void bottleneck_groups_close(struct bottleneck_groups *groups);
 /* Iterates over the group's components. Start with an `id` of 0; a result of 0 marks the end. */
@@ -76,24 +76,24 @@ struct bottleneck_signs {
         uint32_t part, row;
     } list[LIMIT_NOTES_BYTES / 8 - 1];
 };
-void bottleneck_signs_look(struct session *session, uint64_t counted_ns, void *notes);
+void bottleneck_signs_record(struct session *session, uint64_t counted_ns, void *notes);
 /* Narrows the group to its saturated components. Returns false if that is all or none of them. */
 bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bottleneck_group *group,
                              const struct bottleneck_signs *signs);
-bool bottleneck_signs_show(const struct bottleneck_signs *signs,
-                           const struct bottleneck_groups *groups,
-                           const struct bottleneck_group *group);
+bool bottleneck_signs_include(const struct bottleneck_signs *signs,
+                              const struct bottleneck_groups *groups,
+                              const struct bottleneck_group *group);
 
 /* --- bottleneck_text.c --- */
 
 /* Describes the bottleneck as the groups that are raised. */
-void bottleneck_words_of_groups(struct limit_wall *wall, const struct bottleneck_groups *groups,
+void bottleneck_describe_groups(struct limit_wall *wall, const struct bottleneck_groups *groups,
                                 const struct bottleneck_signs *signs);
 /* Names a relay or a replica that no setting helps to keep up. Returns false if another goal was
  * missed. */
-bool bottleneck_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged);
+bool bottleneck_describe_backlog(struct limit_wall *wall, const struct goals_judged *judged);
 /* Names the saturated resource when no setting helps. Returns false if there is none to name. */
-bool bottleneck_words_of_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
+bool bottleneck_describe_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
                                const struct bottleneck_signs *signs);
 
 #endif

@@ -281,7 +281,7 @@ static bool check_trial(struct capacity_trial *trial)
         return false;
     }
     uint64_t counted_ns = world->now_ns - trial->counted_from_ns;
-    bool has_piled_up = counted_ns >= MIN_SAMPLE_NS && piled_up(world) != 0;
+    bool has_piled_up = counted_ns >= MIN_SAMPLE_NS && step_queue_buildup(world) != 0;
     return (has_piled_up || counted_ns >= trial->window_ns) &&
            judge_counted_window(trial, has_piled_up);
 }

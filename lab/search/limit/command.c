@@ -12,146 +12,151 @@
 #include "lab/search/limit/report.h"
 #include "lab/tui/term/wall_clock.h"
 
-#define WORDS_MAX    256 /* The maximum number of values for one option. */
-#define REPORT_BYTES 65536
-#define WIPE         "\r\033[K"
+#define OPTION_VALUES_MAX 256 /* The maximum number of values for one option. */
+#define REPORT_BYTES      65536
+#define CLEAR_LINE        "\r\033[K"
 
-struct words_given {
-    const char *at[WORDS_MAX + 1];
+struct option_values {
+    const char *at[OPTION_VALUES_MAX + 1];
     unsigned count;
 };
 
-struct asking {
+struct limit_args {
     struct limit_options options;
-    struct words_given untils, withs, sets;
+    struct option_values untils, withs, sets;
     uint32_t jobs;
-    bool json, tells, answered;
+    bool json, shows_progress, printed_answer;
     uint64_t began_ns;
 };
 
-static volatile sig_atomic_t ended_by;
+static volatile sig_atomic_t caught_signal;
 
 /* Restores the default action, so that a second Ctrl-C exits immediately. */
 static void on_signal(int number)
 {
-    ended_by = number;
+    caught_signal = number;
     signal(number, SIG_DFL);
 }
 
-static bool number_take(const struct asking *asking, const char *option, const char *value,
-                        uint32_t least, uint32_t most, uint32_t *to)
+static bool parse_bounded_option(const struct limit_args *limit_args, const char *option,
+                                 const char *value, uint32_t min, uint32_t max, uint32_t *to)
 {
     char range[2][16];
     struct error error = {0};
     uint64_t number;
     if (value_parse(value, UNIT_COUNT, NULL, &number, &error)) {
         *to = (uint32_t)number;
-        if (number >= least && number <= most)
+        if (number >= min && number <= max)
             return true;
-        snprintf(range[0], sizeof range[0], "%u", least);
-        snprintf(range[1], sizeof range[1], "%u", most);
+        snprintf(range[0], sizeof range[0], "%u", min);
+        snprintf(range[1], sizeof range[1], "%u", max);
         error_set(&error, ERROR_OUT_OF_RANGE, 0, value, range[0], range[1]);
     }
-    batch_error(option, NULL, &error, asking->options.language);
+    batch_error(option, NULL, &error, limit_args->options.language);
     return false;
 }
 
-static bool word_take(const struct asking *asking, struct words_given *words, const char *value)
+static bool append_option_value(const struct limit_args *limit_args, struct option_values *words,
+                                const char *value)
 {
-    if (words->count == WORDS_MAX)
-        return batch_usage(value, "limit", asking->options.language) == STATUS_HELD;
+    if (words->count == OPTION_VALUES_MAX)
+        return batch_usage(value, "limit", limit_args->options.language) == STATUS_HELD;
     words->at[words->count++] = value;
     return true;
 }
 
-static bool option_take(void *user, const struct manual_row *option, const char *value)
+static bool parse_limit_option(void *user, const struct manual_row *option, const char *value)
 {
-    struct asking *asking = user;
+    struct limit_args *limit_args = user;
     switch (option->letter) {
     case 'r':
-        asking->options.raise = value;
+        limit_args->options.raise = value;
         return true;
     case 'u':
-        return word_take(asking, &asking->untils, value);
+        return append_option_value(limit_args, &limit_args->untils, value);
     case 'w':
-        return word_take(asking, &asking->withs, value);
+        return append_option_value(limit_args, &limit_args->withs, value);
     case 'p':
-        return word_take(asking, &asking->sets, value);
+        return append_option_value(limit_args, &limit_args->sets, value);
     case 'a':
-        return number_take(asking, "--walls", value, 0, LIMIT_WALLS_MAX, &asking->options.walls);
+        return parse_bounded_option(limit_args, "--walls", value, 0, LIMIT_WALLS_MAX,
+                                    &limit_args->options.walls);
     case 's':
-        return number_take(asking, "--seeds", value, 1, LIMIT_SEEDS_MAX, &asking->options.seeds);
+        return parse_bounded_option(limit_args, "--seeds", value, 1, LIMIT_SEEDS_MAX,
+                                    &limit_args->options.seeds);
     case 'n':
-        return number_take(asking, "--jobs", value, 0, RUNNER_JOBS_MAX, &asking->jobs);
+        return parse_bounded_option(limit_args, "--jobs", value, 0, RUNNER_JOBS_MAX,
+                                    &limit_args->jobs);
     default:
-        return asking->json = true;
+        return limit_args->json = true;
     }
 }
 
 /* Prints one progress line, which the next one overwrites. */
-static void progress_tell(const struct limit_result *result, enum language language)
+static void print_limit_progress(const struct limit_result *result, enum language language)
 {
     static const char *const stages[][LANGUAGES] = {
         [LIMIT_SEARCHING] = {"Testing ", "테스트 중: "},
-        [LIMIT_NAMING] = {"Identifying the bottleneck at ", "병목을 찾는 중: "},
-        [LIMIT_SEEDING] = {"Retesting the limit at ", "한계 재검증 중: "},
-        [LIMIT_GOING_BACK] = {"Testing recovery from a load above ",
-                              "과부하 후 회복 테스트 중, 한계: "},
-        [LIMIT_MOVING] = {"Testing the fix at ", "해결책 적용 후 테스트 중: "}};
+        [LIMIT_DIAGNOSING] = {"Identifying the bottleneck at ", "병목을 찾는 중: "},
+        [LIMIT_VERIFYING] = {"Retesting the limit at ", "한계 재검증 중: "},
+        [LIMIT_TESTING_RECOVERY] = {"Testing recovery from a load above ",
+                                    "과부하 후 회복 테스트 중, 한계: "},
+        [LIMIT_TESTING_FIXES] = {"Testing the fix at ", "해결책 적용 후 테스트 중: "}};
     char words[256];
     struct text text = TEXT(words);
-    bool rises = result->stage == LIMIT_SEARCHING || result->stage == LIMIT_SEEDING ||
-                 result->stage == LIMIT_MOVING;
+    bool rises = result->stage == LIMIT_SEARCHING || result->stage == LIMIT_VERIFYING ||
+                 result->stage == LIMIT_TESTING_FIXES;
     uint64_t load = result->limit;
-    if (result->stage == LIMIT_MOVING && result->tried_count)
+    if (result->stage == LIMIT_TESTING_FIXES && result->tried_count)
         load = result->tried[result->tried_count - 1].load;
     text_add(&text, stages[result->stage][language]);
     limit_load_add(&text, &result->raised, rises && result->trying ? result->trying : load,
                    language);
-    fprintf(stderr, language == LANGUAGE_KO ? WIPE "%s (%u번째 실행)" : WIPE "%s (run %u)", words,
-            result->runs + 1);
+    fprintf(stderr,
+            language == LANGUAGE_KO ? CLEAR_LINE "%s (%u번째 실행)" : CLEAR_LINE "%s (run %u)",
+            words, result->runs + 1);
 }
 
-static void answer_put(struct asking *asking, const struct limit_result *result)
+static void print_limit_answer(struct limit_args *limit_args, const struct limit_result *result)
 {
     char words[2048];
-    if (asking->answered || asking->json || result->outcome == LIMIT_FAILED)
+    if (limit_args->printed_answer || limit_args->json || result->outcome == LIMIT_FAILED)
         return;
-    asking->answered = true;
-    limit_head_add(&TEXT_CLEARED(words), result, &asking->options);
-    fputs(asking->tells ? WIPE : "", stderr);
+    limit_args->printed_answer = true;
+    limit_head_add(&TEXT_CLEARED(words), result, &limit_args->options);
+    fputs(limit_args->shows_progress ? CLEAR_LINE : "", stderr);
     puts(words);
     fflush(stdout);
 }
 
-static bool goes_on(void *user, const struct limit_result *result)
+static bool on_limit_progress(void *user, const struct limit_result *result)
 {
-    struct asking *asking = user;
-    if (result->stage > LIMIT_SEEDING)
-        answer_put(asking, result);
-    if (asking->tells && result->stage != LIMIT_DONE)
-        progress_tell(result, asking->options.language);
-    return !ended_by && !ferror(stdout);
+    struct limit_args *limit_args = user;
+    if (result->stage > LIMIT_VERIFYING)
+        print_limit_answer(limit_args, result);
+    if (limit_args->shows_progress && result->stage != LIMIT_DONE)
+        print_limit_progress(result, limit_args->options.language);
+    return !caught_signal && !ferror(stdout);
 }
 
-static void rows_put(struct asking *asking, const struct limit_result *result)
+static void print_limit_report(struct limit_args *limit_args, const struct limit_result *result)
 {
     static char words[REPORT_BYTES];
-    answer_put(asking, result);
-    limit_rows_add(&TEXT(words), result, &asking->options, wall_ns() - asking->began_ns);
+    print_limit_answer(limit_args, result);
+    limit_rows_add(&TEXT(words), result, &limit_args->options, wall_ns() - limit_args->began_ns);
     fputs(words, stdout);
 }
 
 /* Prints the results so far, and then raises the signal again so that the parent process sees
  * it. */
-static void leave_early(struct asking *asking, const struct limit_result *result)
+static void exit_on_signal(struct limit_args *limit_args, const struct limit_result *result)
 {
-    enum language language = asking->options.language;
+    enum language language = limit_args->options.language;
     char words[256];
     struct text text = TEXT_CLEARED(words);
     uint64_t held = 0;
-    if (!asking->json && result->stage > LIMIT_SEARCHING)
-        rows_put(asking, result);
+    if (!limit_args->json && result->stage > LIMIT_SEARCHING)
+        print_limit_report(limit_args, result);
     fflush(stdout);
     for (uint32_t i = 0; result->stage == LIMIT_SEARCHING && i < result->tried_count; i++)
         held = result->tried[i].held ? result->tried[i].load : held;
@@ -164,37 +169,38 @@ static void leave_early(struct asking *asking, const struct limit_result *result
             tr(language, "outage: interrupted after %u runs%s\n",
                "outage: 탐색을 중단했습니다. 완료한 실행: %u회%s\n"),
             result->runs, words);
-    raise(ended_by);
+    raise(caught_signal);
 }
 
-static int search_all(struct asking *asking, struct limit_search *search, const char *script)
+static int search_all(struct limit_args *limit_args, struct limit_search *search,
+                      const char *script)
 {
     const struct limit_result *result = limit_result(search);
     if (signal(SIGINT, on_signal) == SIG_IGN)
         signal(SIGINT, SIG_IGN);
     signal(SIGTERM, on_signal);
-    bool whole = limit_work_all(search, asking->jobs, goes_on, asking);
-    fputs(asking->tells ? WIPE : "", stderr);
-    if (ended_by)
-        leave_early(asking, result);
-    if (!whole)
+    bool completed = limit_work_all(search, limit_args->jobs, on_limit_progress, limit_args);
+    fputs(limit_args->shows_progress ? CLEAR_LINE : "", stderr);
+    if (caught_signal)
+        exit_on_signal(limit_args, result);
+    if (!completed)
         return STATUS_WRONG;
     if (result->outcome == LIMIT_FAILED) {
-        batch_error(asking->options.file, NULL, &result->error, asking->options.language);
+        batch_error(limit_args->options.file, NULL, &result->error, limit_args->options.language);
         return STATUS_WRONG;
     }
-    if (asking->json) {
-        limit_json_put(stdout, result, asking->options.file, script);
+    if (limit_args->json) {
+        limit_write_json(stdout, result, limit_args->options.file, script);
     } else {
-        rows_put(asking, result);
-        assumptions_print(script, stdout, asking->options.language);
+        print_limit_report(limit_args, result);
+        assumptions_print(script, stdout, limit_args->options.language);
     }
     return result->outcome == LIMIT_FOUND ? STATUS_HELD : STATUS_FAILED;
 }
 
-static int script_search(struct asking *asking, const char *script, size_t bytes)
+static int script_search(struct limit_args *limit_args, const char *script, size_t bytes)
 {
-    const struct limit_options *options = &asking->options;
+    const struct limit_options *options = &limit_args->options;
     struct limit_trouble trouble;
     struct error error = {0};
     if (bytes > strlen(SEALED) && memcmp(script, SEALED, strlen(SEALED)) == 0) {
@@ -207,31 +213,31 @@ static int script_search(struct asking *asking, const char *script, size_t bytes
         fprintf(stderr, "%s\n", trouble.words);
         return STATUS_WRONG;
     }
-    int status = search_all(asking, search, script);
+    int status = search_all(limit_args, search, script);
     limit_close(search);
     return status;
 }
 
 int limit_command(int argc, char **argv, enum language language)
 {
-    struct asking asking = {
+    struct limit_args limit_args = {
         .options = {.language = language, .walls = LIMIT_WALLS, .seeds = LIMIT_SEEDS},
-        .tells = isatty(STDERR_FILENO),
+        .shows_progress = isatty(STDERR_FILENO),
         .began_ns = wall_ns()};
     size_t bytes;
     batch_guard();
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
-    asking.options.untils = asking.untils.at;
-    asking.options.withs = asking.withs.at;
-    asking.options.sets = asking.sets.at;
-    int file =
-        batch_options("limit", argc, argv, &(struct option_taker){language, option_take, &asking});
+    limit_args.options.untils = limit_args.untils.at;
+    limit_args.options.withs = limit_args.withs.at;
+    limit_args.options.sets = limit_args.sets.at;
+    int file = batch_options("limit", argc, argv,
+                             &(struct option_taker){language, parse_limit_option, &limit_args});
     if (!file)
         return STATUS_WRONG;
-    asking.options.file = argv[file];
+    limit_args.options.file = argv[file];
     char *script = import_read_world(argv[file], &bytes, language);
     batch_warn(argv[file], script, NULL, language);
-    int status = script ? script_search(&asking, script, bytes) : STATUS_WRONG;
+    int status = script ? script_search(&limit_args, script, bytes) : STATUS_WRONG;
     free(script);
     return batch_flush(status, language);
 }

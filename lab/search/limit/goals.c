@@ -10,11 +10,11 @@
 #include "sim/worker/worker.h"
 
 /* With more requests than this, a tenth without a response is not chance. */
-#define UNANSWERED_LEAST 1000
+#define UNANSWERED_MIN_REQUESTS 1000
 /* The number of requests by which a slow client may be behind its rate by chance. */
-#define CHANCE_ASKED 50
-#define SIGMAS       3 /* A difference of this many standard deviations is not chance. */
-#define MIN_HEADROOM 2 /* This percentage is half of the search's resolution. */
+#define REQUEST_COUNT_SLACK 50
+#define SIGMAS              3 /* A difference of this many standard deviations is not chance. */
+#define MIN_HEADROOM        2 /* This percentage is half of the search's resolution. */
 
 struct goals_part {
     uint32_t id;
@@ -28,7 +28,7 @@ bool goals_is_crowd(const struct world *world, uint32_t client)
     return op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
 }
 
-int64_t goals_asked(struct world *world, uint32_t client)
+int64_t goals_request_count(struct world *world, uint32_t client)
 {
     if (!goals_is_crowd(world, client))
         return metric_by_name(world, client, "sent");
@@ -45,7 +45,7 @@ int64_t goals_failed(struct world *world, uint32_t client)
     return failed;
 }
 
-int64_t goals_left_out(struct world *world, uint32_t client)
+int64_t goals_unconnected_users(struct world *world, uint32_t client)
 {
     if (!goals_is_crowd(world, client))
         return 0;
@@ -87,7 +87,7 @@ int64_t goals_unprocessed(struct world *world)
 
 /* A phone that polls every second sees a location update up to a second late, however idle the
  * server is. */
-int64_t goals_slowest_ns(const struct world *world, uint32_t client)
+int64_t goals_max_p99_ns(const struct world *world, uint32_t client)
 {
     bool polls = parameter_get(world, client, CLIENT_OP) == CLIENT_OP_LOCATION &&
                  parameter_get(world, client, CLIENT_MODE) == 0;
@@ -96,8 +96,8 @@ int64_t goals_slowest_ns(const struct world *world, uint32_t client)
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
 
-static bool take(struct goals *goals, const struct command *condition, const char *sentence,
-                 bool breaks, struct error *error)
+static bool add_search_goal(struct goals *goals, const struct command *condition,
+                            const char *sentence, bool breaks, struct error *error)
 {
     uint16_t comparison;
     if (goals->count == GOALS_MAX)
@@ -115,7 +115,7 @@ static bool take(struct goals *goals, const struct command *condition, const cha
     return true;
 }
 
-bool goals_take(struct goals *goals, const struct command *goal, struct error *error)
+bool goals_parse(struct goals *goals, const struct command *goal, struct error *error)
 {
     struct command condition;
     bool sentence = goal->count > 1 && (goal->words[1].quoted || goal->count == 5);
@@ -124,15 +124,15 @@ bool goals_take(struct goals *goals, const struct command *goal, struct error *e
     command_tail(&condition, goal, sentence ? 2 : 1);
     if (condition.count == 4 && strcmp(command_word(&condition, 3), "in-all") == 0)
         condition.count--;
-    return take(goals, &condition, sentence ? command_word(goal, 1) : "", false, error);
+    return add_search_goal(goals, &condition, sentence ? command_word(goal, 1) : "", false, error);
 }
 
-bool goals_take_until(struct goals *goals, const char *words, struct error *error)
+bool goals_parse_until(struct goals *goals, const char *words, struct error *error)
 {
     struct command condition;
     if (!language_split(&condition, words, 0, error))
         return false;
-    return take(goals, &condition, "", true, error);
+    return add_search_goal(goals, &condition, "", true, error);
 }
 
 bool goals_check(const struct goals *goals, struct session *session, uint32_t *which,
@@ -158,10 +158,10 @@ static bool p99_find(const struct world *world, uint32_t client, struct metric_r
 
 /* Counts the client's responses so far that were too slow, with a margin for the histogram's 1%
  * error. */
-static int64_t slow_answers(struct world *world, uint32_t client)
+static int64_t count_slow_responses(struct world *world, uint32_t client)
 {
     const struct histogram *all = &client_of(world, client)->latency;
-    uint64_t slow_ns = (uint64_t)goals_slowest_ns(world, client) / 100 * 103;
+    uint64_t slow_ns = (uint64_t)goals_max_p99_ns(world, client) / 100 * 103;
     return (int64_t)(all->count - histogram_up_to(&world->region, all, slow_ns));
 }
 
@@ -184,10 +184,10 @@ bool goals_begin(struct goals_count *count, const struct goals *goals, struct se
         part->done = metric_by_name(world, id, "done");
         if (component_at(world, id)->kind != KIND_CLIENT)
             continue;
-        part->asked = goals_asked(world, id);
+        part->asked = goals_request_count(world, id);
         part->failed = goals_failed(world, id);
         part->lost = metric_by_name(world, id, "acked_lost");
-        part->slow = slow_answers(world, id);
+        part->slow = count_slow_responses(world, id);
         if (p99_find(world, id, &p99))
             world_watch_peak(world, p99);
     }
@@ -216,7 +216,7 @@ void goals_end(struct goals_count *count)
 
 /* Inserts a violation in the order of the kinds. If the list is full, the least significant
  * violation is dropped. */
-static void broken_put(struct goals_judged *judged, const struct goal_broken *broken)
+static void insert_violation(struct goals_judged *judged, const struct goal_broken *broken)
 {
     uint32_t at = judged->count;
     while (at > 0 && judged->broken[at - 1].kind > broken->kind)
@@ -233,14 +233,15 @@ static void broken_put(struct goals_judged *judged, const struct goal_broken *br
  * failures. */
 static const char *failure_metric(struct world *world, uint32_t client)
 {
-    static const char *const ways[] = {"failed", "missed", "connect_failures"};
-    const char *most = ways[0];
+    static const char *const failure_metrics[] = {"failed", "missed", "connect_failures"};
+    const char *largest = failure_metrics[0];
     if (!goals_is_crowd(world, client))
         return "availability";
-    for (size_t i = 1; i < sizeof ways / sizeof *ways; i++)
-        if (metric_by_name(world, client, ways[i]) > metric_by_name(world, client, most))
-            most = ways[i];
-    return most;
+    for (size_t i = 1; i < sizeof failure_metrics / sizeof *failure_metrics; i++)
+        if (metric_by_name(world, client, failure_metrics[i]) >
+            metric_by_name(world, client, largest))
+            largest = failure_metrics[i];
+    return largest;
 }
 
 void goals_fail(struct goals_judged *judged, const struct component *part, const char *metric,
@@ -248,16 +249,16 @@ void goals_fail(struct goals_judged *judged, const struct component *part, const
 {
     struct goal_broken broken = {.kind = kind, .metric = metric, .found = found, .of = of};
     memcpy(broken.part, part->name, sizeof broken.part);
-    broken_put(judged, &broken);
+    insert_violation(judged, &broken);
 }
 
-static void client_judge(struct world *world, const struct goals_part *part, bool usual,
-                         struct goals_judged *judged)
+static void client_judge(struct world *world, const struct goals_part *part,
+                         bool uses_default_goals, struct goals_judged *judged)
 {
     const struct component *client = component_at(world, part->id);
     struct metric_ref metric;
     struct value p99 = {0};
-    int64_t asked = goals_asked(world, part->id) - part->asked;
+    int64_t asked = goals_request_count(world, part->id) - part->asked;
     int64_t failed = goals_failed(world, part->id) - part->failed;
     int64_t lost = metric_by_name(world, part->id, "acked_lost") - part->lost;
     if (!p99_find(world, part->id, &metric) || !world_read(world, metric, &p99))
@@ -266,20 +267,20 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
     judged->asked += asked;
     judged->failed += failed;
     judged->lost += lost > 0 ? lost : 0;
-    if (!usual)
+    if (!uses_default_goals)
         return;
-    int64_t people = (int64_t)parameter_get(world, part->id, CLIENT_CONNECTIONS);
-    int64_t out = goals_left_out(world, part->id);
+    int64_t users = (int64_t)parameter_get(world, part->id, CLIENT_CONNECTIONS);
+    int64_t out = goals_unconnected_users(world, part->id);
     int64_t open = metric_by_name(world, part->id, "in_flight");
-    if (p99.number > goals_slowest_ns(world, part->id))
+    if (p99.number > goals_max_p99_ns(world, part->id))
         goals_fail(judged, client, "latency_p99", GOAL_SLOW, p99.number,
-                   goals_slowest_ns(world, part->id));
-    if (out > 0 && out * GOALS_FAIL_ONE_IN >= people)
-        goals_fail(judged, client, "connections", GOAL_LEFT_OUT, people - out, people);
+                   goals_max_p99_ns(world, part->id));
+    if (out > 0 && out * GOALS_FAIL_ONE_IN >= users)
+        goals_fail(judged, client, "connections", GOAL_LEFT_OUT, users - out, users);
     else if (failed > 0 && failed * GOALS_FAIL_ONE_IN >= asked)
         goals_fail(judged, client, failure_metric(world, part->id), GOAL_FAILS, failed,
                    asked > failed ? asked : failed);
-    if (open > 0 && ((asked > UNANSWERED_LEAST && open > asked / 10) || p99.number < 0))
+    if (open > 0 && ((asked > UNANSWERED_MIN_REQUESTS && open > asked / 10) || p99.number < 0))
         goals_fail(judged, client, "in_flight", GOAL_UNANSWERED, open, asked > open ? asked : open);
     if (lost > 0)
         goals_fail(judged, client, "acked_lost", GOAL_LOST, lost, asked);
@@ -287,18 +288,18 @@ static void client_judge(struct world *world, const struct goals_part *part, boo
 
 /* A queue that grows slowly is recognized by its length, which exceeds half a second's worth of
  * requests. */
-static bool backlog_grows(int64_t before, int64_t waiting, int64_t a_second)
+static bool backlog_grows(int64_t before, int64_t waiting, int64_t per_second)
 {
     int64_t grown = waiting - before;
     bool fast = grown > GOALS_GROWTH_MIN && grown * 10 > before * 3;
-    return fast || (grown > 0 && waiting > GOALS_GROWTH_MIN && waiting > a_second / 2);
+    return fast || (grown > 0 && waiting > GOALS_GROWTH_MIN && waiting > per_second / 2);
 }
 
-static void queue_judge(struct world *world, const struct goals_part *part, int64_t a_second,
+static void queue_judge(struct world *world, const struct goals_part *part, int64_t per_second,
                         struct goals_judged *judged)
 {
     int64_t waiting = goals_waiting(world, part->id);
-    if (backlog_grows(part->waiting, waiting, a_second))
+    if (backlog_grows(part->waiting, waiting, per_second))
         goals_fail(judged, component_at(world, part->id),
                    metric_by_name(world, part->id, "ready") ? "ready" : "backlog", GOAL_GROWS,
                    waiting, part->waiting);
@@ -306,10 +307,10 @@ static void queue_judge(struct world *world, const struct goals_part *part, int6
 
 /* The failure names the publisher with the most unprocessed messages. */
 static void unprocessed_judge(const struct goals_count *count, struct world *world,
-                              int64_t a_second, struct goals_judged *judged)
+                              int64_t per_second, struct goals_judged *judged)
 {
     int64_t waiting = goals_unprocessed(world);
-    if (!backlog_grows(count->unprocessed, waiting, a_second))
+    if (!backlog_grows(count->unprocessed, waiting, per_second))
         return;
     uint32_t max = component_next(world, 0, KIND_CLIENT);
     for (uint32_t id = max; (id = component_next(world, id, KIND_CLIENT));)
@@ -319,8 +320,8 @@ static void unprocessed_judge(const struct goals_count *count, struct world *wor
                count->unprocessed);
 }
 
-static void own_judge(const struct goals_count *count, uint32_t own, struct session *session,
-                      struct goals_judged *judged)
+static void judge_custom_goal(const struct goals_count *count, uint32_t own,
+                              struct session *session, struct goals_judged *judged)
 {
     const struct search_goal *goal = &count->goals->own[own];
     struct goal_broken broken = {.kind = GOAL_OWN, .own = own};
@@ -336,26 +337,27 @@ static void own_judge(const struct goals_count *count, uint32_t own, struct sess
     /* A metric without a value, such as a latency without any responses, does not count as a
      * pass. */
     if (broken.known ? holds == goal->breaks : !goal->breaks || judged->failed > 0)
-        broken_put(judged, &broken);
+        insert_violation(judged, &broken);
 }
 
 void goals_judge(const struct goals_count *count, struct session *session,
                  struct goals_judged *judged)
 {
     struct world *world = session_variant(session, 0)->world;
-    bool usual = count->goals->count == 0;
+    bool uses_default_goals = count->goals->count == 0;
     *judged = (struct goals_judged){.p99_ns = -1};
     for (uint32_t i = 0; i < count->part_count; i++)
         if (component_at(world, count->parts[i].id)->kind == KIND_CLIENT)
-            client_judge(world, &count->parts[i], usual, judged);
+            client_judge(world, &count->parts[i], uses_default_goals, judged);
     int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
-    for (uint32_t i = 0; usual && counted_ms && i < count->part_count; i++)
+    for (uint32_t i = 0; uses_default_goals && counted_ms && i < count->part_count; i++)
         if (component_is_process(world, count->parts[i].id))
             queue_judge(world, &count->parts[i], judged->asked * 1000 / counted_ms, judged);
-    if (usual && counted_ms && !judged->count) /* Any other failure is more specific. */
+    if (uses_default_goals && counted_ms &&
+        !judged->count) /* Any other failure is more specific. */
         unprocessed_judge(count, world, judged->asked * 1000 / counted_ms, judged);
     for (uint32_t i = 0; i < count->goals->count; i++)
-        own_judge(count, i, session, judged);
+        judge_custom_goal(count, i, session, judged);
 }
 
 void goals_workers_sample(struct goals_count *count, struct world *world)
@@ -423,7 +425,7 @@ bool goals_workers_judge(const struct goals_count *count, struct world *world, b
 
 /* --- Deciding early --------------------------------------------------------------------------- */
 
-bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns)
+bool goals_will_fail(const struct goals_count *count, struct world *world, uint64_t planned_ns)
 {
     int64_t counted_ms = (int64_t)((world->now_ns - count->began_ns) / MS_NS);
     for (uint32_t i = 0; counted_ms && !count->goals->count && i < count->part_count; i++) {
@@ -431,17 +433,17 @@ bool goals_are_lost(const struct goals_count *count, struct world *world, uint64
         if (component_at(world, part->id)->kind != KIND_CLIENT ||
             parameter_get(world, part->id, CLIENT_RATE) == CLIENT_RATE_MAX)
             continue; /* A closed loop may speed up. */
-        int64_t asked = goals_asked(world, part->id) - part->asked;
-        int64_t most =
-            (asked + asked / 4 + CHANCE_ASKED) * (int64_t)(planned_ns / MS_NS) / counted_ms;
-        if ((slow_answers(world, part->id) - part->slow) * 100 > most ||
-            (goals_failed(world, part->id) - part->failed) * GOALS_FAIL_ONE_IN >= most)
+        int64_t asked = goals_request_count(world, part->id) - part->asked;
+        int64_t largest =
+            (asked + asked / 4 + REQUEST_COUNT_SLACK) * (int64_t)(planned_ns / MS_NS) / counted_ms;
+        if ((count_slow_responses(world, part->id) - part->slow) * 100 > largest ||
+            (goals_failed(world, part->id) - part->failed) * GOALS_FAIL_ONE_IN >= largest)
             return true;
     }
     return false;
 }
 
-bool goals_hold_easily(const struct goals_count *count, struct world *world,
+bool goals_pass_easily(const struct goals_count *count, struct world *world,
                        const struct goals_judged *judged)
 {
     if (count->goals->count || judged->count || judged->failed ||

@@ -82,8 +82,8 @@ struct goals_count {
 
 /* Add a goal from `goal "TEXT" METRIC OP VALUE`, or from the argument of --until. They return
  * false if it is not a condition, or if there are too many goals. */
-bool goals_take(struct goals *goals, const struct command *goal, struct error *error);
-bool goals_take_until(struct goals *goals, const char *words, struct error *error);
+bool goals_parse(struct goals *goals, const struct command *goal, struct error *error);
+bool goals_parse_until(struct goals *goals, const char *words, struct error *error);
 /* Checks that the world has every metric that the goals name. On failure, *which is the invalid
  * goal. */
 bool goals_check(const struct goals *goals, struct session *session, uint32_t *which,
@@ -114,10 +114,10 @@ bool goals_step_holds(const struct goals_count *count, uint32_t own, struct sess
  * Returns whether so many responses were slow or failed that a goal will be violated at
  * `planned_ns`, even if all further responses are good.
  */
-bool goals_are_lost(const struct goals_count *count, struct world *world, uint64_t planned_ns);
+bool goals_will_fail(const struct goals_count *count, struct world *world, uint64_t planned_ns);
 /* Returns whether nothing has failed so far, p99 is within half of its goal, and no message is
  * waiting. */
-bool goals_hold_easily(const struct goals_count *count, struct world *world,
+bool goals_pass_easily(const struct goals_count *count, struct world *world,
                        const struct goals_judged *judged);
 
 /* Slow backlog growth looks like noise, so a worker must also show spare capacity in regular
@@ -132,14 +132,14 @@ bool goals_workers_judge(const struct goals_count *count, struct world *world, b
 /* Returns whether the client's connections are WebSocket or location users. */
 bool goals_is_crowd(const struct world *world, uint32_t client);
 /* Counts requests, or for such users, deliveries and location updates. */
-int64_t goals_asked(struct world *world, uint32_t client);
+int64_t goals_request_count(struct world *world, uint32_t client);
 int64_t goals_failed(struct world *world, uint32_t client);
 /* Counts the users who are not connected. */
-int64_t goals_left_out(struct world *world, uint32_t client);
+int64_t goals_unconnected_users(struct world *world, uint32_t client);
 /* Counts the messages that wait for a worker. */
 int64_t goals_waiting(struct world *world, uint32_t id);
 /* Returns the highest p99 that the client may have. */
-int64_t goals_slowest_ns(const struct world *world, uint32_t client);
+int64_t goals_max_p99_ns(const struct world *world, uint32_t client);
 /* Counts the messages that clients published to RabbitMQ and that are neither started nor lost.
  * Without confirms they can wait in front of the broker, where no queue metric shows them. */
 int64_t goals_unprocessed(struct world *world);

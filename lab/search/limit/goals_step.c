@@ -8,7 +8,7 @@
 #include "lab/search/limit/goals.h"
 #include "lab/session/session_state.h"
 
-enum reading { AS_IT_IS, GROWTH, SINCE_MARK, AVAILABILITY };
+enum reading { READ_CURRENT, READ_INCREASE, READ_SINCE_MARK, READ_AVAILABILITY };
 
 static bool condition_of(const struct search_goal *goal, struct session *session,
                          struct condition *condition)
@@ -27,21 +27,21 @@ static enum reading reading_of(struct session *session, struct metric_ref metric
     char name[NAME_BYTES + 80];
     struct error error;
     if (metric_is_of_run(metric) || metric.form != METRIC_NOW)
-        return AS_IT_IS;
+        return READ_CURRENT;
     if (row->type != METRIC_GAUGE)
-        return GROWTH;
+        return READ_INCREASE;
     if (strcmp(row->name, "availability") == 0)
-        return AVAILABILITY;
+        return READ_AVAILABILITY;
     if (row->flags & METRIC_CONNECT)
-        return AS_IT_IS; /* The step's users connect before the measurement begins. */
+        return READ_CURRENT; /* The step's users connect before the measurement begins. */
     snprintf(name, sizeof name, "%s.%s.since", component_at(world, metric.component)->name,
              row->name);
-    return world_metric(world, name, &metric, &error) ? SINCE_MARK : AS_IT_IS;
+    return world_metric(world, name, &metric, &error) ? READ_SINCE_MARK : READ_CURRENT;
 }
 
 /* Counts the successful or failed responses of one client, or of all clients if `id` is not a
  * client. */
-static int64_t answers_of(struct world *world, uint32_t id, bool good)
+static int64_t count_client_responses(struct world *world, uint32_t id, bool good)
 {
     int64_t sum = 0;
     for (uint32_t client = 0; (client = component_next(world, client, KIND_CLIENT));) {
@@ -54,16 +54,16 @@ static int64_t answers_of(struct world *world, uint32_t id, bool good)
     return sum;
 }
 
-static int64_t before_take(struct session *session, struct metric_ref metric)
+static int64_t read_metric_baseline(struct session *session, struct metric_ref metric)
 {
     struct world *world = session_variant(session, 0)->world;
     struct value value;
     switch (reading_of(session, metric)) {
-    case GROWTH:
+    case READ_INCREASE:
         return session_read(session, 0, metric, &value) ? value.number : 0;
-    case AVAILABILITY: /* A warmed-up world has had no failures. */
-        return answers_of(world, metric.component, true);
-    case SINCE_MARK:
+    case READ_AVAILABILITY: /* A warmed-up world has had no failures. */
+        return count_client_responses(world, metric.component, true);
+    case READ_SINCE_MARK:
         metric.form = METRIC_SINCE;
         world_watch_peak(world, metric);
         return 0;
@@ -79,27 +79,27 @@ void goals_base_take(struct goals_base *base, const struct goals *goals, struct 
     for (uint32_t i = 0; i < goals->count; i++) {
         if (!condition_of(&goals->own[i], session, &condition))
             continue;
-        base->before[i][0] = before_take(session, condition.left);
+        base->before[i][0] = read_metric_baseline(session, condition.left);
         if (condition.right_is_metric)
-            base->before[i][1] = before_take(session, condition.right);
+            base->before[i][1] = read_metric_baseline(session, condition.right);
     }
 }
 
-static bool side_read(struct session *session, struct metric_ref metric, int64_t before,
-                      struct value *value)
+static bool read_metric_over_step(struct session *session, struct metric_ref metric, int64_t before,
+                                  struct value *value)
 {
     struct world *world = session_variant(session, 0)->world;
     enum reading reading = reading_of(session, metric);
-    if (reading == SINCE_MARK)
+    if (reading == READ_SINCE_MARK)
         metric.form = METRIC_SINCE;
     if (!session_read(session, 0, metric, value))
         return false;
-    if (reading == GROWTH)
+    if (reading == READ_INCREASE)
         value->number -= before;
-    if (reading != AVAILABILITY)
+    if (reading != READ_AVAILABILITY)
         return true;
-    int64_t good = answers_of(world, metric.component, true) - before;
-    int64_t ended = good + answers_of(world, metric.component, false);
+    int64_t good = count_client_responses(world, metric.component, true) - before;
+    int64_t ended = good + count_client_responses(world, metric.component, false);
     value->number = ended ? good * (int64_t)(100 * PERCENT_ONE) / ended : 0;
     return ended != 0;
 }
@@ -111,14 +111,14 @@ bool goals_step_holds(const struct goals_count *count, uint32_t own, struct sess
     struct condition condition;
     bool known;
     if (!condition_of(&count->goals->own[own], session, &condition) ||
-        !side_read(session, condition.left, before[0], found))
+        !read_metric_over_step(session, condition.left, before[0], found))
         return false;
     struct value right = {.number = condition.number};
     if (unit_is_words((enum unit)found->unit))
         *holds = condition_holds(session, 0, &condition, found, &known);
     else
         *holds = (!condition.right_is_metric ||
-                  side_read(session, condition.right, before[1], &right)) &&
+                  read_metric_over_step(session, condition.right, before[1], &right)) &&
                  condition_compare(found->number, right.number, &condition);
     return true;
 }

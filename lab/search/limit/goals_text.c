@@ -4,7 +4,7 @@
 #include "lab/search/limit/goals.h"
 
 /* {0} is the component, {1} is `found` and {2} is `of`. */
-static const char *const broken_words[][LANGUAGES] = {
+static const char *const violation_templates[][LANGUAGES] = {
     [GOAL_PILES_UP] = {"requests arrive faster than they complete",
                        "요청 유입 속도가 처리 속도보다 빠릅니다"},
     [GOAL_SLOW] = {"p99 is {1} (goal: {2})", "p99가 {1}입니다(목표 {2})"},
@@ -27,15 +27,15 @@ static const char *const broken_words[][LANGUAGES] = {
     [GOAL_SATURATED] = {"{0} is saturated: thread utilization is {1}%",
                         "{0}의 스레드 사용률이 {1}%로 포화 상태입니다"}};
 
-static void number_put(char *to, size_t bytes, enum unit unit, int64_t number)
+static void format_goal_number(char *to, size_t bytes, enum unit unit, int64_t number)
 {
     struct text text = {to, bytes, 0, false};
     text_clear(&text);
     value_add_screen(&text, &(struct value){.unit = unit, .number = number});
 }
 
-static void own_add(struct text *text, const struct search_goal *goal,
-                    const struct goal_broken *broken, enum language language)
+static void append_custom_violation(struct text *text, const struct search_goal *goal,
+                                    const struct goal_broken *broken, enum language language)
 {
     text_add_bytes(text, goal->condition, strcspn(goal->condition, " "));
     if (broken->known) {
@@ -53,19 +53,19 @@ void goals_broken_add(struct text *text, const struct goals *goals,
 {
     char found[48], of[48];
     if (broken->kind == GOAL_OWN) {
-        own_add(text, &goals->own[broken->own], broken, language);
+        append_custom_violation(text, &goals->own[broken->own], broken, language);
         return;
     }
     enum unit unit =
         broken->kind == GOAL_SLOW || broken->kind == GOAL_LAG_GROWS ? UNIT_DURATION : UNIT_COUNT;
-    number_put(found, sizeof found, unit, broken->found);
-    number_put(of, sizeof of, unit, broken->of);
+    format_goal_number(found, sizeof found, unit, broken->found);
+    format_goal_number(of, sizeof of, unit, broken->of);
     /* After rounding, a narrow miss would read "p99 is 200 ms (goal: 200 ms)". */
     TEXT_TEMPLATE(
         text,
         broken->kind == GOAL_SLOW && strcmp(found, of) == 0
             ? tr(language, "p99 is just above the goal of {2}", "p99가 목표({2})를 약간 넘습니다")
-            : broken_words[broken->kind][language],
+            : violation_templates[broken->kind][language],
         broken->part, found, of);
 }
 

@@ -243,8 +243,8 @@ static uint64_t growth_find_latency_goal_ns(const struct goals *goals, const str
             goal_ns = own_ns;
     }
     for (uint32_t id = 0; !goals->count && (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        if ((uint64_t)goals_slowest_ns(world, id) > goal_ns)
-            goal_ns = (uint64_t)goals_slowest_ns(world, id);
+        if ((uint64_t)goals_max_p99_ns(world, id) > goal_ns)
+            goal_ns = (uint64_t)goals_max_p99_ns(world, id);
     return goal_ns;
 }
 

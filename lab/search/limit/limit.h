@@ -64,19 +64,19 @@ struct limit_wall {
 /* The stages of a search. Each comment lists the results that are known at that stage, in
  * addition to those of the earlier stages. */
 enum limit_stage {
-    LIMIT_SEARCHING, /* `tried`. */
-    LIMIT_NAMING,    /* `outcome`, `limit`, `breaks_at`, `held` and `broke`. */
-    LIMIT_SEEDING,   /* walls[0], except for its limit. */
+    LIMIT_SEARCHING,  /* `tried`. */
+    LIMIT_DIAGNOSING, /* `outcome`, `limit`, `breaks_at`, `held` and `broke`. */
+    LIMIT_VERIFYING,  /* walls[0], except for its limit. */
     /* The verified limit, `lowest`, `seeds` and `retest`, which make the first answer. */
-    LIMIT_GOING_BACK,
-    LIMIT_MOVING, /* `recovers_at`. */
+    LIMIT_TESTING_RECOVERY,
+    LIMIT_TESTING_FIXES, /* `recovers_at`. */
     LIMIT_DONE
 };
 
 enum limit_outcome {
     LIMIT_FOUND,
-    LIMIT_NEVER_HOLDS,  /* Even a load of 1 fails, and `broke` gives the reason. */
-    LIMIT_NEVER_BREAKS, /* No load failed. `limit` is the largest load that was tried. */
+    LIMIT_NEVER_PASSES, /* Even a load of 1 fails, and `broke` gives the reason. */
+    LIMIT_NEVER_FAILS,  /* No load failed. `limit` is the largest load that was tried. */
     LIMIT_NO_PORTS,     /* Likewise, because the machine `generator` ran out of ports. */
     LIMIT_FAILED        /* See `error`. */
 };
@@ -158,7 +158,7 @@ void limit_close(struct limit_search *search); /* May be called at any stage. */
 /* --- Text (summary_text.c) -------------------------------------------------------------------- */
 
 /* Rounds down to three significant digits: 3,847 becomes 3,840. */
-uint64_t limit_about(uint64_t load);
+uint64_t limit_round_down(uint64_t load);
 /* Appends a load, such as "4,000 users" or "170 requests/s". */
 void limit_load_add(struct text *text, const struct limit_raised *raised, uint64_t load,
                     enum language language);

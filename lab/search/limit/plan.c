@@ -10,9 +10,9 @@
 #include "lab/search/limit/verify.h"
 #include "lab/search/limit/bottleneck.h"
 
-#define AHEAD_MOST    3          /* The maximum number of steps that are started speculatively. */
-#define HELPS_MOST    8          /* How often the load generator's settings may be raised. */
-#define WITHOUT_CURES UINT32_MAX /* Passed in place of the number of fixed bottlenecks. */
+#define MAX_SPECULATIVE_STEPS 3 /* The maximum number of steps that are started speculatively. */
+#define MAX_GENERATOR_FIXES   8 /* How often the load generator's settings may be raised. */
+#define WITHOUT_MITIGATIONS   UINT32_MAX /* Passed in place of the number of fixed bottlenecks. */
 
 /* The minimum length of a short run.  Utilization is measured only after the first second. */
 #define SHORT_SEARCH_NS (1500 * MS_NS)
@@ -31,15 +31,15 @@ static void step_choose_length(const struct limit_trial_pool *bench, struct bise
 /* Lets other cores continue as if this step passed. A step that fails usually does so early, so
  * little of their work is wasted. While the load is doubling they go only one step ahead,
  * because worlds grow with the load. */
-static void next_foresee(struct limit_trial_pool *bench, struct bisection gap,
-                         struct limit_step step)
+static void prefetch_next_steps(struct limit_trial_pool *bench, struct bisection gap,
+                                struct limit_step step)
 {
     bisection_record_load_verdict(&gap, step.load, NULL);
-    for (unsigned unknown = 0; unknown < (gap.high ? AHEAD_MOST : 1);) {
+    for (unsigned unknown = 0; unknown < (gap.high ? MAX_SPECULATIVE_STEPS : 1);) {
         if (!(step.load = bisection_choose_next_load(&gap, 0, bench->setup.raised.most)))
             return;
         step_choose_length(bench, gap, &step);
-        const struct limit_verdict *verdict = limit_foresee(bench, &step);
+        const struct limit_verdict *verdict = limit_prefetch_step(bench, &step);
         bisection_record_load_verdict(&gap, step.load, verdict);
         unknown += !verdict;
     }
@@ -47,12 +47,12 @@ static void next_foresee(struct limit_trial_pool *bench, struct bisection gap,
 
 /* Requests the step. With `in_full`, also requests its full run if the verdict came from a short
  * run. */
-static const struct limit_verdict *step_ask(struct limit_trial_pool *bench, struct limit_step step,
-                                            bool in_full)
+static const struct limit_verdict *request_search_step(struct limit_trial_pool *bench,
+                                                       struct limit_step step, bool in_full)
 {
-    const struct limit_verdict *verdict = limit_ask(bench, &step);
+    const struct limit_verdict *verdict = limit_request_step(bench, &step);
     step.short_ns = 0;
-    return verdict && verdict->is_short && in_full ? limit_ask(bench, &step) : verdict;
+    return verdict && verdict->is_short && in_full ? limit_request_step(bench, &step) : verdict;
 }
 
 struct limit_tried *limit_record_run(struct limit_result *result, uint64_t load, uint32_t moved,
@@ -72,23 +72,23 @@ static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t mov
 {
     struct limit_result *result = &search->result;
     struct limit_step step = {.changes = &search->changes,
-                              .purpose = moved ? LIMIT_FOR_MOVED : LIMIT_FOR_SEARCH};
+                              .purpose = moved ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
     *gap = (struct bisection){0};
     while ((step.load = bisection_choose_next_load(gap, start, result->raised.most))) {
         step_choose_length(&search->bench, *gap, &step);
-        const struct limit_verdict *verdict = step_ask(&search->bench, step, in_full);
+        const struct limit_verdict *verdict = request_search_step(&search->bench, step, in_full);
         if (!verdict) {
             result->trying = result->trying ? result->trying : step.load;
-            next_foresee(&search->bench, *gap, step);
+            prefetch_next_steps(&search->bench, *gap, step);
             return false;
         }
         bisection_record_load_verdict(gap, step.load, verdict);
         /* After a fix, the search begins at twice the load that passed, and that load may be
          * rejected. */
-        bool too_bold = moved && moved != WITHOUT_CURES && step.load == start;
-        if (verdict->refused ? !too_bold : gap->broke && gap->broke->refused)
+        bool may_be_rejected = moved && moved != WITHOUT_MITIGATIONS && step.load == start;
+        if (verdict->refused ? !may_be_rejected : gap->broke && gap->broke->refused)
             break;
-        if (!verdict->refused && moved != WITHOUT_CURES)
+        if (!verdict->refused && moved != WITHOUT_MITIGATIONS)
             limit_record_run(result, step.load, moved, verdict);
     }
     return true;
@@ -101,10 +101,10 @@ static bool bound_confirm(struct limit_search *search, uint32_t moved, uint64_t 
     struct limit_result *result = &search->result;
     const struct limit_step step = {.load = load,
                                     .changes = &search->changes,
-                                    .purpose = moved ? LIMIT_FOR_MOVED : LIMIT_FOR_SEARCH};
+                                    .purpose = moved ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
     if (!*bound || !(*bound)->is_short)
         return true;
-    if (!(*bound = limit_ask(&search->bench, &step))) {
+    if (!(*bound = limit_request_step(&search->bench, &step))) {
         result->trying = result->trying ? result->trying : load;
         return false;
     }
@@ -124,7 +124,7 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
         return false;
     /* After a fix, a limit on the number of users is evident from the users who could and could
      * not connect, and a longer run would only repeat the messages of the connected users. */
-    if (moved && moved != WITHOUT_CURES && gap->broke && gap->broke->judged.count &&
+    if (moved && moved != WITHOUT_MITIGATIONS && gap->broke && gap->broke->judged.count &&
         gap->broke->judged.broken[0].kind == GOAL_LEFT_OUT)
         return true;
     bool low_is_known = bound_confirm(search, moved, gap->low, &gap->held);
@@ -140,11 +140,11 @@ static enum limit_outcome outcome_of(const struct limit_setup *setup, const stru
 {
     /* The simulator's capacity or the setting's range was exceeded. */
     if (gap->broke && gap->broke->refused)
-        return gap->low ? LIMIT_NEVER_BREAKS : LIMIT_FAILED;
+        return gap->low ? LIMIT_NEVER_FAILS : LIMIT_FAILED;
     if (!gap->low)
-        return LIMIT_NEVER_HOLDS;
+        return LIMIT_NEVER_PASSES;
     if (!gap->broke)
-        return setup->ports_end_it ? LIMIT_NO_PORTS : LIMIT_NEVER_BREAKS;
+        return setup->ports_end_it ? LIMIT_NO_PORTS : LIMIT_NEVER_FAILS;
     return gap->broke->free_ports == 0 && !setup->raised.with_people ? LIMIT_NO_PORTS : LIMIT_FOUND;
 }
 
@@ -172,17 +172,17 @@ void limit_record_pass(struct limit_search *search, const struct limit_verdict *
     result->forecast = verdict->forecast;
     result->min_run_ns = result->max_run_ns = verdict->passed_ns;
     bool has_ports = result->helped.count > search->changes.count;
-    if (!has_ports && setup->ports.part[0] && verdict->free_ports <= LIMIT_PORTS_MOST &&
-        LIMIT_PORTS_MOST - verdict->free_ports >= setup->own_ports &&
+    if (!has_ports && setup->ports.part[0] && verdict->free_ports <= LIMIT_PORTS_MAX &&
+        LIMIT_PORTS_MAX - verdict->free_ports >= setup->own_ports &&
         result->helped.count < LIMIT_CHANGES_MAX)
         result->helped.list[result->helped.count++] = setup->ports;
 }
 
-static void limit_put(struct limit_search *search, const struct bisection *gap)
+static void record_limit_result(struct limit_search *search, const struct bisection *gap)
 {
     const struct limit_setup *setup = &search->bench.setup;
     struct limit_result *result = &search->result;
-    result->stage = LIMIT_NAMING;
+    result->stage = LIMIT_DIAGNOSING;
     result->outcome = outcome_of(setup, gap);
     result->limit = result->lowest = result->highest = gap->low;
     result->breaks_at = gap->broke && !gap->broke->refused ? gap->high : 0;
@@ -201,19 +201,19 @@ enum found { FOUND_NOTHING, FOUND_GAP, FOUND_WALL };
 
 /* Finds the limit with the first `moved` bottlenecks fixed, and the bottleneck at that limit. If
  * the bottleneck is the load generator, its settings are raised and the search continues. */
-static enum found wall_reach(struct limit_search *search, uint64_t start, uint32_t moved,
-                             struct bisection *gap)
+static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_t start,
+                                            uint32_t moved, struct bisection *gap)
 {
     struct limit_result *result = &search->result;
     struct limit_wall *wall = &result->walls[moved];
-    for (uint32_t helps = 0;; helps++) {
+    for (uint32_t generator_fixes = 0;; generator_fixes++) {
         bool of_generator = false;
         if (!moved)
             result->stage = LIMIT_SEARCHING;
         if (!gap_find(search, start, moved, gap))
             return FOUND_NOTHING;
         if (!moved)
-            limit_put(search, gap);
+            record_limit_result(search, gap);
         if (outcome_of(&search->bench.setup, gap) != LIMIT_FOUND)
             return FOUND_WALL;
         memset(wall, 0, sizeof *wall);
@@ -221,7 +221,7 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
         if (!limit_bottleneck_find(&search->bench, &search->changes, gap->low, gap->high,
                                    moved == 0, wall, &of_generator))
             return FOUND_GAP;
-        if (!of_generator || helps == HELPS_MOST) {
+        if (!of_generator || generator_fixes == MAX_GENERATOR_FIXES) {
             /* If no bottlenecks were requested, this only checked for the load generator. */
             result->wall_count = search->walls ? moved + 1 : 0;
             return FOUND_WALL;
@@ -231,7 +231,7 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
     }
 }
 
-static bool walls_move(struct limit_search *search)
+static bool search_after_fixes(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
     uint64_t held = result->highest;
@@ -243,7 +243,7 @@ static bool walls_move(struct limit_search *search)
         changes_join(&search->changes, &wall->moved);
         /* The load that passed before the fix is tried only if twice that load fails. */
         uint64_t start = held * 2 <= result->raised.most ? held * 2 : held;
-        enum found found = wall_reach(search, start, moved, &gap);
+        enum found found = find_limit_and_bottleneck(search, start, moved, &gap);
         if (found == FOUND_NOTHING)
             return false;
         wall->limit = gap.low ? gap.low : LIMIT_UNKNOWN;
@@ -257,7 +257,7 @@ static bool walls_move(struct limit_search *search)
 
 /* Repeats the search with all mitigations disabled. The load generator keeps its raised
  * settings. */
-static bool without_find(struct limit_search *search)
+static bool search_without_mitigations(struct limit_search *search)
 {
     struct limit_result *result = &search->result, *bare = &search->bare;
     struct bisection gap;
@@ -265,13 +265,13 @@ static bool without_find(struct limit_search *search)
         return true;
     search->changes = result->helped;
     changes_join(&search->changes, &result->cures);
-    if (!gap_find(search, result->raised.start, WITHOUT_CURES, &gap))
+    if (!gap_find(search, result->raised.start, WITHOUT_MITIGATIONS, &gap))
         return false;
     bare->outcome = outcome_of(&search->bench.setup, &gap);
     bare->limit = bare->highest = gap.low;
     bare->went_back = false;
     if (bare->outcome == LIMIT_FOUND && !search->no_way_back &&
-        !limit_back_find(&search->bench, &search->changes, bare))
+        !limit_recovery_find(&search->bench, &search->changes, bare))
         return false;
     result->without = limit_brief_of(bare);
     result->without.known = bare->outcome != LIMIT_FAILED;
@@ -280,11 +280,11 @@ static bool without_find(struct limit_search *search)
 
 /* Requests the steps of later stages even while an earlier stage is pending, because other cores
  * may be idle. */
-static void stages_go(struct limit_search *search)
+static void run_search_stages(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
     struct bisection gap;
-    enum found found = wall_reach(search, result->raised.start, 0, &gap);
+    enum found found = find_limit_and_bottleneck(search, result->raised.start, 0, &gap);
     if (found != FOUND_WALL)
         return;
     bool seeded = result->outcome != LIMIT_FOUND || limit_verify(search, gap.held);
@@ -293,12 +293,12 @@ static void stages_go(struct limit_search *search)
         return;
     }
     bool back = search->no_way_back ||
-                (seeded && limit_back_find(&search->bench, &search->changes, result));
-    bool moved = walls_move(search);
-    moved = without_find(search) && moved;
-    result->stage = !seeded  ? LIMIT_SEEDING
-                    : !back  ? LIMIT_GOING_BACK
-                    : !moved ? LIMIT_MOVING
+                (seeded && limit_recovery_find(&search->bench, &search->changes, result));
+    bool moved = search_after_fixes(search);
+    moved = search_without_mitigations(search) && moved;
+    result->stage = !seeded  ? LIMIT_VERIFYING
+                    : !back  ? LIMIT_TESTING_RECOVERY
+                    : !moved ? LIMIT_TESTING_FIXES
                              : LIMIT_DONE;
 }
 
@@ -314,6 +314,6 @@ void limit_plan(struct limit_search *search)
     limit_mitigations_find(&result->cures, limit_trial_pool_world(&search->bench), &setup->raised);
     search->changes.count = 0;
     limit_trial_pool_begin_pass(&search->bench);
-    stages_go(search);
+    run_search_stages(search);
     result->runs = search->bench.asked;
 }

@@ -29,7 +29,7 @@ struct limit_progress limit_get_progress(const struct limit_search *search)
     } else if (worker->phase == PHASE_WARMS) {
         progress.activity = LIMIT_WARMING_UP;
         from_ns = worker->settled.loaded_ns;
-        progress.planned_ns = WARM_MOST_NS;
+        progress.planned_ns = WARM_UP_MAX_NS;
     } else {
         count_connected_users(&progress, world_of(session));
         progress.activity = progress.users ? LIMIT_CONNECTING : LIMIT_WARMING_UP;

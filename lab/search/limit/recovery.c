@@ -4,12 +4,12 @@
  */
 #include "lab/search/limit/bottleneck.h"
 
-#define SHARES 4
-static const unsigned percents[SHARES] = {80, 40, 20, 10};
+#define RECOVERY_LOAD_COUNT 4
+static const unsigned percents[RECOVERY_LOAD_COUNT] = {80, 40, 20, 10};
 
 /* The loads refer to the limit before its retests, because a milder test could hide a retry storm.
  * The system is never expected to recover above the verified limit, though. */
-static uint64_t share_of(const struct limit_result *result, unsigned i)
+static uint64_t get_recovery_load(const struct limit_result *result, unsigned i)
 {
     uint64_t limit =
         result->highest * percents[0] <= result->limit * 100 ? result->highest : result->limit;
@@ -17,35 +17,35 @@ static uint64_t share_of(const struct limit_result *result, unsigned i)
     return load != 0 ? load : 1;
 }
 
-bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes *changes,
-                     struct limit_result *result)
+bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
+                         struct limit_result *result)
 {
-    const struct limit_raised *raised = limit_trial_pool_raised(bench);
+    const struct limit_raised *raised = limit_trial_pool_raised(pool);
     const uint64_t peak = result->highest + (result->highest + 1) / 2;
-    struct limit_step step = {.load = share_of(result, 0),
+    struct limit_step step = {.load = get_recovery_load(result, 0),
                               .changes = changes,
                               .wave.peak = peak < raised->most ? peak : raised->most,
-                              .purpose = LIMIT_FOR_BACK};
-    step.short_ns = limit_allows_short_run(bench, step.load) ? SECOND_NS : 0;
+                              .purpose = LIMIT_FOR_RECOVERY};
+    step.short_ns = limit_allows_short_run(pool, step.load) ? SECOND_NS : 0;
     result->went_back = result->cured = false;
     result->recovers_at = result->recovers_after_ns = 0;
     /* Connected users are never disconnected, so only a rate can be lowered. */
     if (raised->kept_as != UNIT_RATE)
         return true;
-    for (unsigned i = 0; i < SHARES; i++) {
-        step.wave.down = share_of(result, i);
-        const struct limit_verdict *verdict = limit_ask(bench, &step);
+    for (unsigned i = 0; i < RECOVERY_LOAD_COUNT; i++) {
+        step.wave.down = get_recovery_load(result, i);
+        const struct limit_verdict *verdict = limit_request_step(pool, &step);
         /* If even a short overload does lasting harm, only a full one shows how much. */
         if (verdict && !verdict->held && step.short_ns) {
             step.short_ns = 0;
-            verdict = limit_ask(bench, &step);
+            verdict = limit_request_step(pool, &step);
         }
         if (verdict == NULL) {
             /* The first load usually passes, so the others are prefetched only after it has
              * failed. */
-            for (unsigned k = i + 1; i != 0 && k < SHARES; k++) {
-                step.wave.down = share_of(result, k);
-                limit_foresee(bench, &step);
+            for (unsigned k = i + 1; i != 0 && k < RECOVERY_LOAD_COUNT; k++) {
+                step.wave.down = get_recovery_load(result, k);
+                limit_prefetch_step(pool, &step);
             }
             return false;
         }
@@ -65,14 +65,15 @@ bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes 
 
 bool limit_recovery_is_hard(const struct limit_result *result)
 {
-    return result->went_back && result->stage > LIMIT_GOING_BACK && !result->cured;
+    return result->went_back && result->stage > LIMIT_TESTING_RECOVERY && !result->cured;
 }
 
-void limit_back_add(struct text *text, const struct limit_result *result, enum language language)
+void limit_recovery_append(struct text *text, const struct limit_result *result,
+                           enum language language)
 {
-    enum { CURED, LOWER, NEVER };
+    enum { RECOVERS, LOWER, NEVER };
     static const char *const words[][LANGUAGES] = {
-        [CURED] =
+        [RECOVERS] =
             {"After a {3} s overload, cutting the load to {0}/s restores service within {2} s.",
              "{3}초간 과부하 후 요청을 초당 {0}건으로 낮추면 {2}초 안에 회복됩니다."},
         [LOWER] =
@@ -87,15 +88,16 @@ void limit_back_add(struct text *text, const struct limit_result *result, enum l
         return;
     const uint64_t seconds = (result->recovers_after_ns + SECOND_NS - 1) / SECOND_NS;
     const uint64_t numbers[] = {
-        limit_about(share_of(result, 0)),
-        limit_about(result->recovers_at ? result->recovers_at : share_of(result, SHARES - 1)),
+        limit_round_down(get_recovery_load(result, 0)),
+        limit_round_down(result->recovers_at ? result->recovers_at
+                                             : get_recovery_load(result, RECOVERY_LOAD_COUNT - 1)),
         seconds != 0 ? seconds : 1, result->overload_ns / SECOND_NS};
-    char said[4][32];
+    char formatted[4][32];
     for (unsigned i = 0; i < 4; i++)
-        text_add_grouped(&TEXT(said[i]), numbers[i]);
+        text_add_grouped(&TEXT(formatted[i]), numbers[i]);
     TEXT_TEMPLATE(text,
-                  words[result->cured         ? CURED
+                  words[result->cured         ? RECOVERS
                         : result->recovers_at ? LOWER
                                               : NEVER][language],
-                  said[0], said[1], said[2], said[3]);
+                  formatted[0], formatted[1], formatted[2], formatted[3]);
 }

@@ -25,7 +25,7 @@ static const char *first_run(const struct text_table *table, const struct limit_
     return result->seeds > 1 ? tr(table->language, " (first run)", " (1회차)") : "";
 }
 
-static void held_rows(struct text_table *table, const struct limit_result *result)
+static void append_passed_rows(struct text_table *table, const struct limit_result *result)
 {
     struct text *cell = begin_row(table, "passed at", "통과한 부하");
     limit_load_add(cell, &result->raised, result->limit, table->language);
@@ -79,7 +79,7 @@ static void retest_rows(struct text_table *table, const struct limit_result *res
     text_table_end_row(table);
 }
 
-static void broke_rows(struct text_table *table, const struct limit_result *result)
+static void append_failed_rows(struct text_table *table, const struct limit_result *result)
 {
     struct text *cell = begin_row(table, "failed at", "실패한 부하");
     limit_load_add(cell, &result->raised, result->breaks_at, table->language);
@@ -95,7 +95,8 @@ static void broke_rows(struct text_table *table, const struct limit_result *resu
     text_table_end_row(table);
 }
 
-static void wall_rows(struct text_table *table, const struct limit_result *result, bool next)
+static void append_bottleneck_rows(struct text_table *table, const struct limit_result *result,
+                                   bool next)
 {
     enum language language = table->language;
     for (uint32_t i = 0; i < result->wall_count && (i == 0 || next); i++) {
@@ -113,7 +114,7 @@ static void wall_rows(struct text_table *table, const struct limit_result *resul
             text_printf(cell,
                         tr(language, " (new limit: about %s, not retested)",
                            " (적용 후 한계: 약 %s, 재검증 전)"),
-                        GROUPED(limit_about(wall->limit)));
+                        GROUPED(limit_round_down(wall->limit)));
         else if (next && wall->limit != LIMIT_UNKNOWN)
             text_printf(cell,
                         tr(language, " (new limit: at least %s, not retested)",
@@ -123,7 +124,7 @@ static void wall_rows(struct text_table *table, const struct limit_result *resul
     }
 }
 
-static void cure_rows(struct text_table *table, const struct limit_result *result)
+static void append_mitigation_rows(struct text_table *table, const struct limit_result *result)
 {
     if (result->cures.count == 0)
         return;
@@ -183,8 +184,8 @@ static void plans_add(struct text *text, const struct limit_result *result,
         text_add(text, " --set @0s=stop-every");
 }
 
-static void run_add(struct text *text, const struct limit_result *result,
-                    const struct limit_options *options)
+static void append_reproduce_command(struct text *text, const struct limit_result *result,
+                                     const struct limit_options *options)
 {
     const struct limit_raised *raised = &result->raised;
     char value[48];
@@ -236,10 +237,10 @@ void limit_head_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options)
 {
     limit_answer_add(text, result, options->language);
-    if (result->outcome != LIMIT_NEVER_HOLDS)
+    if (result->outcome != LIMIT_NEVER_PASSES)
         return;
     text_add(text, tr(options->language, " To reproduce it: ", " 재현 명령: "));
-    run_add(text, result, options);
+    append_reproduce_command(text, result, options);
 }
 
 static struct text_table rows_begin(struct text *text, enum language language)
@@ -254,21 +255,21 @@ void limit_findings_add(struct text *text, const struct limit_result *result,
 {
     struct text_table table = rows_begin(text, language);
     if (result->limit)
-        held_rows(&table, result);
+        append_passed_rows(&table, result);
     retest_rows(&table, result);
     if (result->outcome == LIMIT_FOUND)
-        broke_rows(&table, result);
+        append_failed_rows(&table, result);
     outcome_rows(&table, &result->outcomes);
-    wall_rows(&table, result, next);
-    if (result->went_back && result->stage > LIMIT_GOING_BACK) {
-        limit_back_add(begin_row(&table, "recovery", "과부하 후 회복"), result, language);
+    append_bottleneck_rows(&table, result, next);
+    if (result->went_back && result->stage > LIMIT_TESTING_RECOVERY) {
+        limit_recovery_append(begin_row(&table, "recovery", "과부하 후 회복"), result, language);
         text_table_end_row(&table);
     }
     if (before) {
         limit_brief_add(begin_row(&table, "previous search", "이전 탐색"), before, language);
         text_table_end_row(&table);
     }
-    cure_rows(&table, result);
+    append_mitigation_rows(&table, result);
     generator_rows(&table, result);
     goals_add(begin_row(&table, "goal", "목표"), &result->goals, language);
     text_table_end_row(&table);
@@ -283,7 +284,7 @@ void limit_rows_add(struct text *text, const struct limit_result *result,
     limit_findings_add(text, result, NULL, true, language);
     struct text_table table = rows_begin(text, language);
     if (result->outcome == LIMIT_FOUND) {
-        run_add(begin_row(&table, "reproduce", "재현 명령"), result, options);
+        append_reproduce_command(begin_row(&table, "reproduce", "재현 명령"), result, options);
         text_table_end_row(&table);
     }
     text_printf(
@@ -296,7 +297,7 @@ void limit_rows_add(struct text *text, const struct limit_result *result,
 
 /* --- JSON ------------------------------------------------------------------------------------- */
 
-static void number_put(struct json *json, const char *name, bool known, uint64_t number)
+static void write_optional_u64(struct json *json, const char *name, bool known, uint64_t number)
 {
     if (known)
         json_u64(json, name, number);
@@ -306,8 +307,8 @@ static void number_put(struct json *json, const char *name, bool known, uint64_t
 
 /* A plain number is written as a JSON number. A value with a unit is written as the string that
  * `set` accepts. */
-static void changes_put(struct json *json, const char *name, const struct limit_changes *changes,
-                        bool before)
+static void write_changes_json(struct json *json, const char *name,
+                               const struct limit_changes *changes, bool before)
 {
     json_open(json, name, '{');
     for (uint32_t i = 0; i < changes->count; i++) {
@@ -323,33 +324,33 @@ static void changes_put(struct json *json, const char *name, const struct limit_
     json_close(json, '}');
 }
 
-static void walls_put(struct json *json, const struct limit_result *result)
+static void write_bottlenecks_json(struct json *json, const struct limit_result *result)
 {
     json_open(json, "walls", '[');
     for (uint32_t i = 0; i < result->wall_count && result->walls[i].moved.count; i++) {
         const struct limit_wall *wall = &result->walls[i];
         json_open(json, NULL, '{');
-        changes_put(json, "set", &wall->moved, false);
-        changes_put(json, "was", &wall->moved, true);
-        number_put(json, "limit", wall->limit != LIMIT_UNKNOWN, wall->limit);
+        write_changes_json(json, "set", &wall->moved, false);
+        write_changes_json(json, "was", &wall->moved, true);
+        write_optional_u64(json, "limit", wall->limit != LIMIT_UNKNOWN, wall->limit);
         json_close(json, '}');
     }
     json_close(json, ']');
 }
 
-static void without_put(struct json *json, const struct limit_brief *without)
+static void write_unmitigated_json(struct json *json, const struct limit_brief *without)
 {
     if (!without->known) {
         json_null(json, "without_cures");
         return;
     }
     json_open(json, "without_cures", '{');
-    number_put(json, "limit", without->outcome == LIMIT_FOUND, without->limit);
-    number_put(json, "recovers_at", without->went_back, without->recovers_at);
+    write_optional_u64(json, "limit", without->outcome == LIMIT_FOUND, without->limit);
+    write_optional_u64(json, "recovers_at", without->went_back, without->recovers_at);
     json_close(json, '}');
 }
 
-static void outcomes_put(struct json *json, const struct route_outcomes *outcomes)
+static void write_route_outcomes_json(struct json *json, const struct route_outcomes *outcomes)
 {
     char key[2 * NAME_BYTES];
     json_open(json, "outcomes", '{');
@@ -361,12 +362,12 @@ static void outcomes_put(struct json *json, const struct route_outcomes *outcome
     json_close(json, '}');
 }
 
-static void verification_put(struct json *json, const struct limit_result *result)
+static void write_verification_json(struct json *json, const struct limit_result *result)
 {
     const struct growth_forecast *forecast = &result->forecast;
-    number_put(json, "min_run_ns", result->limit != 0, result->min_run_ns);
-    number_put(json, "max_run_ns", result->limit != 0, result->max_run_ns);
-    number_put(json, "retest_failed_at", result->retest.load != 0, result->retest.load);
+    write_optional_u64(json, "min_run_ns", result->limit != 0, result->min_run_ns);
+    write_optional_u64(json, "max_run_ns", result->limit != 0, result->max_run_ns);
+    write_optional_u64(json, "retest_failed_at", result->retest.load != 0, result->retest.load);
     if (!forecast->resource) {
         json_null(json, "runs_out");
         return;
@@ -381,8 +382,8 @@ static void verification_put(struct json *json, const struct limit_result *resul
     json_close(json, '}');
 }
 
-void limit_json_put(FILE *file, const struct limit_result *result, const char *name,
-                    const char *script)
+void limit_write_json(FILE *file, const struct limit_result *result, const char *name,
+                      const char *script)
 {
     struct json json = {.file = file};
     char words[1024];
@@ -393,11 +394,11 @@ void limit_json_put(FILE *file, const struct limit_result *result, const char *n
     json_string(&json, "file", name);
     snprintf(words, sizeof words, "%s.%s", result->raised.part, result->raised.key);
     json_string(&json, "raised", words);
-    number_put(&json, "limit", found, result->limit);
-    number_put(&json, "lowest", found, result->lowest);
-    number_put(&json, "highest", found, result->highest);
+    write_optional_u64(&json, "limit", found, result->limit);
+    write_optional_u64(&json, "lowest", found, result->lowest);
+    write_optional_u64(&json, "highest", found, result->highest);
     json_u64(&json, "seeds", result->seeds);
-    number_put(&json, "breaks_at", result->breaks_at != 0, result->breaks_at);
+    write_optional_u64(&json, "breaks_at", result->breaks_at != 0, result->breaks_at);
     json_open(&json, "broken", '[');
     for (uint32_t i = 0; i < result->broke.count; i++) {
         text_clear(&text);
@@ -405,20 +406,20 @@ void limit_json_put(FILE *file, const struct limit_result *result, const char *n
         json_string(&json, NULL, words);
     }
     json_close(&json, ']');
-    walls_put(&json, result);
-    number_put(&json, "recovers_at", result->went_back, result->recovers_at);
+    write_bottlenecks_json(&json, result);
+    write_optional_u64(&json, "recovers_at", result->went_back, result->recovers_at);
     json_u64(&json, "runs", result->runs);
-    number_put(&json, "held_up_to", result->limit != 0, result->limit);
-    changes_put(&json, "generator", &result->helped, false);
+    write_optional_u64(&json, "held_up_to", result->limit != 0, result->limit);
+    write_changes_json(&json, "generator", &result->helped, false);
     text_clear(&text);
     limit_answer_add(&text, result, LANGUAGE_EN);
     json_string(&json, "answer", words);
-    verification_put(&json, result);
+    write_verification_json(&json, result);
     if (result->outcomes.count)
-        outcomes_put(&json, &result->outcomes);
+        write_route_outcomes_json(&json, &result->outcomes);
     if (result->cures.count) {
-        changes_put(&json, "cures", &result->cures, true);
-        without_put(&json, &result->without);
+        write_changes_json(&json, "cures", &result->cures, true);
+        write_unmitigated_json(&json, &result->without);
     }
     assumptions_json(script, &json);
     json_close(&json, '}');

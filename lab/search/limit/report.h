@@ -16,8 +16,8 @@ void limit_findings_add(struct text *text, const struct limit_result *result,
 /* Appends the rows below the headline, as far as they are known. */
 void limit_rows_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options, uint64_t took_ns);
-void limit_json_put(FILE *file, const struct limit_result *result, const char *name,
-                    const char *script);
+void limit_write_json(FILE *file, const struct limit_result *result, const char *name,
+                      const char *script);
 
 /* The entry point of the subcommand (command.c). */
 int limit_command(int argc, char **argv, enum language language);

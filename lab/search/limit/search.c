@@ -5,9 +5,9 @@
 #include "lab/search/limit/worker.h"
 #include "lab/session/runner/runner.h"
 
-static uint32_t within(uint32_t number, uint32_t least, uint32_t most)
+static uint32_t clamp_search_option(uint32_t number, uint32_t min, uint32_t max)
 {
-    return number < least ? least : number > most ? most : number;
+    return number < min ? min : number > max ? max : number;
 }
 
 struct limit_search *limit_open(const char *script, size_t bytes,
@@ -20,8 +20,8 @@ struct limit_search *limit_open(const char *script, size_t bytes,
         limit_close(search);
         return NULL;
     }
-    search->walls = within(options->walls, 0, LIMIT_WALLS_MAX);
-    search->seeds = within(options->seeds, 1, LIMIT_SEEDS_MAX);
+    search->walls = clamp_search_option(options->walls, 0, LIMIT_WALLS_MAX);
+    search->seeds = clamp_search_option(options->seeds, 1, LIMIT_SEEDS_MAX);
     search->no_way_back = options->no_way_back;
     limit_plan(search);
     return search;
@@ -112,13 +112,13 @@ bool limit_work_all(struct limit_search *search, unsigned jobs,
 
 /* --- Writing a step as a world file ----------------------------------------------------------- */
 
-static void lines_put(struct text *text, const struct limit_lines *lines)
+static void append_setup_lines(struct text *text, const struct limit_lines *lines)
 {
     for (uint32_t i = 0; i < lines->count; i++)
         text_printf(text, "%s\n", lines->at[i]);
 }
 
-static void changes_put(struct text *text, const struct limit_changes *changes)
+static void append_change_commands(struct text *text, const struct limit_changes *changes)
 {
     for (uint32_t i = 0; i < changes->count; i++) {
         limit_set_add(text, changes->list[i].part, changes->list[i].key, changes->list[i].value);
@@ -135,11 +135,11 @@ void limit_script_add(struct text *text, const struct limit_search *search, uint
         bytes--;
     text_add_bytes(text, setup->script, bytes);
     text_add_char(text, '\n');
-    lines_put(text, &setup->start);
-    changes_put(text, &search->result.helped);
+    append_setup_lines(text, &setup->start);
+    append_change_commands(text, &search->result.helped);
     for (uint32_t i = 0; i < moved && i < search->result.wall_count; i++)
-        changes_put(text, &search->result.walls[i].moved);
+        append_change_commands(text, &search->result.walls[i].moved);
     limit_setup_load_add(text, setup, load);
     text_add_char(text, '\n');
-    lines_put(text, &setup->later);
+    append_setup_lines(text, &setup->later);
 }

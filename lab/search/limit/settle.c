@@ -13,10 +13,10 @@
 #include "lab/search/limit/worker.h"
 #include "sim/client/client.h"
 
-#define SETTLE_FAULT_NS (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
-#define SETTLE_MOST_NS  (3600 * SECOND_NS)
-#define WARM_LEAST_NS   (5 * SECOND_NS)
-#define WARM_ANSWERS    20000
+#define SETTLE_FAULT_NS  (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
+#define SETTLE_MAX_NS    (3600 * SECOND_NS)
+#define WARM_UP_MIN_NS   (5 * SECOND_NS)
+#define WARM_UP_REQUESTS 20000
 /* The mean backlog over these ticks is the normal backlog for the load. */
 #define FIRST_TICKS 50
 #define LOADS_TRIED 4
@@ -31,11 +31,11 @@ uint64_t connecting_ns(const struct world *world, uint32_t client)
     if (!goals_is_crowd(world, client) || rate == 0 || rate == CLIENT_RATE_MAX)
         return 0;
     uint64_t seconds = parameter_get(world, client, CLIENT_CONNECTIONS) * RATE_ONE / rate;
-    return seconds < SETTLE_MOST_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MOST_NS;
+    return seconds < SETTLE_MAX_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MAX_NS;
 }
 
 /* Saves each client's rate. Returns the time by which all clients have started and connected. */
-static uint64_t voices_note(struct settled *settled)
+static uint64_t save_client_rates(struct settled *settled)
 {
     struct world *world = world_of(settled->session);
     uint64_t longest_ns = 0;
@@ -50,10 +50,10 @@ static uint64_t voices_note(struct settled *settled)
             (struct voice){.client = id, .row = row, .value = parameter_get(world, id, row)};
         longest_ns = takes_ns > longest_ns ? takes_ns : longest_ns;
     }
-    return longest_ns < SETTLE_MOST_NS ? longest_ns : SETTLE_MOST_NS;
+    return longest_ns < SETTLE_MAX_NS ? longest_ns : SETTLE_MAX_NS;
 }
 
-void voices_silence(struct limit_worker *worker, struct session *session)
+void settle_pause_clients(struct limit_worker *worker, struct session *session)
 {
     for (uint32_t i = 0; i < worker->settled.voice_count; i++) {
         const struct voice *voice = &worker->settled.voices[i];
@@ -62,7 +62,7 @@ void voices_silence(struct limit_worker *worker, struct session *session)
     }
 }
 
-void voices_return(struct limit_worker *worker, struct session *session)
+void settle_resume_clients(struct limit_worker *worker, struct session *session)
 {
     const struct limit_setup *setup = worker->setup;
     struct world *world = world_of(session);
@@ -132,14 +132,14 @@ void settle_begin(struct limit_worker *worker)
     else
         step_set(worker, settled->session, setup->raised.part, "count", "unlimited");
     uint64_t load = setup->raised.start >> settled->halvings;
-    if (setup->raised.unit == LIMIT_PEOPLE || setup->raised.unit == LIMIT_CONNECTIONS)
+    if (setup->raised.unit == LIMIT_USERS || setup->raised.unit == LIMIT_CONNECTIONS)
         step_load_set(worker, settled->session, load ? load : 1);
-    settled->lead_ns = voices_note(settled) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
-    voices_silence(worker, settled->session);
+    settled->lead_ns = save_client_rates(settled) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
+    settle_pause_clients(worker, settled->session);
     worker->until_ns = settled->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
 }
 
-bool settle_with_less(struct limit_worker *worker)
+bool settle_retry_with_lower_load(struct limit_worker *worker)
 {
     if (worker->settled.halvings == SETTLED_SILENT)
         return false;
@@ -150,7 +150,7 @@ bool settle_with_less(struct limit_worker *worker)
 
 /* --- Warming up ------------------------------------------------------------------------------- */
 
-static int64_t harm_of(struct world *world, uint32_t client)
+static int64_t count_failures_and_losses(struct world *world, uint32_t client)
 {
     return goals_failed(world, client) + metric_by_name(world, client, "acked_lost");
 }
@@ -179,15 +179,15 @@ static void load_begin(struct limit_worker *worker)
     struct settled *settled = &worker->settled;
     struct world *world = world_of(settled->session);
     worker->phase = PHASE_WARMS;
-    settled->asked = clients_sum(world, goals_asked);
-    settled->harm = clients_sum(world, harm_of);
+    settled->asked = clients_sum(world, goals_request_count);
+    settled->harm = clients_sum(world, count_failures_and_losses);
     settled->backlog_sum = 0;
     settled->warm_ns = 0;
     for (struct voice *at = settled->voices; at < settled->voices + settled->voice_count; at++)
         at->arrivals = client_of(world, at->client)->arrivals;
     if (worker->setup->raised_is_load && raised->kept_as == UNIT_RATE)
         step_load_set(worker, settled->session, raised->start >> settled->halvings);
-    voices_return(worker, settled->session);
+    settle_resume_clients(worker, settled->session);
 }
 
 /* Rewinds the random streams, so that a step draws its inter-arrival times from their beginning.
@@ -204,19 +204,20 @@ static void arrivals_rewind(const struct settled *settled)
 
 /* Checks the warm-up, and marks the world as ready when it is. Returns false if the load is too
  * high. */
-static bool load_look(struct limit_worker *worker)
+static bool check_warm_up(struct limit_worker *worker)
 {
     struct settled *settled = &worker->settled;
     struct world *world = world_of(settled->session);
     uint64_t ran_ns = world->now_ns - settled->loaded_ns;
     int64_t queued, backlog = backlog_of(world, &queued);
-    if (piled_up(world) || clients_sum(world, harm_of) > settled->harm ||
-        clients_sum(world, goals_left_out))
+    if (step_queue_buildup(world) ||
+        clients_sum(world, count_failures_and_losses) > settled->harm ||
+        clients_sum(world, goals_unconnected_users))
         return false;
     if (ran_ns <= FIRST_TICKS * TICK_NS)
         settled->backlog_sum += backlog;
-    bool enough = clients_sum(world, goals_asked) - settled->asked >= WARM_ANSWERS;
-    if (!settled->warm_ns && ran_ns >= (enough ? WARM_LEAST_NS : WARM_MOST_NS))
+    bool enough = clients_sum(world, goals_request_count) - settled->asked >= WARM_UP_REQUESTS;
+    if (!settled->warm_ns && ran_ns >= (enough ? WARM_UP_MIN_NS : WARM_UP_MAX_NS))
         settled->warm_ns = ran_ns;
     if (!settled->warm_ns)
         return true;
@@ -230,8 +231,8 @@ void settle_tick(struct limit_worker *worker)
 {
     worker->until_ns += TICK_NS;
     if (worker->phase == PHASE_WARMS) {
-        if (!load_look(worker))
-            settle_with_less(worker);
+        if (!check_warm_up(worker))
+            settle_retry_with_lower_load(worker);
         return;
     }
     worker->settled.loaded_ns = session_now(worker->settled.session);

@@ -12,9 +12,10 @@
 #include "sim/engine/need.h"
 #include "sim/client/client.h"
 
-#define LINE_BYTES  (2 * COMMAND_BYTES)
-#define LOAD_MOST   1000000000000u
-#define START_USUAL 50 /* The starting load if the file gives no number: 0/s, max or auto. */
+#define LINE_BYTES         (2 * COMMAND_BYTES)
+#define MAX_SEARCH_LOAD    1000000000000u
+#define DEFAULT_START_LOAD 50 /* The starting load if the file gives no number: 0/s, max or auto.  \
+                               */
 
 struct opening {
     struct limit_trial_pool *bench;
@@ -24,24 +25,27 @@ struct opening {
     uint32_t goal_lines[GOALS_MAX];
 };
 
-static bool wrong(struct opening *opening, const char *place, const struct command *command,
-                  const struct error *error)
+static bool report_setup_error(struct opening *setup_context, const char *place,
+                               const struct command *command, const struct error *error)
 {
-    if (command || (place == opening->options->file && error->line)) {
-        language_error(&opening->trouble, place, command, error, opening->options->language);
+    if (command || (place == setup_context->options->file && error->line)) {
+        language_error(&setup_context->trouble, place, command, error,
+                       setup_context->options->language);
     } else {
-        text_printf(&opening->trouble, "%s%s", place ? place : "", place ? ": " : "");
-        error_add(&opening->trouble, error, opening->options->language);
+        text_printf(&setup_context->trouble, "%s%s", place ? place : "", place ? ": " : "");
+        error_add(&setup_context->trouble, error, setup_context->options->language);
     }
-    language_clean(&opening->trouble, 0);
+    language_clean(&setup_context->trouble, 0);
     return false;
 }
 
 /* In the message, {0} is replaced with `given`. */
-static bool refuse(struct opening *opening, const char *given, const char *en, const char *ko)
+static bool report_setup_message(struct opening *setup_context, const char *given, const char *en,
+                                 const char *ko)
 {
-    TEXT_TEMPLATE(&opening->trouble, opening->options->language == LANGUAGE_KO ? ko : en, given);
-    language_clean(&opening->trouble, 0);
+    TEXT_TEMPLATE(&setup_context->trouble,
+                  setup_context->options->language == LANGUAGE_KO ? ko : en, given);
+    language_clean(&setup_context->trouble, 0);
     return false;
 }
 
@@ -77,7 +81,7 @@ static bool line_builds(const struct command *command)
     return command->count > 0 && !lab_command_find(name) && !strchr(name, ':');
 }
 
-static void plan_note(struct limit_plans *plans, const struct command *command)
+static void record_schedule_time(struct limit_plans *plans, const struct command *command)
 {
     const char *name = command_word(command, 0);
     bool once = strcmp(name, "at") == 0 || strcmp(name, "after") == 0;
@@ -89,27 +93,29 @@ static void plan_note(struct limit_plans *plans, const struct command *command)
         *first_ns = time_ns;
 }
 
-static bool script_take(struct opening *opening, char *rest)
+static bool extract_limit_script(struct opening *setup_context, char *rest)
 {
-    struct limit_setup *setup = opening->setup;
+    struct limit_setup *setup = setup_context->setup;
     struct command command;
     struct error error = {0};
     char *to = setup->script;
-    bool built = false, own = !opening->options->untils || !opening->options->untils[0];
+    bool built = false, own = !setup_context->options->untils || !setup_context->options->untils[0];
     uint32_t number = 1, count;
     setup->plans = (struct limit_plans){TIME_NEVER, TIME_NEVER};
     for (char *line; (line = language_next_line(&rest, &count)); number += count) {
         if (!language_split(&command, line, number, &error))
-            return wrong(opening, opening->options->file, &command, &error);
+            return report_setup_error(setup_context, setup_context->options->file, &command,
+                                      &error);
         const char *name = command_word(&command, 0);
         built |= strcmp(name, "run") == 0;
         if (own && strcmp(name, "goal") == 0) {
-            if (!goals_take(&setup->goals, &command, &error))
-                return wrong(opening, opening->options->file, &command, &error);
-            opening->goal_lines[setup->goals.count - 1] = number;
+            if (!goals_parse(&setup->goals, &command, &error))
+                return report_setup_error(setup_context, setup_context->options->file, &command,
+                                          &error);
+            setup_context->goal_lines[setup->goals.count - 1] = number;
         }
         if (!built)
-            plan_note(&setup->plans, &command);
+            record_schedule_time(&setup->plans, &command);
         if ((!built && line_builds(&command)) || command.count == 0)
             to = stpcpy(to, line);
         to = stpcpy(to, rest ? "\n" : "");
@@ -144,46 +150,47 @@ struct session *limit_setup_build(const struct limit_setup *setup, uint32_t seed
     return NULL;
 }
 
-static bool world_build(struct opening *opening)
+static bool world_build(struct opening *setup_context)
 {
     struct error error = {0};
-    struct session *built = opening->bench->built = session_of(opening->setup, 0, &error);
+    struct session *built = setup_context->bench->built =
+        session_of(setup_context->setup, 0, &error);
     if (!built)
-        return wrong(opening, opening->options->file, NULL, &error);
+        return report_setup_error(setup_context, setup_context->options->file, NULL, &error);
     if (session_build(built) == SESSION_FAILED)
-        return wrong(opening, opening->options->file, session_failed_command(built),
-                     session_error(built));
+        return report_setup_error(setup_context, setup_context->options->file,
+                                  session_failed_command(built), session_error(built));
     return true;
 }
 
 /* --- The options ------------------------------------------------------------------------------ */
 
-static bool start_add(struct opening *opening, const char *option, const char *line)
+static bool start_add(struct opening *setup_context, const char *option, const char *line)
 {
     struct error error;
-    if (!session_line(opening->bench->built, line, &error))
-        return wrong(opening, option, NULL, &error);
-    lines_add(&opening->setup->start, line);
+    if (!session_line(setup_context->bench->built, line, &error))
+        return report_setup_error(setup_context, option, NULL, &error);
+    lines_add(&setup_context->setup->start, line);
     return true;
 }
 
-static bool sets_take(struct opening *opening)
+static bool apply_set_options(struct opening *setup_context)
 {
     char line[LINE_BYTES];
     struct text text = TEXT(line);
     struct command command;
-    for (const char *const *set = opening->options->sets; set && *set; set++) {
+    for (const char *const *set = setup_context->options->sets; set && *set; set++) {
         command_of(&command, "set", *set, (const char *)NULL);
         text_clear(&text);
         language_join(&text, &command);
-        if (!start_add(opening, "--set", line))
+        if (!start_add(setup_context, "--set", line))
             return false;
     }
     return true;
 }
 
 /* Adds a scheduled --with command, whose time is measured from the first request. */
-static bool later_add(struct opening *opening, const struct command *command)
+static bool later_add(struct opening *setup_context, const struct command *command)
 {
     char line[LINE_BYTES];
     struct text text = TEXT(line);
@@ -193,91 +200,94 @@ static bool later_add(struct opening *opening, const struct command *command)
     command_tail(&tail, command, 1);
     text_printf(&text, "%s ", strcmp(name, "at") == 0 ? "after" : name);
     language_join(&text, &tail);
-    if (!session_line(opening->bench->built, line, &error))
-        return wrong(opening, "--with", NULL, &error);
-    lines_add(&opening->setup->later, line);
+    if (!session_line(setup_context->bench->built, line, &error))
+        return report_setup_error(setup_context, "--with", NULL, &error);
+    lines_add(&setup_context->setup->later, line);
     return true;
 }
 
-static bool with_take(struct opening *opening, const char *line)
+static bool apply_with_option(struct opening *setup_context, const char *line)
 {
     struct command command;
     struct error error = {0};
     if (!language_split(&command, line, 0, &error))
-        return wrong(opening, "--with", NULL, &error);
+        return report_setup_error(setup_context, "--with", NULL, &error);
     const char *name = command_word(&command, 0);
     if (strcmp(name, "at") == 0 || strcmp(name, "after") == 0 || strcmp(name, "every") == 0 ||
         strcmp(name, "ramp") == 0)
-        return later_add(opening, &command);
+        return later_add(setup_context, &command);
     if (command.count == 0 || lab_command_find(name))
-        return refuse(
-            opening, line, "--with: \"{0}\" is not a fault; use a command such as \"kill web-1\"",
+        return report_setup_message(
+            setup_context, line,
+            "--with: \"{0}\" is not a fault; use a command such as \"kill web-1\"",
             "--with: 장애 명령이 아닙니다: \"{0}\". \"kill web-1\" 같은 명령을 지정하세요");
-    opening->setup->has_faults = true;
-    return start_add(opening, "--with", line);
+    setup_context->setup->has_faults = true;
+    return start_add(setup_context, "--with", line);
 }
 
-static bool goals_settle(struct opening *opening)
+static bool finalize_limit_goals(struct opening *setup_context)
 {
-    struct goals *goals = &opening->setup->goals;
+    struct goals *goals = &setup_context->setup->goals;
     struct error error = {0};
     char place[COMMAND_BYTES];
     uint32_t which;
-    for (const char *const *until = opening->options->untils; until && *until; until++) {
-        if (goals_take_until(goals, *until, &error))
+    for (const char *const *until = setup_context->options->untils; until && *until; until++) {
+        if (goals_parse_until(goals, *until, &error))
             continue;
         if (goals->count == GOALS_MAX)
-            return wrong(opening, "--until", NULL, &error);
-        return refuse(
-            opening, *until,
+            return report_setup_error(setup_context, "--until", NULL, &error);
+        return report_setup_message(
+            setup_context, *until,
             "--until: \"{0}\" is not a condition; use METRIC > VALUE, such as "
             "\"users.latency_p99 > 200ms\"",
             "--until: 올바른 조건이 아닙니다: \"{0}\". METRIC > VALUE 형식으로 입력하세요. 예: "
             "\"users.latency_p99 > 200ms\"");
     }
-    if (goals_check(goals, opening->bench->built, &which, &error))
+    if (goals_check(goals, setup_context->bench->built, &which, &error))
         return true;
-    snprintf(place, sizeof place, "%s:%u", opening->options->file ? opening->options->file : "",
-             opening->goal_lines[which]);
-    return wrong(opening, goals->own[which].breaks ? "--until" : place, NULL, &error);
+    snprintf(place, sizeof place, "%s:%u",
+             setup_context->options->file ? setup_context->options->file : "",
+             setup_context->goal_lines[which]);
+    return report_setup_error(setup_context, goals->own[which].breaks ? "--until" : place, NULL,
+                              &error);
 }
 
 /* --- The setting to raise --------------------------------------------------------------------- */
 
-static bool cannot_rise(struct opening *opening)
+static bool report_invalid_raise(struct opening *setup_context)
 {
-    return refuse(
-        opening, opening->options->raise,
+    return report_setup_message(
+        setup_context, setup_context->options->raise,
         "--raise: cannot raise `{0}`; specify a numeric setting as NAME.SETTING, such as "
         "users.rate",
         "--raise: 올릴 수 없는 설정입니다: `{0}`. 숫자 설정을 NAME.SETTING 형식으로 지정하세요. "
         "예: users.rate");
 }
 
-static bool raised_find(struct opening *opening, uint32_t *id, int *row)
+static bool raised_find(struct opening *setup_context, uint32_t *id, int *row)
 {
-    struct world *world = limit_trial_pool_world(opening->bench);
-    const char *raise = opening->options->raise, *dot = strchr(raise, '.');
+    struct world *world = limit_trial_pool_world(setup_context->bench);
+    const char *raise = setup_context->options->raise, *dot = strchr(raise, '.');
     struct command command;
     struct error error = {0};
     char name[NAME_BYTES];
     if (!dot || strchr(raise, '='))
-        return cannot_rise(opening);
+        return report_invalid_raise(setup_context);
     snprintf(name, sizeof name, "%.*s", (int)(dot - raise), raise);
     command_of(&command, name, (const char *)NULL);
     if (!(*id = need_component(world, &command, 0, &error)))
-        return wrong(opening, "--raise", NULL, &error);
+        return report_setup_error(setup_context, "--raise", NULL, &error);
     const struct kind *kind = component_kind(world, *id);
     if ((*row = parameter_find(kind, dot + 1)) < 0) {
         need_parameter(kind, dot + 1, 0, &error);
-        return wrong(opening, "--raise", NULL, &error);
+        return report_setup_error(setup_context, "--raise", NULL, &error);
     }
     enum unit unit = kind->parameters[*row].unit;
     return (unit != UNIT_TEXT && unit != UNIT_CHOICE && unit != UNIT_BOOLEAN) ||
-           cannot_rise(opening);
+           report_invalid_raise(setup_context);
 }
 
-static uint64_t one_of(enum unit unit)
+static uint64_t load_unit_scale(enum unit unit)
 {
     if (unit == UNIT_DURATION || unit == UNIT_SECONDS)
         return MS_NS;
@@ -291,7 +301,7 @@ static enum limit_unit unit_of(const struct world *world, uint32_t client, int r
     uint64_t op = parameter_get(world, client, CLIENT_OP);
     bool crowd = goals_is_crowd(world, client);
     if (row == CLIENT_CONNECTIONS)
-        return crowd ? LIMIT_PEOPLE : LIMIT_CONNECTIONS;
+        return crowd ? LIMIT_USERS : LIMIT_CONNECTIONS;
     if (row == CLIENT_SEND && op == CLIENT_OP_WS)
         return LIMIT_EACH_SENDS;
     if (row != CLIENT_RATE || crowd)
@@ -302,7 +312,8 @@ static enum limit_unit unit_of(const struct world *world, uint32_t client, int r
     return kind->asks && kind->asks(world, client) & ASKS_WRITES ? LIMIT_WRITES : LIMIT_REQUESTS;
 }
 
-static void raised_put(struct limit_setup *setup, const struct world *world, uint32_t id, int row)
+static void init_raised_setting(struct limit_setup *setup, const struct world *world, uint32_t id,
+                                int row)
 {
     struct limit_raised *raised = &setup->raised;
     const struct parameter *parameter = &component_kind(world, id)->parameters[row];
@@ -312,28 +323,28 @@ static void raised_put(struct limit_setup *setup, const struct world *world, uin
     snprintf(raised->key, sizeof raised->key, "%s", parameter->name);
     raised->unit = client ? unit_of(world, id, row) : LIMIT_OTHER;
     raised->kept_as = parameter->unit;
-    raised->one = one_of(parameter->unit);
+    raised->one = load_unit_scale(parameter->unit);
     raised->most = parameter->maximum / raised->one;
-    raised->most = raised->most < LOAD_MOST ? raised->most : LOAD_MOST;
-    raised->start = own == 0 || own > parameter->maximum ? START_USUAL : own / raised->one;
+    raised->most = raised->most < MAX_SEARCH_LOAD ? raised->most : MAX_SEARCH_LOAD;
+    raised->start = own == 0 || own > parameter->maximum ? DEFAULT_START_LOAD : own / raised->one;
     if (raised->start == 0 || (own == 0 && raised->unit == LIMIT_EACH_SENDS))
         raised->start = 1;
     setup->raised_is_load = raised->unit != LIMIT_OTHER;
-    bool connects = raised->unit == LIMIT_PEOPLE || raised->unit == LIMIT_CONNECTIONS;
+    bool connects = raised->unit == LIMIT_USERS || raised->unit == LIMIT_CONNECTIONS;
     int people = client ? parameter_find(component_kind(world, id), "people") : -1;
     raised->with_people = connects && people >= 0 && parameter_get(world, id, (unsigned)people);
     setup->ports_end_it = connects && !raised->with_people;
     if (setup->ports_end_it)
-        raised->most = LIMIT_PORTS_MOST;
+        raised->most = LIMIT_PORTS_MAX;
     raised->start = raised->start < raised->most ? raised->start : raised->most;
 }
 
 /* The load generator is not part of the system under test, so it may use all ports of its
  * machine. */
-static bool ports_widen(struct opening *opening, uint32_t client)
+static bool ports_widen(struct opening *setup_context, uint32_t client)
 {
-    struct limit_setup *setup = opening->setup;
-    struct world *world = limit_trial_pool_world(opening->bench);
+    struct limit_setup *setup = setup_context->setup;
+    struct world *world = limit_trial_pool_world(setup_context->bench);
     uint32_t machine = component_at(world, client)->machine;
     struct limit_change *ports = &setup->ports;
     char line[LINE_BYTES];
@@ -346,17 +357,17 @@ static bool ports_widen(struct opening *opening, uint32_t client)
         return true;
     memcpy(ports->part, setup->generator, sizeof ports->part);
     limit_set_add(&TEXT_CLEARED(line), ports->part, ports->key, ports->value);
-    return start_add(opening, NULL, line);
+    return start_add(setup_context, NULL, line);
 }
 
-static bool raised_take(struct opening *opening)
+static bool choose_raised_setting(struct opening *setup_context)
 {
-    struct world *world = limit_trial_pool_world(opening->bench);
-    const char *file = opening->options->file;
+    struct world *world = limit_trial_pool_world(setup_context->bench);
+    const char *file = setup_context->options->file;
     uint32_t client = component_next(world, 0, KIND_CLIENT), id = client;
     if (!client)
-        return refuse(
-            opening, file ? file : "This system",
+        return report_setup_message(
+            setup_context, file ? file : "This system",
             "{0} has no client to generate load. Add one with: add client users on "
             "HOST to=COMPONENT",
             "부하를 만들 클라이언트가 없습니다. 다음 명령으로 추가하세요: add client users "
@@ -364,10 +375,10 @@ static bool raised_take(struct opening *opening)
     int row = goals_is_crowd(world, id) || parameter_get(world, id, CLIENT_RATE) == CLIENT_RATE_MAX
                   ? CLIENT_CONNECTIONS
                   : CLIENT_RATE;
-    if (opening->options->raise && !raised_find(opening, &id, &row))
+    if (setup_context->options->raise && !raised_find(setup_context, &id, &row))
         return false;
-    raised_put(opening->setup, world, id, row);
-    return ports_widen(opening, component_at(world, id)->kind == KIND_CLIENT ? id : client);
+    init_raised_setting(setup_context->setup, world, id, row);
+    return ports_widen(setup_context, component_at(world, id)->kind == KIND_CLIENT ? id : client);
 }
 
 void limit_setup_load_add(struct text *text, const struct limit_setup *setup, uint64_t load)
@@ -386,19 +397,20 @@ bool limit_setup_open(struct limit_trial_pool *bench, const char *script, size_t
                       const struct limit_options *options, struct limit_trouble *trouble)
 {
     struct limit_setup *setup = &bench->setup;
-    struct opening opening = {bench, setup, options, TEXT(trouble->words), {0}};
+    struct opening setup_context = {bench, setup, options, TEXT(trouble->words), {0}};
     char *copy = strndup(script, bytes);
-    text_clear(&opening.trouble);
+    text_clear(&setup_context.trouble);
     if (!copy || !(setup->script = calloc(1, bytes + 1)))
         abort();
     if (options->limits)
         setup->limits = *options->limits;
     setup->arena_bytes = options->arena_bytes;
-    bool good = script_take(&opening, copy) && world_build(&opening) && sets_take(&opening);
+    bool good = extract_limit_script(&setup_context, copy) && world_build(&setup_context) &&
+                apply_set_options(&setup_context);
     free(copy);
     for (const char *const *with = options->withs; good && with && *with; with++)
-        good = with_take(&opening, *with);
-    return good && raised_take(&opening) && goals_settle(&opening);
+        good = apply_with_option(&setup_context, *with);
+    return good && choose_raised_setting(&setup_context) && finalize_limit_goals(&setup_context);
 }
 
 void limit_setup_close(struct limit_trial_pool *bench)

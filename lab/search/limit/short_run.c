@@ -14,7 +14,7 @@ bool short_run_is_possible(const struct limit_setup *setup, const struct world *
 {
     enum limit_unit unit = setup->raised.unit;
     bool is_traffic = unit == LIMIT_REQUESTS || unit == LIMIT_WRITES || unit == LIMIT_MESSAGES ||
-                      unit == LIMIT_PEOPLE;
+                      unit == LIMIT_USERS;
     /* A trend says nothing about a custom goal, or about a system that changes during the run. */
     bool is_steady = !setup->later.count && !world->shapes.count &&
                      !component_next(world, 0, KIND_HPA) && !component_next(world, 0, KIND_ASG);
@@ -34,11 +34,11 @@ bool limit_failure_is_overload(const struct goals_judged *judged)
 
 uint64_t compute_run_length_ns(int64_t requests, uint64_t counted_ns)
 {
-    uint64_t length_ns = COUNT_ANSWERS * counted_ns / (uint64_t)(requests > 0 ? requests : 1);
+    uint64_t length_ns = COUNT_REQUESTS * counted_ns / (uint64_t)(requests > 0 ? requests : 1);
     length_ns = (length_ns + SECOND_NS / 2) / SECOND_NS * SECOND_NS;
-    return length_ns < COUNT_LEAST_NS  ? COUNT_LEAST_NS
-           : length_ns > COUNT_MOST_NS ? COUNT_MOST_NS
-                                       : length_ns;
+    return length_ns < COUNT_MIN_NS   ? COUNT_MIN_NS
+           : length_ns > COUNT_MAX_NS ? COUNT_MAX_NS
+                                      : length_ns;
 }
 
 bool short_run_end_if_passing(struct limit_worker *worker)
@@ -48,13 +48,13 @@ bool short_run_end_if_passing(struct limit_worker *worker)
     struct goals_judged judged;
     if (!worker->step.short_ns || verdict->counted_ns < worker->step.short_ns)
         return false;
-    int64_t requests = clients_sum(world, goals_asked) - worker->asked;
+    int64_t requests = clients_sum(world, goals_request_count) - worker->asked;
     /* Only a full run shows whether a worker has spare capacity or a backlog grows. */
     if (requests < MIN_REQUESTS || component_next(world, 0, KIND_WORKER) ||
         !backlogs_are_negligible(&worker->backlogs, world))
         return false;
     goals_judge(&worker->count, worker->session, &judged);
-    if (judged.p99_ns < 0 || !goals_hold_easily(&worker->count, world, &judged))
+    if (judged.p99_ns < 0 || !goals_pass_easily(&worker->count, world, &judged))
         return false;
     /* The goal must hold to the end even if all latency so far comes from a growing queue. */
     if ((uint64_t)judged.p99_ns * (compute_run_length_ns(requests, verdict->counted_ns) / TICK_NS) >
@@ -92,7 +92,8 @@ void short_run_end_if_connections_stall(struct limit_worker *worker)
                           verdict->notes);
     bool has_collapsed = connected * 2 <= worker->max_connected;
     bool is_stuck = worker->step.short_ns && world->now_ns - worker->grew_ns >= STUCK_NS;
-    if ((!has_collapsed && !is_stuck) || goals_left_out(world, client) * GOALS_FAIL_ONE_IN < users)
+    if ((!has_collapsed && !is_stuck) ||
+        goals_unconnected_users(world, client) * GOALS_FAIL_ONE_IN < users)
         return;
     goals_fail(&verdict->judged, component_at(world, client), "connections", GOAL_LEFT_OUT,
                worker->max_connected, users);
@@ -108,9 +109,9 @@ void short_run_end_if_connections_stall(struct limit_worker *worker)
 bool short_run_has_lost_crowd(const struct limit_worker *worker)
 {
     struct world *world = world_of(worker->session);
-    return worker->setup->raised.unit == LIMIT_PEOPLE &&
+    return worker->setup->raised.unit == LIMIT_USERS &&
            short_run_is_possible(worker->setup, world, worker->step.load) &&
-           clients_sum(world, goals_left_out) * 2 >= (int64_t)worker->step.load;
+           clients_sum(world, goals_unconnected_users) * 2 >= (int64_t)worker->step.load;
 }
 
 uint64_t short_run_estimate_limit(const struct limit_worker *worker)
@@ -120,7 +121,7 @@ uint64_t short_run_estimate_limit(const struct limit_worker *worker)
     int64_t served = verdict->judged.asked - verdict->judged.failed;
     if (!limit_failure_is_overload(&verdict->judged))
         return 0;
-    if (worker->setup->raised.unit == LIMIT_PEOPLE)
+    if (worker->setup->raised.unit == LIMIT_USERS)
         return verdict->judged.broken[0].kind == GOAL_LEFT_OUT ? (uint64_t)worker->max_connected
                                                                : 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)

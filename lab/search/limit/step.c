@@ -7,7 +7,7 @@
 #include "sim/client/client.h"
 
 #define EXTEND_MAX_NS (3600 * SECOND_NS) /* A longer run is not doubled again. */
-#define PILE_LEAST    20                 /* This many requests may be waiting by chance. */
+#define QUEUE_NOISE   20                 /* This many requests may be waiting by chance. */
 /* After this many requests, a resource that is still growing is extrapolated. */
 #define SOAK_REQUESTS 1000000
 #define LINE_BYTES    320
@@ -19,7 +19,7 @@ void step_refuse(struct limit_worker *worker)
     worker->phase = PHASE_OVER;
 }
 
-static bool line_act(struct limit_worker *worker, struct session *session, const char *line)
+static bool run_step_command(struct limit_worker *worker, struct session *session, const char *line)
 {
     if (worker->phase != PHASE_OVER && !session_line(session, line, &worker->verdict.error))
         step_refuse(worker);
@@ -31,14 +31,14 @@ void step_set(struct limit_worker *worker, struct session *session, const char *
 {
     char line[LINE_BYTES];
     limit_set_add(&TEXT_CLEARED(line), part, key, value);
-    line_act(worker, session, line);
+    run_step_command(worker, session, line);
 }
 
 void step_load_set(struct limit_worker *worker, struct session *session, uint64_t load)
 {
     char line[LINE_BYTES];
     limit_setup_load_add(&TEXT_CLEARED(line), worker->setup, load);
-    line_act(worker, session, line);
+    run_step_command(worker, session, line);
 }
 
 int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id))
@@ -51,7 +51,7 @@ int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint
 
 /* --- Measuring -------------------------------------------------------------------------------- */
 
-int64_t piled_up(struct world *world)
+int64_t step_queue_buildup(struct world *world)
 {
     int64_t messages = 0, queued = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
@@ -62,14 +62,14 @@ int64_t piled_up(struct world *world)
                         (int64_t)(parameter_get(world, id, CLIENT_SEND) / (RATE_ONE / 1000)) / 1000;
         else if (goals_is_crowd(world, id) || rate == CLIENT_RATE_MAX)
             queued -= (int64_t)parameter_get(world, id, CLIENT_CONNECTIONS);
-        else if (open > (int64_t)(rate / RATE_ONE / 2) + PILE_LEAST)
+        else if (open > (int64_t)(rate / RATE_ONE / 2) + QUEUE_NOISE)
             return open;
         else
             queued -= open;
     }
     for (uint32_t id = 0; messages && (id = component_next(world, id, KIND_SERVER));)
         queued += metric_by_name(world, id, "queued");
-    return messages && queued > messages / 2 + PILE_LEAST ? queued : 0;
+    return messages && queued > messages / 2 + QUEUE_NOISE ? queued : 0;
 }
 
 void step_observe(struct limit_worker *worker)
@@ -85,7 +85,7 @@ void step_observe(struct limit_worker *worker)
         worker->step.look(worker->session, worker->verdict.counted_ns, worker->verdict.notes);
 }
 
-static bool has_left_out(const struct goals_judged *judged)
+static bool has_unconnected_users(const struct goals_judged *judged)
 {
     for (uint32_t i = 0; i < judged->count; i++)
         if (judged->broken[i].kind == GOAL_LEFT_OUT)
@@ -98,13 +98,13 @@ static bool has_left_out(const struct goals_judged *judged)
 static bool ends_early(struct limit_worker *worker)
 {
     struct goals_judged *judged = &worker->verdict.judged;
-    int64_t piled = piled_up(world_of(worker->session));
+    int64_t piled = step_queue_buildup(world_of(worker->session));
     if (!piled && worker->verdict.counted_ns != SECOND_NS && !short_run_has_lost_crowd(worker))
         return false;
     goals_judge(&worker->count, worker->session, judged);
     if (worker->setup->goals.count)
         return piled && judged->count;
-    if (has_left_out(judged))
+    if (has_unconnected_users(judged))
         return true;
     if (piled) {
         struct world *world = world_of(worker->session);
@@ -121,7 +121,7 @@ static bool ends_early(struct limit_worker *worker)
 
 int64_t step_count_requests(const struct limit_worker *worker)
 {
-    return clients_sum(world_of(worker->session), goals_asked) - worker->asked;
+    return clients_sum(world_of(worker->session), goals_request_count) - worker->asked;
 }
 
 /* Returns whether the verdict is known before the planned end. That is possible only if the rest
@@ -133,17 +133,17 @@ static bool is_decided(struct limit_worker *worker)
     uint64_t planned_ns = worker->planned_ns;
     if (worker->setup->later.count || world->shapes.count)
         return false;
-    if (verdict->counted_ns < COUNT_LEAST_NS / 2) {
+    if (verdict->counted_ns < COUNT_MIN_NS / 2) {
         /* The length is not planned yet, but a high load has already shown its rate. */
         if (!worker->step.short_ns || verdict->counted_ns < SECOND_NS)
             return false;
         planned_ns = compute_run_length_ns(step_count_requests(worker), verdict->counted_ns);
     }
-    bool lost = goals_are_lost(&worker->count, world, planned_ns);
+    bool lost = goals_will_fail(&worker->count, world, planned_ns);
     if (!lost && verdict->counted_ns != worker->step.enough_ns)
         return false;
     goals_judge(&worker->count, worker->session, &verdict->judged);
-    verdict->held = goals_hold_easily(&worker->count, world, &verdict->judged);
+    verdict->held = goals_pass_easily(&worker->count, world, &verdict->judged);
     return verdict->held || (lost && verdict->judged.count);
 }
 
@@ -194,7 +194,7 @@ static bool finish_or_extend(struct limit_worker *worker)
     struct world *world = world_of(worker->session);
     struct goals_judged *judged = &worker->verdict.judged;
     bool may_continue =
-        worker->planned_ns < EXTEND_MAX_NS && step_count_requests(worker) < COUNT_ANSWERS / 2;
+        worker->planned_ns < EXTEND_MAX_NS && step_count_requests(worker) < COUNT_REQUESTS / 2;
     goals_judge(&worker->count, worker->session, judged);
     bool is_known =
         judged->count || goals_workers_judge(&worker->count, world, may_continue, judged);
@@ -221,7 +221,7 @@ static void count_tick(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
     /* The request rate in the first half of the minimum length determines the planned length. */
-    if (verdict->counted_ns == COUNT_LEAST_NS / 2 && worker->setup->later.count == 0)
+    if (verdict->counted_ns == COUNT_MIN_NS / 2 && worker->setup->later.count == 0)
         worker->planned_ns =
             compute_run_length_ns(step_count_requests(worker), verdict->counted_ns);
     backlogs_sample(&worker->backlogs, world_of(worker->session), verdict->counted_ns,
@@ -268,8 +268,8 @@ static void count_begin(struct limit_worker *worker)
     memset(worker->verdict.max_percent, 0, sizeof worker->verdict.max_percent);
     worker->began_ns = session_now(worker->session);
     worker->until_ns = worker->began_ns + TICK_NS;
-    worker->planned_ns = COUNT_MOST_NS;
-    worker->asked = clients_sum(world_of(worker->session), goals_asked);
+    worker->planned_ns = COUNT_MAX_NS;
+    worker->asked = clients_sum(world_of(worker->session), goals_request_count);
     if (!goals_begin(&worker->count, &setup->goals, worker->session))
         abort();
     worker->count.base = &worker->base;
@@ -277,14 +277,14 @@ static void count_begin(struct limit_worker *worker)
         backlogs_begin(&worker->backlogs, world_of(worker->session));
     outcomes_count(worker, -1);
     step_observe(worker);
-    if (setup->raised_is_load && setup->raised.unit != LIMIT_PEOPLE)
+    if (setup->raised_is_load && setup->raised.unit != LIMIT_USERS)
         step_load_set(worker, worker->session, worker->step.load);
-    voices_return(worker, worker->session);
+    settle_resume_clients(worker, worker->session);
     for (uint32_t i = 0; i < setup->later.count; i++)
-        line_act(worker, worker->session, setup->later.at[i]);
+        run_step_command(worker, worker->session, setup->later.at[i]);
 }
 
-static void branch(struct limit_worker *worker)
+static void copy_warmed_world(struct limit_worker *worker)
 {
     const struct session_options options = {.alone = true, .spare = worker->spent};
     worker->session = session_copy(worker->settled.session, 0, &options, &worker->verdict.error);
@@ -299,27 +299,27 @@ static void branch(struct limit_worker *worker)
     uint32_t id = component_find(world, raised->part);
     uint64_t think_ns =
         raised->unit == LIMIT_CONNECTIONS ? parameter_get(world, id, CLIENT_THINK) : 0;
-    if (raised->unit != LIMIT_PEOPLE && !think_ns) {
+    if (raised->unit != LIMIT_USERS && !think_ns) {
         count_begin(worker);
         return;
     }
     /* Additional WebSocket and location users connect without sending. Additional users of a
      * closed loop all send at once, and that burst is not measured. */
     worker->phase = PHASE_CONNECTS;
-    (think_ns ? voices_return : voices_silence)(worker, worker->session);
+    (think_ns ? settle_resume_clients : settle_pause_clients)(worker, worker->session);
     step_load_set(worker, worker->session, worker->step.load);
     worker->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
-    if (raised->unit == LIMIT_PEOPLE &&
+    if (raised->unit == LIMIT_USERS &&
         short_run_is_possible(worker->setup, world, worker->step.load))
         worker->check_ns = world->now_ns + SECOND_NS;
 }
 
-static void time_is_up(struct limit_worker *worker)
+static void on_step_deadline(struct limit_worker *worker)
 {
     if (!worker->session) {
         settle_tick(worker);
         if (worker->settled.is_ready)
-            branch(worker);
+            copy_warmed_world(worker);
     } else if (worker->check_ns < worker->until_ns) {
         worker->check_ns += SECOND_NS;
         short_run_end_if_connections_stall(worker);
@@ -346,21 +346,21 @@ static void step_end(struct limit_worker *worker)
 bool limit_worker_work(struct limit_worker *worker, uint64_t budget)
 {
     if (worker->phase == PHASE_NEW)
-        (settled_fits(worker) ? branch : settle_begin)(worker);
+        (settled_fits(worker) ? copy_warmed_world : settle_begin)(worker);
     for (uint64_t used = 0; worker->phase != PHASE_OVER && used < budget; used++) {
         struct session *session = worker->session ? worker->session : worker->settled.session;
         uint64_t before = session_events(session);
         uint64_t until_ns =
             worker->check_ns < worker->until_ns ? worker->check_ns : worker->until_ns;
-        bool there = session_advance(session, until_ns, budget - used);
+        bool arrived = session_advance(session, until_ns, budget - used);
         used += session_events(session) - before;
         if (session_state(session) == SESSION_FAILED) {
-            if (worker->session || !settle_with_less(worker)) {
+            if (worker->session || !settle_retry_with_lower_load(worker)) {
                 worker->verdict.error = *session_error(session);
                 step_refuse(worker);
             }
-        } else if (there) {
-            time_is_up(worker);
+        } else if (arrived) {
+            on_step_deadline(worker);
         }
     }
     if (worker->phase != PHASE_OVER)

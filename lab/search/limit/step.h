@@ -38,9 +38,9 @@ struct limit_changes {
 enum limit_purpose {
     LIMIT_FOR_SEARCH, /* The search for the limit itself. */
     LIMIT_FOR_SEED,
-    LIMIT_FOR_WALL,
-    LIMIT_FOR_MOVED, /* The search after a bottleneck was fixed. */
-    LIMIT_FOR_BACK
+    LIMIT_FOR_BOTTLENECK,
+    LIMIT_FOR_FIX, /* The search after a bottleneck was fixed. */
+    LIMIT_FOR_RECOVERY
 };
 
 /* An overload and recovery test: 10 s at the step's load, 10 s at `peak`, and then 30 s at
@@ -120,7 +120,7 @@ enum limit_unit {
     LIMIT_REQUESTS, /* Requests per second. */
     LIMIT_WRITES,   /* Writes per second. */
     LIMIT_MESSAGES, /* Messages per second. */
-    LIMIT_PEOPLE,
+    LIMIT_USERS,
     LIMIT_CONNECTIONS,
     LIMIT_EACH_SENDS, /* Messages per second for each user. */
     LIMIT_OTHER       /* The setting's name serves as the unit. */
@@ -141,13 +141,13 @@ struct limit_trial_pool;
 /* Returns the step's verdict, whose address is stable, or NULL if it is not known yet. In that
  * case, the step is scheduled. Requesting several steps before returning lets them run in
  * parallel. */
-const struct limit_verdict *limit_ask(struct limit_trial_pool *bench,
-                                      const struct limit_step *step);
+const struct limit_verdict *limit_request_step(struct limit_trial_pool *bench,
+                                               const struct limit_step *step);
 /* Marks a step that may be requested next, so that an idle core can start it. Whether its
  * verdict is available depends on the cores, so the result may only be used to choose further
  * steps to prefetch. */
-const struct limit_verdict *limit_foresee(struct limit_trial_pool *bench,
-                                          const struct limit_step *step);
+const struct limit_verdict *limit_prefetch_step(struct limit_trial_pool *bench,
+                                                const struct limit_step *step);
 
 /* Returns whether the load is high enough, and the system steady enough, for a step to set
  * `short_ns`. */

@@ -9,7 +9,7 @@ static const char *const load_words[][3] = {
     [LIMIT_REQUESTS] = {"1 request/s", "{0} requests/s", "초당 요청 {0}건"},
     [LIMIT_WRITES] = {"1 write/s", "{0} writes/s", "초당 쓰기 {0}건"},
     [LIMIT_MESSAGES] = {"1 message/s", "{0} messages/s", "초당 메시지 {0}건"},
-    [LIMIT_PEOPLE] = {"1 user", "{0} users", "동시 접속자 {0}명"},
+    [LIMIT_USERS] = {"1 user", "{0} users", "동시 접속자 {0}명"},
     [LIMIT_CONNECTIONS] = {"1 connection", "{0} connections", "커넥션 {0}개"},
     [LIMIT_EACH_SENDS] = {"1 message/s per user", "{0} messages/s per user",
                           "사용자별 초당 메시지 {0}건"},
@@ -18,10 +18,10 @@ static const char *const load_words[][3] = {
 /* {0} is the load, {1} the reason and {2} the load generator's machine. */
 static const char *const answer_words[][LANGUAGES] = {
     [LIMIT_FOUND] = {"The limit is about {0}.", "한계는 {0}입니다."},
-    [LIMIT_NEVER_HOLDS] = {"The system misses its goal even at {0}: {1}.",
-                           "{0}에서도 목표를 충족하지 못합니다: {1}."},
-    [LIMIT_NEVER_BREAKS] = {"No limit was found up to {0}.",
-                            "{0}까지 올려도 한계에 도달하지 않았습니다."},
+    [LIMIT_NEVER_PASSES] = {"The system misses its goal even at {0}: {1}.",
+                            "{0}에서도 목표를 충족하지 못합니다: {1}."},
+    [LIMIT_NEVER_FAILS] = {"No limit was found up to {0}.",
+                           "{0}까지 올려도 한계에 도달하지 않았습니다."},
     [LIMIT_NO_PORTS] =
         {"No limit was found up to {0}, where the load generator on {2} ran out of ports. Set "
          "people=N on the client, or add a second client on another host (for op=ws, with "
@@ -30,7 +30,7 @@ static const char *const answer_words[][LANGUAGES] = {
          "people=N을 설정하거나 다른 호스트에 클라이언트를 추가하세요(op=ws라면 join=crowd 사용)."},
     [LIMIT_FAILED] = {"The simulation failed: {1}.", "시뮬레이션에 실패했습니다: {1}."}};
 
-uint64_t limit_about(uint64_t load)
+uint64_t limit_round_down(uint64_t load)
 {
     uint64_t unit = 1;
     while (load / unit >= 1000)
@@ -64,7 +64,7 @@ void limit_answer_add(struct text *text, const struct limit_result *result, enum
     struct text words = TEXT_CLEARED(load), why = TEXT_CLEARED(reason);
     bool found = result->outcome == LIMIT_FOUND;
     load_add(&words, &result->raised, found && language == LANGUAGE_KO ? "약 " : "",
-             found           ? limit_about(result->limit)
+             found           ? limit_round_down(result->limit)
              : result->limit ? result->limit
                              : 1,
              language);
@@ -82,7 +82,7 @@ void limit_answer_add(struct text *text, const struct limit_result *result, enum
         format = tr(language, "The limit is about {0}, but only for a short burst.",
                     "한계는 {0}이지만, 이 부하는 잠시만 버틸 수 있습니다.");
     TEXT_TEMPLATE(text, format, load, reason, result->generator);
-    if (found && result->stage > LIMIT_NAMING && reason[0])
+    if (found && result->stage > LIMIT_DIAGNOSING && reason[0])
         text_printf(text,
                     named ? tr(language, " Bottleneck: %s.", " 병목은 %s입니다.")
                           : tr(language, " Above that, %s.", " 이를 넘으면 %s."),
@@ -118,7 +118,7 @@ void limit_caveats_append(struct text *text, const struct limit_result *result,
         return;
     text_add_char(text, ' ');
     limit_evidence_append(text, result, language);
-    if (result->raised.unit == LIMIT_PEOPLE)
+    if (result->raised.unit == LIMIT_USERS)
         text_add(text, tr(language,
                           " Measuring began after the users had connected, so a reconnect storm "
                           "was not tested.",

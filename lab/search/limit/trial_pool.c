@@ -21,8 +21,8 @@ static bool changes_equal(const struct limit_kept *kept, const struct limit_chan
     return true;
 }
 
-static const struct limit_kept *changes_keep(struct limit_trial_pool *bench,
-                                             const struct limit_changes *changes)
+static const struct limit_kept *intern_changes(struct limit_trial_pool *bench,
+                                               const struct limit_changes *changes)
 {
     if (!changes || changes->count == 0)
         return NULL;
@@ -39,9 +39,10 @@ static const struct limit_kept *changes_keep(struct limit_trial_pool *bench,
     return bench->kept = kept;
 }
 
-static struct limit_entry *entry_of(struct limit_trial_pool *bench, const struct limit_step *step)
+static struct limit_entry *find_or_add_step_entry(struct limit_trial_pool *bench,
+                                                  const struct limit_step *step)
 {
-    const struct limit_kept *changes = changes_keep(bench, step->changes);
+    const struct limit_kept *changes = intern_changes(bench, step->changes);
     for (uint32_t i = 0; i < bench->entry_count; i++) {
         const struct limit_step *old = &bench->entries[i]->step;
         if (old->load == step->load && old->seed == step->seed && old->look == step->look &&
@@ -62,9 +63,10 @@ static struct limit_entry *entry_of(struct limit_trial_pool *bench, const struct
     return bench->entries[bench->entry_count++] = entry;
 }
 
-const struct limit_verdict *limit_ask(struct limit_trial_pool *bench, const struct limit_step *step)
+const struct limit_verdict *limit_request_step(struct limit_trial_pool *bench,
+                                               const struct limit_step *step)
 {
-    struct limit_entry *entry = entry_of(bench, step);
+    struct limit_entry *entry = find_or_add_step_entry(bench, step);
     if (entry->asked_in != bench->pass) {
         entry->asked_in = bench->pass;
         entry->place = bench->places++;
@@ -73,10 +75,10 @@ const struct limit_verdict *limit_ask(struct limit_trial_pool *bench, const stru
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-const struct limit_verdict *limit_foresee(struct limit_trial_pool *bench,
-                                          const struct limit_step *step)
+const struct limit_verdict *limit_prefetch_step(struct limit_trial_pool *bench,
+                                                const struct limit_step *step)
 {
-    struct limit_entry *entry = entry_of(bench, step);
+    struct limit_entry *entry = find_or_add_step_entry(bench, step);
     if (!limit_trial_pool_wants(bench, entry)) {
         entry->foreseen_in = bench->pass;
         entry->place = bench->places++;

@@ -7,8 +7,8 @@
 
 #include "lab/search/limit/limit.h"
 
-#define LIMIT_PORTS      "1024 65535"
-#define LIMIT_PORTS_MOST 64511
+#define LIMIT_PORTS     "1024 65535"
+#define LIMIT_PORTS_MAX 64511
 
 /* A list of command lines, which owns its strings. */
 struct limit_lines {

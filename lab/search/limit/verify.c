@@ -20,7 +20,7 @@ static bool verify_first_seed(struct limit_search *search, uint64_t load, struct
     const struct limit_step step = {.load = load, .changes = &search->changes, .is_soak = true};
     if (!check->first ||
         (growth_needs_soak(&check->first->forecast) && check->first->passed_ns < LIMIT_SOAK_NS))
-        check->first = limit_ask(&search->bench, &step);
+        check->first = limit_request_step(&search->bench, &step);
     const struct limit_verdict *run = check->first;
     if (!run)
         return false;
@@ -40,12 +40,12 @@ static bool verify_other_seeds(struct limit_search *search, uint64_t load, struc
     /* A seed may pass early only if the first one was never close to failing. */
     if (limit_allows_short_run(&search->bench, load) && limit_failure_is_overload(&result->broke) &&
         !check->first->was_at_risk && !growth_runs_out_soon(&check->first->forecast))
-        step.short_ns = result->raised.unit == LIMIT_PEOPLE ? LIMIT_SHORT_CROWD_NS : SHORT_SEED_NS;
+        step.short_ns = result->raised.unit == LIMIT_USERS ? LIMIT_SHORT_CROWD_NS : SHORT_SEED_NS;
     for (step.seed = 1; step.seed < search->seeds && !check->failed; step.seed++) {
-        const struct limit_verdict *run = limit_ask(&search->bench, &step);
+        const struct limit_verdict *run = limit_request_step(&search->bench, &step);
         if (!run) {
             while (++step.seed < search->seeds)
-                limit_foresee(&search->bench, &step);
+                limit_prefetch_step(&search->bench, &step);
             return false;
         }
         if (!run->held) {
@@ -70,7 +70,7 @@ static bool verify_one_user_fewer(struct limit_search *search, uint64_t *load,
         limit_failure_is_overload(&result->broke))
         return true;
     const struct limit_step step = {.load = *load - 1, .changes = &search->changes};
-    const struct limit_verdict *run = limit_ask(&search->bench, &step);
+    const struct limit_verdict *run = limit_request_step(&search->bench, &step);
     if (run && !run->held) {
         *load = step.load;
         *check = (struct load_check){.first = run, .failed = run};
@@ -129,7 +129,7 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
             best = check;
             passed = load;
         } else if (load == 1) {
-            result->outcome = LIMIT_NEVER_HOLDS;
+            result->outcome = LIMIT_NEVER_PASSES;
             result->broke = check.failed->judged;
             result->breaks_at = load;
             result->breaks_within_ns = check.failed->plain_run_ns;

@@ -12,9 +12,9 @@
 #define SETTLE_NS (5 * SECOND_NS)
 
 /* A full run aims at COUNT_REQUESTS requests, within these lengths. */
-#define COUNT_MOST_NS  (20 * SECOND_NS)
-#define COUNT_LEAST_NS (5 * SECOND_NS)
-#define COUNT_ANSWERS  200000
+#define COUNT_MAX_NS   (20 * SECOND_NS)
+#define COUNT_MIN_NS   (5 * SECOND_NS)
+#define COUNT_REQUESTS 200000
 
 enum phase { PHASE_NEW, PHASE_SETTLES, PHASE_WARMS, PHASE_CONNECTS, PHASE_COUNTS, PHASE_OVER };
 
@@ -57,7 +57,7 @@ struct settled {
     uint64_t warm_ns;
 };
 #define SETTLED_SILENT 63u
-#define WARM_MOST_NS   (20 * SECOND_NS)
+#define WARM_UP_MAX_NS (20 * SECOND_NS)
 
 struct limit_worker {
     const struct limit_setup *setup;
@@ -106,7 +106,7 @@ void step_set(struct limit_worker *worker, struct session *session, const char *
 void step_load_set(struct limit_worker *worker, struct session *session, uint64_t load);
 int64_t clients_sum(struct world *world, int64_t (*of)(struct world *world, uint32_t id));
 /* Returns the number of waiting requests if it exceeds half a second's worth, or else 0. */
-int64_t piled_up(struct world *world);
+int64_t step_queue_buildup(struct world *world);
 
 int64_t step_count_requests(const struct limit_worker *worker);
 /* Records the fewest free ports, and calls the step's own observer. */
@@ -127,12 +127,12 @@ void settle_begin(struct limit_worker *worker);
 /* Called at until_ns. It may mark the world as ready. */
 void settle_tick(struct limit_worker *worker);
 /* Restarts the warm-up with a lower load. Returns false if there was no load. */
-bool settle_with_less(struct limit_worker *worker);
+bool settle_retry_with_lower_load(struct limit_worker *worker);
 /* Returns the time until the last of a client's users has had its turn to connect. */
 uint64_t connecting_ns(const struct world *world, uint32_t client);
-void voices_silence(struct limit_worker *worker, struct session *session);
+void settle_pause_clients(struct limit_worker *worker, struct session *session);
 /* Restores the clients' saved rates, except for the raised setting. */
-void voices_return(struct limit_worker *worker, struct session *session);
+void settle_resume_clients(struct limit_worker *worker, struct session *session);
 
 /* Adds the runs so far to the verdict's outcomes, or subtracts them if `sign` is -1. */
 void outcomes_count(struct limit_worker *worker, int sign);

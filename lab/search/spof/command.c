@@ -177,7 +177,7 @@ static void document_put(const struct spof *spof, const char *file, const char *
         part_put(&json, spof, &spof->parts[i]);
     json_close(&json, ']');
     if (worst)
-        worst_json_put(&json, worst, options);
+        worst_write_json(&json, worst, options);
     assumptions_json(script, &json);
     json_close(&json, '}');
     putchar('\n');
@@ -316,7 +316,7 @@ static int two_find(struct search *search, const char *script)
     else if (search->json)
         document_put(search->spof, search->options.file, script, worst, &options);
     else
-        worst_report_put(stdout, worst, &options);
+        worst_write_report(stdout, worst, &options);
     if (found && !search->json)
         assumptions_print(script, stdout, search->options.language);
     worst_close(sets);

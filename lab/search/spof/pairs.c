@@ -5,7 +5,7 @@
 #include "lab/search/spof/search.h"
 #include "sim/engine/depend.h"
 
-enum likely { LIKELY_UNUSED, LIKELY_ANY, LIKELY_SAME_KIND, LIKELY_TWINS, LIKELY_COPY };
+enum likely { LIKELY_UNUSED, LIKELY_ANY, LIKELY_SAME_KIND, LIKELY_REDUNDANT, LIKELY_REPLICA };
 
 struct table {
     const struct world *world;
@@ -14,7 +14,7 @@ struct table {
     uint8_t *likely;  /* A count * count matrix of enum likely, indexed by [lower][higher]. */
 };
 
-static void rows_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
+static void raise_pair_priority(struct table *table, uint32_t a, uint32_t b, enum likely likely)
 {
     if (!a || !b || a == b)
         return;
@@ -24,28 +24,29 @@ static void rows_raise(struct table *table, uint32_t a, uint32_t b, enum likely 
 }
 
 /* Also raises the pairs with their machines, because losing a machine takes down its components. */
-static void parts_raise(struct table *table, uint32_t a, uint32_t b, enum likely likely)
+static void raise_component_pair(struct table *table, uint32_t a, uint32_t b, enum likely likely)
 {
     const uint32_t ones[] = {a, component_at(table->world, a)->machine};
     const uint32_t others[] = {b, component_at(table->world, b)->machine};
     for (unsigned i = 0; a != b && i < 4; i++)
-        rows_raise(table, table->row_of[ones[i / 2]], table->row_of[others[i % 2]], likely);
+        raise_pair_priority(table, table->row_of[ones[i / 2]], table->row_of[others[i % 2]],
+                            likely);
 }
 
 /* Raises the pair of a replica and its primary, and each pair of dependencies of which either
  * one is enough for this component. */
-static void relatives_raise(struct table *table, uint32_t id)
+static void raise_related_pairs(struct table *table, uint32_t id)
 {
     const struct kind *kind = component_kind(table->world, id);
     uint32_t master = kind->copy_of ? kind->copy_of(table->world, id) : 0;
     struct dependencies on;
     if (master)
-        parts_raise(table, id, master, LIKELY_COPY);
+        raise_component_pair(table, id, master, LIKELY_REPLICA);
     dependencies_of(table->world, id, &on);
     for (uint32_t i = 0; i < on.count; i++)
         for (uint32_t j = 0; j < i; j++)
             if (on.at[i].need == on.at[j].need)
-                parts_raise(table, on.at[i].part, on.at[j].part, LIKELY_TWINS);
+                raise_component_pair(table, on.at[i].part, on.at[j].part, LIKELY_REDUNDANT);
 }
 
 static enum likely likely_by_kind(const struct spof_part *a, const struct spof_part *b)
@@ -69,11 +70,12 @@ void worst_pairs_list(struct worst_search *search)
     for (uint32_t a = 0; a < count; a++) {
         table.row_of[component_find(world, search->parts[a].name)] = a + 1;
         for (uint32_t b = a + 1; b < count; b++)
-            rows_raise(&table, a + 1, b + 1, likely_by_kind(&search->parts[a], &search->parts[b]));
+            raise_pair_priority(&table, a + 1, b + 1,
+                                likely_by_kind(&search->parts[a], &search->parts[b]));
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE));)
-        relatives_raise(&table, id);
-    for (int likely = LIKELY_COPY; likely >= LIKELY_UNUSED; likely--)
+        raise_related_pairs(&table, id);
+    for (int likely = LIKELY_REPLICA; likely >= LIKELY_UNUSED; likely--)
         for (uint32_t a = 0; a < count; a++)
             for (uint32_t b = a + 1; b < count; b++)
                 if (table.likely[a * count + b] == likely)

@@ -32,8 +32,8 @@ static void word_add(struct text *text, const char *before, const char *word)
     shell_word_append(text, word);
 }
 
-static void repeat_add(struct text *text, const struct worst_set *set,
-                       const struct spof_options *options)
+static void append_repeat_command(struct text *text, const struct worst_set *set,
+                                  const struct spof_options *options)
 {
     word_add(text, "outage spof ", options->file);
     for (const char *const *each = options->sets; each && *each; each++)
@@ -56,11 +56,11 @@ static void repeat_add(struct text *text, const struct worst_set *set,
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
-static void head_add(struct said *said, bool given)
+static void head_add(struct said *worst_report, bool given)
 {
-    const struct worst *worst = said->worst;
-    struct text *text = &said->text;
-    enum language language = said->options->language;
+    const struct worst *worst = worst_report->worst;
+    struct text *text = &worst_report->text;
+    enum language language = worst_report->options->language;
     uint64_t singles = 0;
     for (uint32_t i = 0; i < worst->count; i++)
         singles += worst->sets[i].part_count == 1;
@@ -90,10 +90,10 @@ static void head_add(struct said *said, bool given)
                     GROUPED(singles), GROUPED(worst->count - singles));
 }
 
-static void set_add(struct said *said, const struct worst_set *set, bool given)
+static void set_add(struct said *worst_report, const struct worst_set *set, bool given)
 {
-    struct text *text = &said->text;
-    enum language language = said->options->language;
+    struct text *text = &worst_report->text;
+    enum language language = worst_report->options->language;
     text_add(text, "\n  ");
     if (set->count == 0)
         text_add(text, tr(language, "no fault", "장애 없음"));
@@ -111,7 +111,7 @@ static void set_add(struct said *said, const struct worst_set *set, bool given)
         text_add(text, "\n    ");
         if (broken->part[0] && broken->kind != GOAL_GROWS)
             text_printf(text, "%s: ", broken->part);
-        goals_broken_add(text, &said->worst->goals, broken, language);
+        goals_broken_add(text, &worst_report->worst->goals, broken, language);
     }
     text_add(text, tr(language, "\n    availability ", "\n    가용성 "));
     value_add_screen(text,
@@ -122,15 +122,15 @@ static void set_add(struct said *said, const struct worst_set *set, bool given)
     if (given)
         return;
     text_add(text, "    ");
-    repeat_add(text, set, said->options);
+    append_repeat_command(text, set, worst_report->options);
     text_add(text, "\n");
 }
 
-static void foot_add(struct said *said, bool given)
+static void foot_add(struct said *worst_report, bool given)
 {
-    const struct worst *worst = said->worst;
-    struct text *text = &said->text;
-    enum language language = said->options->language;
+    const struct worst *worst = worst_report->worst;
+    struct text *text = &worst_report->text;
+    enum language language = worst_report->options->language;
     text_add(text, tr(language, "\nGoals: ", "\n목표: "));
     goals_add(text, &worst->goals, language);
     if (!worst->goals.count)
@@ -138,8 +138,8 @@ static void foot_add(struct said *said, bool given)
     text_printf(text,
                 tr(language, "\nMeasured for %s s, starting ", "\n측정 구간: %s초, 마지막 장애 "),
                 GROUPED(SPOF_GOES_ON_NS / SECOND_NS));
-    value_add_screen(
-        text, &(struct value){.unit = UNIT_DURATION, .number = (int64_t)said->options->settle_ns});
+    value_add_screen(text, &(struct value){.unit = UNIT_DURATION,
+                                           .number = (int64_t)worst_report->options->settle_ns});
     text_add(text, tr(language, " after the last fault.\n", " 뒤부터\n"));
     if (!worst->whole)
         text_printf(
@@ -154,30 +154,30 @@ static void foot_add(struct said *said, bool given)
                     GROUPED(worst->tried));
 }
 
-static void said_put(FILE *file, struct said *said)
+static void flush_worst_report(FILE *file, struct said *worst_report)
 {
     fputs(words, file);
-    text_clear(&said->text);
+    text_clear(&worst_report->text);
 }
 
-void worst_report_put(FILE *file, const struct worst *worst, const struct worst_options *options)
+void worst_write_report(FILE *file, const struct worst *worst, const struct worst_options *options)
 {
-    struct said said = {TEXT(words), worst, options->spof};
+    struct said worst_report = {TEXT(words), worst, options->spof};
     bool given = options->withs && options->withs[0];
-    text_clear(&said.text);
-    head_add(&said, given);
+    text_clear(&worst_report.text);
+    head_add(&worst_report, given);
     for (uint32_t i = 0; i < worst->count; i++) {
-        set_add(&said, &worst->sets[i], given);
-        said_put(file, &said);
+        set_add(&worst_report, &worst->sets[i], given);
+        flush_worst_report(file, &worst_report);
     }
-    foot_add(&said, given);
-    said_put(file, &said);
+    foot_add(&worst_report, given);
+    flush_worst_report(file, &worst_report);
 }
 
 /* --- JSON ------------------------------------------------------------------------------------- */
 
-static void set_put(struct json *json, const struct worst *worst, const struct worst_set *set,
-                    const struct spof_options *options)
+static void write_fault_set_json(struct json *json, const struct worst *worst,
+                                 const struct worst_set *set, const struct spof_options *options)
 {
     struct text text = TEXT(words);
     json_open(json, NULL, '{');
@@ -199,17 +199,17 @@ static void set_put(struct json *json, const struct worst *worst, const struct w
                &(struct value){.unit = UNIT_PERCENT, .number = (int64_t)set->availability});
     json_u64(json, "acked_lost", set->acked_lost);
     text_clear(&text);
-    repeat_add(&text, set, options);
+    append_repeat_command(&text, set, options);
     json_string(json, "repeat", words);
     json_close(json, '}');
 }
 
-void worst_json_put(struct json *json, const struct worst *worst,
-                    const struct worst_options *options)
+void worst_write_json(struct json *json, const struct worst *worst,
+                      const struct worst_options *options)
 {
     json_open(json, "sets", '[');
     for (uint32_t i = 0; i < worst->count; i++)
-        set_put(json, worst, &worst->sets[i], options->spof);
+        write_fault_set_json(json, worst, &worst->sets[i], options->spof);
     json_close(json, ']');
     json_u64(json, "tried", worst->tried);
     json_u64(json, "not_tried", worst->not_tried);

@@ -41,9 +41,9 @@ static void set_make(const struct worst_search *search, uint32_t which, struct w
         return;
     }
     const struct worst_pair *pair = &search->pairs[which / orders_of(search->gap)];
-    bool turned = which % orders_of(search->gap);
-    part_add(search, set, turned ? pair->second : pair->first, 0);
-    part_add(search, set, turned ? pair->first : pair->second, search->gaps_ns[search->gap]);
+    bool reversed = which % orders_of(search->gap);
+    part_add(search, set, reversed ? pair->second : pair->first, 0);
+    part_add(search, set, reversed ? pair->first : pair->second, search->gaps_ns[search->gap]);
 }
 
 /* --- Keeping the results ---------------------------------------------------------------------- */
@@ -54,7 +54,7 @@ static void set_keep(struct worst *worst, const struct worst_set *set)
     worst->sets[worst->count++] = *set;
 }
 
-static int smaller(const void *a, const void *b)
+static int compare_fault_sets(const void *a, const void *b)
 {
     const struct worst_set *x = a, *y = b;
     if (x->part_count != y->part_count)
@@ -64,7 +64,7 @@ static int smaller(const void *a, const void *b)
 
 /* Drops each set and pair that contains all components of an earlier set. named[a][a] marks a
  * single fault. */
-static void round_sum(struct worst_search *search)
+static void prune_redundant_sets(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     size_t parts = search->part_count;
@@ -73,7 +73,7 @@ static void round_sum(struct worst_search *search)
     if (!named)
         abort();
     if (worst->count)
-        qsort(worst->sets, worst->count, sizeof *worst->sets, smaller);
+        qsort(worst->sets, worst->count, sizeof *worst->sets, compare_fault_sets);
     for (uint32_t i = 0; i < worst->count; i++) {
         size_t a = worst->sets[i].parts[0], b = worst->sets[i].parts[worst->sets[i].part_count - 1];
         if (named[a * parts + a] || named[b * parts + b] || named[a * parts + b])
@@ -188,7 +188,7 @@ static void round_run(struct worst_search *search, uint32_t tries, uint32_t next
     runner_run(runner, round_poll);
     runner_close(runner);
     search->ended = worst->tried < search->round_place + tries;
-    round_sum(search);
+    prune_redundant_sets(search);
     worst->not_tried = search->round_place + tries - worst->tried + tries_from(search, next_gap);
 }
 
@@ -206,7 +206,7 @@ static void gaps_choose(struct worst_search *search)
 
 /* Runs the baseline without faults. Returns false if no fault should be tried, for example
  * because a goal is already violated. */
-static bool untouched_holds(struct worst_search *search)
+static bool check_baseline_run(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     struct worst_set none = {.settle_ns = search->options->spof->settle_ns};
@@ -230,25 +230,25 @@ static bool untouched_holds(struct worst_search *search)
     return true;
 }
 
-static void given_try(struct worst_search *search)
+static void try_given_faults(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     search->given.settle_ns = search->options->spof->settle_ns;
     worst->not_tried = 1;
-    if (!worst_try(search, &search->given) || !untouched_holds(search))
+    if (!worst_try(search, &search->given) || !check_baseline_run(search))
         return;
     set_keep(worst, &search->given);
     worst->tried = 1;
     worst->not_tried = 0;
 }
 
-static void all_try(struct worst_search *search)
+static void try_all_faults(struct worst_search *search)
 {
     struct worst *worst = search->worst;
     gaps_choose(search);
     worst_pairs_list(search);
     worst->not_tried = search->part_count + tries_from(search, 0);
-    if (!untouched_holds(search))
+    if (!check_baseline_run(search))
         return;
     worst->stage = WORST_SINGLES;
     round_run(search, search->part_count, 0);
@@ -260,7 +260,7 @@ static void all_try(struct worst_search *search)
 
 bool worst_find(struct worst_search *search)
 {
-    (search->given.count ? given_try : all_try)(search);
+    (search->given.count ? try_given_faults : try_all_faults)(search);
     search->worst->whole = !search->ended;
     return !search->worst->trouble[0];
 }

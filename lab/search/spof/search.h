@@ -31,7 +31,7 @@ struct worst_search {
 
 /* --- setup.c ---------------------------------------------------------------------------------- */
 
-bool worst_goes_on(struct worst_search *search);
+bool worst_should_continue(struct worst_search *search);
 /* Both end the search, and return false. */
 bool worst_fail(struct worst_search *search, const char *place, const struct error *error);
 bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko);

@@ -10,11 +10,11 @@
 #include "sim/client/client.h"
 
 /* By then, replicas have synced and Sentinels have discovered each other. */
-#define SETTLED_NS      (30 * SECOND_NS)
-#define SETTLED_MOST_NS (600 * SECOND_NS)
-#define AFTER_MOST_NS   (3600 * SECOND_NS)
+#define WORST_WARM_UP_NS     (30 * SECOND_NS)
+#define WORST_WARM_UP_MAX_NS (600 * SECOND_NS)
+#define MAX_FAULT_DELAY_NS   (3600 * SECOND_NS)
 
-bool worst_goes_on(struct worst_search *search)
+bool worst_should_continue(struct worst_search *search)
 {
     const struct worst_options *options = search->options;
     if (!search->ended && options->goes_on && !options->goes_on(options->user, search->worst))
@@ -49,7 +49,8 @@ bool worst_fail(struct worst_search *search, const char *place, const struct err
 
 /* Keeps the lines before the first `run` that are not lab commands, each at its original line
  * number. */
-static bool script_take(struct worst_search *search, char *rest, uint32_t goal_lines[GOALS_MAX])
+static bool extract_spof_script(struct worst_search *search, char *rest,
+                                uint32_t goal_lines[GOALS_MAX])
 {
     struct worst *worst = search->worst;
     struct command command;
@@ -61,7 +62,7 @@ static bool script_take(struct worst_search *search, char *rest, uint32_t goal_l
         bool split = language_split(&command, line, number, &error);
         const char *name = split ? command_word(&command, 0) : "";
         bool is_goal = strcmp(name, "goal") == 0;
-        if (!split || (is_goal && !goals_take(&worst->goals, &command, &error))) {
+        if (!split || (is_goal && !goals_parse(&worst->goals, &command, &error))) {
             error.line = language_line(&command, &error);
             error.column = language_column(&command, &error);
             return worst_fail(search, search->options->spof->file, &error);
@@ -112,7 +113,7 @@ static bool world_build(struct worst_search *search, const uint32_t goal_lines[G
 
 /* --- --with ----------------------------------------------------------------------------------- */
 
-static bool with_take(struct worst_search *search, const char *words)
+static bool parse_with_fault(struct worst_search *search, const char *words)
 {
     struct worst_set *set = &search->given;
     struct worst_fault fault = {0};
@@ -127,7 +128,7 @@ static bool with_take(struct worst_search *search, const char *words)
         return worst_fail(search, "--with", &error);
     command_tail(&command, &whole, later ? 2 : 0);
     language_join(&line, &command);
-    if (set->count == WORST_FAULTS_MAX || line.cut || fault.after_ns > AFTER_MOST_NS)
+    if (set->count == WORST_FAULTS_MAX || line.cut || fault.after_ns > MAX_FAULT_DELAY_NS)
         return worst_refuse(
             search, "--with",
             "Specify at most 8 commands of up to 255 bytes each, all scheduled within 1h.",
@@ -144,21 +145,21 @@ static bool with_take(struct worst_search *search, const char *words)
     return true;
 }
 
-static bool withs_take(struct worst_search *search)
+static bool parse_with_faults(struct worst_search *search)
 {
     for (const char *const *with = search->options->withs; with && *with; with++)
-        if (!with_take(search, *with))
+        if (!parse_with_fault(search, *with))
             return false;
     return true;
 }
 
 /* --- Warm-up ---------------------------------------------------------------------------------- */
 
-static bool all_have_come(struct world *world)
+static bool all_clients_connected(struct world *world)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
         if (parameter_get(world, id, CLIENT_START) >= world->now_ns ||
-            goals_left_out(world, id) > 0)
+            goals_unconnected_users(world, id) > 0)
             return false;
     return true;
 }
@@ -169,8 +170,8 @@ static bool settle(struct worst_search *search)
     struct error error = {0};
     bool goes_on;
     do
-        goes_on = worst_settle_until(search, world->now_ns + SETTLED_NS);
-    while (goes_on && world->now_ns < SETTLED_MOST_NS && !all_have_come(world));
+        goes_on = worst_settle_until(search, world->now_ns + WORST_WARM_UP_NS);
+    while (goes_on && world->now_ns < WORST_WARM_UP_MAX_NS && !all_clients_connected(world));
     search->worst->taken_ns = world->now_ns;
     search->part_count = spof_parts(world, search->parts, SPOF_PARTS_MAX);
     if (search->part_count == SPOF_PARTS_MAX && !spof_parts_full(&error))
@@ -190,7 +191,7 @@ struct worst_search *worst_open(struct worst *worst, const char *script,
         abort();
     search->worst = worst;
     search->options = options;
-    bool ready = withs_take(search) && script_take(search, lines, goal_lines) &&
+    bool ready = parse_with_faults(search) && extract_spof_script(search, lines, goal_lines) &&
                  world_build(search, goal_lines) && settle(search);
     free(lines);
     if (ready)

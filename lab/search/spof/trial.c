@@ -7,10 +7,10 @@
 #include "lab/search/spof/trial.h"
 #include "lab/session/runner/runner.h"
 
-static struct client_counts heard_now(struct world *world)
+static struct client_counts read_client_counts(struct world *world)
 {
     struct client_counts rows[2];
-    heard_take(world, &(struct islands){.count = 1}, true, rows);
+    spof_read_counts(world, &(struct islands){.count = 1}, true, rows);
     return rows[0];
 }
 
@@ -59,8 +59,8 @@ static void judge(const struct worst_search *search, struct worst_try *try, stru
     struct worst_set *set = try->set;
     goals_judge(&try->count, try->session, &set->judged);
     goals_end(&try->count);
-    const struct client_counts end = heard_now(world);
-    set->availability = heard_availability(&try->settled, &end);
+    const struct client_counts end = read_client_counts(world);
+    set->availability = spof_availability_between(&try->settled, &end);
     set->acked_lost = end.lost > try->first.lost ? (uint64_t)(end.lost - try->first.lost) : 0;
     if (!search->worst->goals.count)
         losses_judge(&set->judged, clients_lost(world) - try->lost_before);
@@ -86,7 +86,7 @@ bool worst_try_step(const struct worst_search *search, struct worst_try *try, ui
     struct world *world = session_variant(try->session, 0)->world;
     switch (try->phase) {
     case TRY_NEW:
-        try->first = heard_now(world);
+        try->first = read_client_counts(world);
         try->lost_before = clients_lost(world);
         schedule_fault(search, try);
         return false;
@@ -98,7 +98,7 @@ bool worst_try_step(const struct worst_search *search, struct worst_try *try, ui
         schedule_fault(search, try);
         return false;
     case TRY_SETTLING:
-        try->settled = heard_now(world);
+        try->settled = read_client_counts(world);
         if (!goals_begin(&try->count, &search->worst->goals, try->session))
             abort();
         try->phase = TRY_FIRST_HALF;
@@ -124,7 +124,7 @@ void worst_try_release(struct worst_try *try)
 bool worst_try(struct worst_search *search, struct worst_set *set)
 {
     struct worst_try try = {.set = set};
-    while (worst_goes_on(search) && !worst_try_step(search, &try, RUNNER_SLICE_EVENTS))
+    while (worst_should_continue(search) && !worst_try_step(search, &try, RUNNER_SLICE_EVENTS))
         continue;
     if (try.failed)
         worst_fail(search, try.failed_place, &try.error);
@@ -135,7 +135,7 @@ bool worst_try(struct worst_search *search, struct worst_set *set)
 bool worst_settle_until(struct worst_search *search, uint64_t until_ns)
 {
     struct error error;
-    while (worst_goes_on(search))
+    while (worst_should_continue(search))
         if (session_approach(search->settled, until_ns, RUNNER_SLICE_EVENTS))
             return spof_go_to(search->settled, until_ns, &error) ||
                    worst_fail(search, search->options->spof->file, &error);

@@ -72,10 +72,10 @@ void worst_free(struct worst *worst);
 /* --- report.c --------------------------------------------------------------------------------- */
 
 struct json;
-void worst_report_put(FILE *file, const struct worst *worst, const struct worst_options *options);
+void worst_write_report(FILE *file, const struct worst *worst, const struct worst_options *options);
 /* Writes fields into an open JSON object. */
-void worst_json_put(struct json *json, const struct worst *worst,
-                    const struct worst_options *options);
+void worst_write_json(struct json *json, const struct worst *worst,
+                      const struct worst_options *options);
 
 /* The entry point of `outage spof FILE`. */
 int spof_command(int argc, char **argv, enum language language);

@@ -38,7 +38,7 @@ static bool usage(const struct sweep *sweep, const char *word)
     return batch_usage(word, "sweep", sweep->plan.language) == STATUS_HELD;
 }
 
-static bool metric_take(struct sweep *sweep, const char *name)
+static bool parse_metric_option(struct sweep *sweep, const char *name)
 {
     if (sweep->metric_count == SWEEP_METRICS_MAX)
         return usage(sweep, name);
@@ -46,7 +46,7 @@ static bool metric_take(struct sweep *sweep, const char *name)
     return true;
 }
 
-static bool until_take(struct sweep *sweep, struct error *error)
+static bool parse_until_option(struct sweep *sweep, struct error *error)
 {
     if (!value_parse(optarg, UNIT_DURATION, NULL, &sweep->plan.until_ns, error))
         return false;
@@ -54,7 +54,7 @@ static bool until_take(struct sweep *sweep, struct error *error)
     return true;
 }
 
-static bool jobs_take(struct sweep *sweep, struct error *error)
+static bool parse_jobs_option(struct sweep *sweep, struct error *error)
 {
     uint64_t jobs;
     if (!value_parse(optarg, UNIT_COUNT, NULL, &jobs, error))
@@ -66,7 +66,7 @@ static bool jobs_take(struct sweep *sweep, struct error *error)
 }
 
 /* Parses a shard such as "2/8", which is the second of eight. */
-static bool shard_take(struct sweep *sweep, struct error *error)
+static bool parse_shard_option(struct sweep *sweep, struct error *error)
 {
     char *slash, *end = NULL;
     sweep->shard = strtoull(optarg, &slash, 10);
@@ -85,33 +85,33 @@ static const struct option options[] = {
     {"no-header", no_argument, NULL, 'h'},    {"json", no_argument, NULL, 'j'},
     {"svg", required_argument, NULL, 'g'},    {NULL, 0, NULL, 0}};
 
-static bool value_take(struct sweep *sweep, int option, struct error *error)
+static bool parse_sweep_value(struct sweep *sweep, int option, struct error *error)
 {
     switch (option) {
     case 'v':
     case 'p':
-        return sweep_setting_take(&sweep->plan, optarg, option == 'v', error);
+        return sweep_parse_setting(&sweep->plan, optarg, option == 'v', error);
     case 's':
-        return sweep_seeds_take(&sweep->plan, optarg, error);
+        return sweep_parse_seeds(&sweep->plan, optarg, error);
     case 'u':
-        return until_take(sweep, error);
+        return parse_until_option(sweep, error);
     case 'n':
-        return jobs_take(sweep, error);
+        return parse_jobs_option(sweep, error);
     default:
-        return shard_take(sweep, error);
+        return parse_shard_option(sweep, error);
     }
 }
 
 /* On failure, prints the reason to standard error and returns false. */
-static bool option_take(struct sweep *sweep, int option, const char *name)
+static bool parse_sweep_option(struct sweep *sweep, int option, const char *name)
 {
     char words[32];
     struct error error = {0};
-    if (sweep_form_take(&sweep->form, option, optarg))
+    if (sweep_form_parse_option(&sweep->form, option, optarg))
         return true;
     if (option == 'm')
-        return metric_take(sweep, optarg);
-    if (value_take(sweep, option, &error))
+        return parse_metric_option(sweep, optarg);
+    if (parse_sweep_value(sweep, option, &error))
         return true;
     text_printf(&TEXT(words), "--%s", name);
     batch_error(words, NULL, &error, sweep->plan.language);
@@ -129,7 +129,7 @@ static bool options_read(struct sweep *sweep, int argc, char **argv)
                                 sweep->plan.language) == STATUS_HELD;
         if (option == '?')
             return usage(sweep, argv[optind - 1]);
-        if (!option_take(sweep, option, options[place].name))
+        if (!parse_sweep_option(sweep, option, options[place].name))
             return false;
     }
     if (argc - optind != 1)
@@ -142,7 +142,8 @@ static bool options_read(struct sweep *sweep, int argc, char **argv)
 
 /* --- Collecting results ----------------------------------------------------------------------- */
 
-static void say_error(struct sweep *sweep, const struct sweep_run *run, const char *said)
+static void print_sweep_run_error(struct sweep *sweep, const struct sweep_run *run,
+                                  const char *said)
 {
     char words[4096];
     sweep_command_add(&TEXT(words), &sweep->results.columns, run);
@@ -151,7 +152,7 @@ static void say_error(struct sweep *sweep, const struct sweep_run *run, const ch
 
 /* Handles the results of one run number, which are written immediately as CSV lines or kept for
  * the table. */
-static bool outcome_take(void *user, uint64_t number, struct sweep_outcome *outcome)
+static bool collect_sweep_outcome(void *user, uint64_t number, struct sweep_outcome *outcome)
 {
     struct sweep *sweep = user;
     struct sweep_results *results = &sweep->results;
@@ -169,13 +170,13 @@ static bool outcome_take(void *user, uint64_t number, struct sweep_outcome *outc
         run->group = sweep_group(results, combination * outcome->count + i + 1, labels);
         sweep_tally_add(&sweep->tally, &results->columns, run);
         if (i == 0 && outcome->said && !sweep->said[combination])
-            say_error(sweep, run, outcome->said);
+            print_sweep_run_error(sweep, run, outcome->said);
         if (sweep->form.csv)
-            sweep_line_put(stdout, &results->columns, run);
+            sweep_write_csv_line(stdout, &results->columns, run);
         if (sweep->form.csv && !sweep->form.svg)
             sweep_run_free(run);
         else
-            sweep_keep(results, run);
+            sweep_add_run(results, run);
     }
     sweep->taken++;
     sweep->said[combination] |= outcome->said != NULL;
@@ -191,7 +192,7 @@ static bool prepare(struct sweep *sweep)
 {
     struct sweep_plan *plan = &sweep->plan;
     struct error error = {0};
-    if (!plan->seeds_count && !sweep_seeds_take(plan, SEEDS, &error))
+    if (!plan->seeds_count && !sweep_parse_seeds(plan, SEEDS, &error))
         return false;
     if (!sweep_plan_count(plan, sweep->shard, sweep->shards, &error)) {
         batch_error("--vary", NULL, &error, plan->language);
@@ -205,15 +206,15 @@ static bool prepare(struct sweep *sweep)
         return false;
     }
     return plan->script &&
-           sweep_look(plan, sweep->metrics, sweep->metric_count, &sweep->results.columns);
+           sweep_choose_columns(plan, sweep->metrics, sweep->metric_count, &sweep->results.columns);
 }
 
 /* Threads may still be running, so the program exits without freeing anything. */
-static _Noreturn void leave_early(struct sweep *sweep)
+static _Noreturn void exit_sweep_early(struct sweep *sweep)
 {
     int number = sweep_signal();
     if (number && !sweep->form.csv && !sweep->form.json) {
-        sweep_order(&sweep->results);
+        sweep_sort_runs(&sweep->results);
         sweep_table(&sweep->results, sweep->plan.language);
     }
     if (number)
@@ -267,10 +268,10 @@ static int sweep_all(struct sweep *sweep)
     plan->columns = &sweep->results.columns;
     plan->tells = isatty(STDERR_FILENO) && !(sweep->form.csv && isatty(STDOUT_FILENO));
     if (sweep->form.csv && !sweep->form.no_header)
-        sweep_header_put(stdout, plan->columns);
-    if (fflush(stdout) != 0 || !sweep_crew(plan, outcome_take, sweep))
-        leave_early(sweep);
-    sweep_order(&sweep->results);
+        sweep_write_csv_header(stdout, plan->columns);
+    if (fflush(stdout) != 0 || !sweep_run_all(plan, collect_sweep_outcome, sweep))
+        exit_sweep_early(sweep);
+    sweep_sort_runs(&sweep->results);
     if (sweep->form.json)
         sweep_json(stdout, &sweep->results);
     else if (!sweep->form.csv)
@@ -281,7 +282,7 @@ static int sweep_all(struct sweep *sweep)
                    "%s: --until 이후에 있어 검사하지 않은 expect: %u개\n"),
                 plan->file, sweep->expects_left);
     return sweep_form_close(&sweep->form, &sweep->results,
-                            sweep_tally_say(&sweep->tally, &sweep->form));
+                            sweep_tally_print(&sweep->tally, &sweep->form));
 }
 
 int batch_sweep(int argc, char **argv, enum language language)
@@ -294,7 +295,7 @@ int batch_sweep(int argc, char **argv, enum language language)
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     setvbuf(stdout, NULL, _IOFBF, OUTPUT_BYTES);
     int status = options_read(&sweep, argc, argv) ? sweep_all(&sweep) : STATUS_WRONG;
-    output_file_drop(sweep.form.svg);
+    output_file_discard(sweep.form.svg);
     sweep_plan_close(&sweep.plan);
     sweep_close(&sweep.results);
     return batch_flush(status, language);

@@ -70,8 +70,8 @@ struct sweep_results {
 /* --- sweep_results.c -------------------------------------------------------------------------- */
 
 /* Both functions abort if memory runs out. */
-void *sweep_memory(size_t bytes); /* Returns zeroed memory. */
-char *sweep_words(const char *words, size_t bytes);
+void *sweep_alloc(size_t bytes); /* Returns zeroed memory. */
+char *sweep_copy_string(const char *words, size_t bytes);
 
 struct sweep_run *sweep_run_new(const struct sweep_columns *columns);
 void sweep_run_free(struct sweep_run *run);
@@ -83,10 +83,10 @@ int sweep_run_status(const struct sweep_run *run);
 struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
                                 const char *const *labels);
 /* The results take ownership of the run. */
-void sweep_keep(struct sweep_results *results, struct sweep_run *run);
+void sweep_add_run(struct sweep_results *results, struct sweep_run *run);
 /* Sorts the runs by seed and then by group, and drops duplicates. Returns the first run that
  * appears twice with different results, or NULL. */
-const struct sweep_run *sweep_order(struct sweep_results *results);
+const struct sweep_run *sweep_sort_runs(struct sweep_results *results);
 void sweep_close(struct sweep_results *results);
 
 /* The statistics of one metric over a group's runs. */
@@ -111,8 +111,9 @@ bool sweep_is_constant(const struct sweep_results *results, const struct sweep_s
 bool sweep_differs(const struct sweep_results *results, uint32_t label);
 
 /* --- sweep_lines.c: CSV ----------------------------------------------------------------------- */
-void sweep_header_put(FILE *file, const struct sweep_columns *columns);
-void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struct sweep_run *run);
+void sweep_write_csv_header(FILE *file, const struct sweep_columns *columns);
+void sweep_write_csv_line(FILE *file, const struct sweep_columns *columns,
+                          const struct sweep_run *run);
 /* Reads such CSV lines in any order, skipping headers anywhere. On failure, sets the error and
  * its line and returns false. */
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error);
@@ -133,7 +134,7 @@ struct sweep_form {
     struct output_file *svg; /* Opened before the runs, so that a bad path does not waste them. */
 };
 /* Reads --csv, --no-header, --json or --svg by its letter; false for any other option. */
-bool sweep_form_take(struct sweep_form *form, int option, const char *argument);
+bool sweep_form_parse_option(struct sweep_form *form, int option, const char *argument);
 /* Call this after all options are read. `input` is the file that is read. Prints the reason and
  * returns false if the options conflict or a file cannot be written. */
 bool sweep_form_open(struct sweep_form *form, const char *input);
@@ -151,6 +152,6 @@ struct sweep_tally {
 void sweep_tally_add(struct sweep_tally *tally, const struct sweep_columns *columns,
                      const struct sweep_run *run);
 /* Prints a summary of each kind of failure, and returns the exit status. */
-int sweep_tally_say(const struct sweep_tally *tally, const struct sweep_form *form);
+int sweep_tally_print(const struct sweep_tally *tally, const struct sweep_form *form);
 
 #endif

@@ -5,24 +5,30 @@
 #include "lab/search/sweep/sweep.h"
 #include "lab/output/export/svg.h"
 
-#define WIDTH       1280
-#define TOP         76 /* The height of the title. */
-#define ROW         44 /* The height of one combination's row. */
-#define BOX         22
-#define SEED_ROOM   190 /* The width to the right of a plot. */
-#define NAMES_MOST  420 /* The maximum width of the names to its left. */
-#define WORDS_BYTES 512
+#define WIDTH          1280
+#define TOP            76 /* The height of the title. */
+#define ROW            44 /* The height of one combination's row. */
+#define BOX            22
+#define SEED_ROOM      190 /* The width to the right of a plot. */
+#define MAX_NAME_WIDTH 420 /* The maximum width of the names to its left. */
+#define WORDS_BYTES    512
 
 #define BOX_COLOUR    "#9ec5e8"
 #define MEDIAN_COLOUR "#0060a8"
 
-enum said { SAID_RUNS, SAID_SEED, SAID_KEY, SAID_ALL, SAID_COUNT };
-static const char *const said[SAID_COUNT][LANGUAGES] = {
-    [SAID_RUNS] = {" runs", "회 실행"},
-    [SAID_SEED] = {"worst seed", "최악의 시드"},
-    [SAID_KEY] = {"Box: p5 to p95. Line: median. Dot: worst run.",
-                  "상자: p5~p95, 선: 중앙값, 점: 최악의 실행"},
-    [SAID_ALL] = {"all runs", "모든 실행"},
+enum said {
+    CHART_LABEL_RUNS,
+    CHART_LABEL_SEED,
+    CHART_LABEL_LEGEND,
+    CHART_LABEL_ALL,
+    CHART_LABEL_COUNT
+};
+static const char *const chart_label[CHART_LABEL_COUNT][LANGUAGES] = {
+    [CHART_LABEL_RUNS] = {" runs", "회 실행"},
+    [CHART_LABEL_SEED] = {"worst seed", "최악의 시드"},
+    [CHART_LABEL_LEGEND] = {"Box: p5 to p95. Line: median. Dot: worst run.",
+                            "상자: p5~p95, 선: 중앙값, 점: 최악의 실행"},
+    [CHART_LABEL_ALL] = {"all runs", "모든 실행"},
 };
 
 struct chart {
@@ -55,25 +61,25 @@ static void differing_add(struct text *text, const struct sweep_results *results
 static void names_make(struct chart *chart)
 {
     uint32_t count = chart->results->group_count;
-    chart->names = sweep_memory((count + 1) * sizeof *chart->names);
+    chart->names = sweep_alloc((count + 1) * sizeof *chart->names);
     for (uint32_t i = 0; i < count; i++) {
         char words[WORDS_BYTES];
         struct text text = TEXT_CLEARED(words);
         differing_add(&text, chart->results, chart->results->groups[count - 1 - i]);
         if (!text.used)
-            text_add(&text, said[SAID_ALL][chart->language]);
-        while (svg_text_width(words, SVG_SIZE) > NAMES_MOST && text.used > 4) {
+            text_add(&text, chart_label[CHART_LABEL_ALL][chart->language]);
+        while (svg_text_width(words, SVG_SIZE) > MAX_NAME_WIDTH && text.used > 4) {
             do /* Back up to the start of a UTF-8 character. */
                 text.used--;
             while (text.used > 4 && ((unsigned char)words[text.used] & 0xC0) == 0x80);
             strcpy(words + text.used, "...");
         }
-        chart->names[i] = sweep_words(words, strlen(words));
+        chart->names[i] = sweep_copy_string(words, strlen(words));
     }
 }
 
-static void row_put(struct chart *chart, const struct svg_plot *plot, int64_t place,
-                    const struct sweep_statistics *found)
+static void draw_box_plot_row(struct chart *chart, const struct svg_plot *plot, int64_t place,
+                              const struct sweep_statistics *found)
 {
     const struct svg_point worst = {found->worst, place};
     char words[24];
@@ -93,16 +99,16 @@ static void row_put(struct chart *chart, const struct svg_plot *plot, int64_t pl
 static struct svg_axis values_axis(const struct sweep_results *results, uint32_t metric,
                                    const struct sweep_statistics *found)
 {
-    int64_t least = INT64_MAX, most = INT64_MIN;
+    int64_t min_value = INT64_MAX, max_value = INT64_MIN;
     for (uint32_t g = 0; g < results->group_count; g++) {
         if (!found[g].runs)
             continue;
         int64_t low = found[g].worst < found[g].best ? found[g].worst : found[g].best;
         int64_t high = found[g].worst < found[g].best ? found[g].best : found[g].worst;
-        least = low < least ? low : least;
-        most = high > most ? high : most;
+        min_value = low < min_value ? low : min_value;
+        max_value = high > max_value ? high : max_value;
     }
-    return svg_axis_of(results->columns.metrics[metric].unit, least, most, 5);
+    return svg_axis_of(results->columns.metrics[metric].unit, min_value, max_value, 5);
 }
 
 static double plot_height(const struct sweep_results *results)
@@ -110,7 +116,8 @@ static double plot_height(const struct sweep_results *results)
     return results->group_count * ROW;
 }
 
-static void metric_put(struct chart *chart, uint32_t metric, const struct sweep_statistics *found)
+static void draw_metric_plot(struct chart *chart, uint32_t metric,
+                             const struct sweep_statistics *found)
 {
     uint32_t count = chart->results->group_count;
     struct svg_axis rows = svg_axis_named((const char *const *)chart->names, count);
@@ -125,10 +132,10 @@ static void metric_put(struct chart *chart, uint32_t metric, const struct sweep_
                                   .below = ""};
     svg_plot(&chart->svg, &plot);
     svg_text(&chart->svg, WIDTH - SVG_MARGIN, plot.top - SVG_SIZE / 2.0, SVG_END, SVG_SIZE, SVG_DIM,
-             said[SAID_SEED][chart->language]);
+             chart_label[CHART_LABEL_SEED][chart->language]);
     for (uint32_t g = 0; g < count; g++)
         if (found[g].runs)
-            row_put(chart, &plot, count - 1 - g, &found[g]);
+            draw_box_plot_row(chart, &plot, count - 1 - g, &found[g]);
     chart->top = plot.top + plot.height + 2 * SVG_ROW;
 }
 
@@ -147,7 +154,8 @@ static void title_add(struct text *text, const struct chart *chart)
     text_clear(text);
     if (results->group_count && !sweep_differs(results, SWEEP_FILE))
         text_printf(text, "%s: ", results->groups[0]->labels[SWEEP_FILE]);
-    text_printf(text, "%s%s", GROUPED(results->run_count), said[SAID_RUNS][chart->language]);
+    text_printf(text, "%s%s", GROUPED(results->run_count),
+                chart_label[CHART_LABEL_RUNS][chart->language]);
 }
 
 void sweep_chart(FILE *file, const struct sweep_results *results, enum language language)
@@ -169,9 +177,9 @@ void sweep_chart(FILE *file, const struct sweep_results *results, enum language 
     chart->top = TOP + SVG_ROW;
     for (uint32_t m = 0; m < results->columns.metric_count; m++, free(found))
         if (is_drawn(results, m, &found))
-            metric_put(chart, m, found);
+            draw_metric_plot(chart, m, found);
     svg_text(&chart->svg, SVG_MARGIN, chart->top + SVG_ROW, SVG_START, SVG_SIZE, SVG_DIM,
-             said[SAID_KEY][chart->language]);
+             chart_label[CHART_LABEL_LEGEND][chart->language]);
     svg_close(&chart->svg);
     for (uint32_t i = 0; i < results->group_count; i++)
         free(chart->names[i]);

@@ -3,8 +3,8 @@
 
 #include "lab/output/export/json.h"
 
-static void number_put(struct json *json, const char *name, const struct sweep_metric *metric,
-                       int64_t number)
+static void write_metric_value_json(struct json *json, const char *name,
+                                    const struct sweep_metric *metric, int64_t number)
 {
     const struct value value = {.unit = metric->unit, .number = number};
     if (number == SWEEP_NO_VALUE)
@@ -13,7 +13,7 @@ static void number_put(struct json *json, const char *name, const struct sweep_m
         json_value(json, name, &value);
 }
 
-static void columns_put(struct json *json, const struct sweep_columns *columns)
+static void write_sweep_metrics_json(struct json *json, const struct sweep_columns *columns)
 {
     json_open(json, "metrics", '[');
     for (uint32_t i = 0; i < columns->metric_count; i++) {
@@ -25,8 +25,8 @@ static void columns_put(struct json *json, const struct sweep_columns *columns)
     json_close(json, ']');
 }
 
-static void statistics_put(struct json *json, const struct sweep_columns *columns,
-                           const struct sweep_group *group)
+static void write_statistics_json(struct json *json, const struct sweep_columns *columns,
+                                  const struct sweep_group *group)
 {
     json_open(json, "metrics", '{');
     for (uint32_t i = 0; i < columns->metric_count; i++) {
@@ -36,10 +36,10 @@ static void statistics_put(struct json *json, const struct sweep_columns *column
             found.median = found.low = found.high = found.worst = SWEEP_NO_VALUE;
         json_open(json, metric->name, '{');
         json_u64(json, "runs", found.runs);
-        number_put(json, "median", metric, found.median);
-        number_put(json, "p5", metric, found.low);
-        number_put(json, "p95", metric, found.high);
-        number_put(json, "worst", metric, found.worst);
+        write_metric_value_json(json, "median", metric, found.median);
+        write_metric_value_json(json, "p5", metric, found.low);
+        write_metric_value_json(json, "p95", metric, found.high);
+        write_metric_value_json(json, "worst", metric, found.worst);
         if (found.runs)
             json_u64(json, "worst_seed", found.at->seed);
         else
@@ -49,8 +49,8 @@ static void statistics_put(struct json *json, const struct sweep_columns *column
     json_close(json, '}');
 }
 
-static void group_put(struct json *json, const struct sweep_columns *columns,
-                      const struct sweep_group *group)
+static void write_combination_json(struct json *json, const struct sweep_columns *columns,
+                                   const struct sweep_group *group)
 {
     uint32_t failed = 0, ended = 0;
     for (uint32_t i = 0; i < group->run_count; i++) {
@@ -70,12 +70,12 @@ static void group_put(struct json *json, const struct sweep_columns *columns,
     json_u64(json, "runs", group->run_count);
     json_u64(json, "runs_with_failed_expects", failed);
     json_u64(json, "runs_with_errors", ended);
-    statistics_put(json, columns, group);
+    write_statistics_json(json, columns, group);
     json_close(json, '}');
 }
 
-static void run_put(struct json *json, const struct sweep_columns *columns,
-                    const struct sweep_run *run)
+static void write_sweep_run_json(struct json *json, const struct sweep_columns *columns,
+                                 const struct sweep_run *run)
 {
     char digest[17];
     struct text hex = TEXT_CLEARED(digest);
@@ -89,7 +89,8 @@ static void run_put(struct json *json, const struct sweep_columns *columns,
     json_string(json, "digest", digest);
     json_open(json, "metrics", '{');
     for (uint32_t i = 0; i < columns->metric_count; i++)
-        number_put(json, columns->metrics[i].name, &columns->metrics[i], run->values[i]);
+        write_metric_value_json(json, columns->metrics[i].name, &columns->metrics[i],
+                                run->values[i]);
     json_close(json, '}');
     json_close(json, '}');
 }
@@ -99,14 +100,14 @@ void sweep_json(FILE *file, const struct sweep_results *results)
     struct json json = {.file = file};
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.sweep/1");
-    columns_put(&json, &results->columns);
+    write_sweep_metrics_json(&json, &results->columns);
     json_open(&json, "combinations", '[');
     for (uint32_t i = 0; i < results->group_count; i++)
-        group_put(&json, &results->columns, results->groups[i]);
+        write_combination_json(&json, &results->columns, results->groups[i]);
     json_close(&json, ']');
     json_open(&json, "runs", '[');
     for (uint32_t i = 0; i < results->run_count; i++)
-        run_put(&json, &results->columns, results->runs[i]);
+        write_sweep_run_json(&json, &results->columns, results->runs[i]);
     json_close(&json, ']');
     json_close(&json, '}');
     putc('\n', file);

@@ -46,7 +46,7 @@ static unsigned decimals_of(const struct sweep_metric *metric)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-void sweep_header_put(FILE *file, const struct sweep_columns *columns)
+void sweep_write_csv_header(FILE *file, const struct sweep_columns *columns)
 {
     fputs(FIRST, file);
     for (uint32_t i = 0; i < columns->setting_count; i++) {
@@ -62,7 +62,7 @@ void sweep_header_put(FILE *file, const struct sweep_columns *columns)
 
 /* Writes the `columns` cell, with the settings first: "cache.appendfsync=
  * orders.acked_lost:count". */
-static void columns_put(FILE *to, const struct sweep_columns *columns)
+static void write_columns_cell(FILE *to, const struct sweep_columns *columns)
 {
     char *cell;
     size_t bytes;
@@ -78,7 +78,7 @@ static void columns_put(FILE *to, const struct sweep_columns *columns)
     free(cell);
 }
 
-static void value_put(FILE *file, const struct sweep_metric *metric, int64_t number)
+static void write_csv_value(FILE *file, const struct sweep_metric *metric, int64_t number)
 {
     char words[32];
     struct text text = TEXT_CLEARED(words);
@@ -87,7 +87,8 @@ static void value_put(FILE *file, const struct sweep_metric *metric, int64_t num
     fputs(words, file);
 }
 
-void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struct sweep_run *run)
+void sweep_write_csv_line(FILE *file, const struct sweep_columns *columns,
+                          const struct sweep_run *run)
 {
     const struct sweep_group *group = run->group;
     for (unsigned i = SWEEP_FILE; i <= SWEEP_UNTIL; i++) {
@@ -100,7 +101,7 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
         putc(',', file);
     }
     for (uint32_t i = 0; i < columns->metric_count; i++) {
-        value_put(file, &columns->metrics[i], run->values[i]);
+        write_csv_value(file, &columns->metrics[i], run->values[i]);
         putc(',', file);
     }
     fprintf(file, "%" PRIu32 ",", run->expects_failed);
@@ -108,7 +109,7 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
     fprintf(file, ",%016" PRIx64 ",", run->digest);
     document_csv_words(file, group->labels[SWEEP_VERSION]);
     putc(',', file);
-    columns_put(file, columns);
+    write_columns_cell(file, columns);
     putc('\n', file);
 }
 
@@ -116,7 +117,7 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
 
 /* Splits the line into cells in place. Returns their number, or 0 if a quote is not closed or
  * there are too many. */
-static uint32_t cells_cut(char *line, char *cells[CELLS_MAX])
+static uint32_t split_csv_cells(char *line, char *cells[CELLS_MAX])
 {
     uint32_t count = 0;
     char *from = line, *to;
@@ -152,15 +153,15 @@ static bool metric_read_name(struct sweep_metric *metric, const char *word, size
             colon = word + i;
     if (!colon || colon == word || (size_t)(colon - word) >= sizeof metric->name)
         return false;
-    size_t of_unit = bytes - (size_t)(colon + 1 - word);
+    size_t unit_length = bytes - (size_t)(colon + 1 - word);
     memcpy(metric->name, word, (size_t)(colon - word));
     metric->sense = metric_name_of(make_printable(metric->name)).sense;
-    if (colon[of_unit] == '+' || colon[of_unit] == '-')
-        metric->sense = colon[of_unit--] == '+' ? SENSE_BENEFIT : SENSE_NEUTRAL;
+    if (colon[unit_length] == '+' || colon[unit_length] == '-')
+        metric->sense = colon[unit_length--] == '+' ? SENSE_BENEFIT : SENSE_NEUTRAL;
     for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
         const char *name = unit_name(units[i]);
         metric->unit = units[i];
-        if (strlen(name) == of_unit && memcmp(name, colon + 1, of_unit) == 0)
+        if (strlen(name) == unit_length && memcmp(name, colon + 1, unit_length) == 0)
             return true;
     }
     return false;
@@ -173,7 +174,7 @@ static bool columns_read(struct sweep_columns *columns, const char *words)
         size_t bytes = strcspn(words, " ");
         if (bytes > 1 && words[bytes - 1] == '=' && columns->setting_count < SWEEP_SETTINGS_MAX &&
             !columns->metric_count)
-            columns->settings[columns->setting_count++] = sweep_words(words, bytes - 1);
+            columns->settings[columns->setting_count++] = sweep_copy_string(words, bytes - 1);
         else if (columns->metric_count == SWEEP_METRICS_MAX ||
                  !metric_read_name(&columns->metrics[columns->metric_count++], words, bytes))
             return false;
@@ -223,18 +224,18 @@ static struct sweep_run *run_read(struct sweep_results *results, char *const *ce
     char *const *last = values + columns->metric_count; /* expects_failed, error, digest, version */
     uint64_t number, failed;
     struct sweep_run *run = sweep_run_new(columns);
-    bool right = number_read(cells[3], 10, &number) && number <= UINT32_MAX &&
+    bool valid = number_read(cells[3], 10, &number) && number <= UINT32_MAX &&
                  number_read(cells[4], 10, &run->seed) && number_read(last[0], 10, &failed) &&
                  failed <= UINT32_MAX && strlen(last[2]) == 16 &&
                  number_read(last[2], 16, &run->digest);
-    for (uint32_t i = 0; right && i < columns->metric_count; i++)
-        right = value_read(values[i], &columns->metrics[i], &run->values[i]);
-    if (!right) {
+    for (uint32_t i = 0; valid && i < columns->metric_count; i++)
+        valid = value_read(values[i], &columns->metrics[i], &run->values[i]);
+    if (!valid) {
         sweep_run_free(run);
         return NULL;
     }
     run->expects_failed = (uint32_t)failed;
-    run->error = last[1][0] ? sweep_words(last[1], strlen(last[1])) : NULL;
+    run->error = last[1][0] ? sweep_copy_string(last[1], strlen(last[1])) : NULL;
     for (unsigned i = SWEEP_FILE; i <= SWEEP_UNTIL; i++)
         labels[i] = cells[i];
     labels[SWEEP_VERSION] = last[3];
@@ -261,23 +262,23 @@ static bool is_same_columns(const struct sweep_columns *a, const struct sweep_co
 static bool line_read(struct sweep_results *results, char *line, struct error *error)
 {
     char *cells[CELLS_MAX];
-    uint32_t count = cells_cut(line, cells);
+    uint32_t count = split_csv_cells(line, cells);
     struct sweep_columns columns = {0};
-    bool right = count > FIRST_CELLS + LAST_CELLS && columns_read(&columns, cells[count - 1]) &&
+    bool valid = count > FIRST_CELLS + LAST_CELLS && columns_read(&columns, cells[count - 1]) &&
                  count == FIRST_CELLS + LAST_CELLS + columns.setting_count + columns.metric_count;
     bool first = results->columns.metric_count == 0;
     bool same = first || is_same_columns(&columns, &results->columns);
-    if (right && first) {
+    if (valid && first) {
         results->columns = columns;
     } else {
         for (uint32_t i = 0; i < columns.setting_count; i++)
             free(columns.settings[i]);
     }
-    if (right && !same)
+    if (valid && !same)
         return error_set(error, ERROR_SWEEP_COLUMNS, 0, NULL);
-    struct sweep_run *run = right ? run_read(results, cells) : NULL;
+    struct sweep_run *run = valid ? run_read(results, cells) : NULL;
     if (run)
-        sweep_keep(results, run);
+        sweep_add_run(results, run);
     else
         error_set(error, ERROR_SWEEP_LINE, 0, NULL);
     return run != NULL;
@@ -315,8 +316,8 @@ bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *e
     size_t room = 0;
     ssize_t bytes;
     uint32_t number = 0, next = 1, lines;
-    bool right = true;
-    while (right && (bytes = record_read(&line, &room, file, &lines)) > 0) {
+    bool valid = true;
+    while (valid && (bytes = record_read(&line, &room, file, &lines)) > 0) {
         char *at = line;
         number = next;
         next += lines;
@@ -325,10 +326,10 @@ bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *e
         if (number == 1 && strncmp(at, "\xEF\xBB\xBF", 3) == 0)
             at += 3; /* Skip the byte order mark. */
         if (*at && strncmp(at, FIRST ",", strlen(FIRST) + 1) != 0)
-            right = line_read(results, at, error);
+            valid = line_read(results, at, error);
     }
     free(line);
     error->line = number;
     error->column = 1;
-    return right;
+    return valid;
 }

@@ -24,7 +24,7 @@ static bool options_read(struct sweep_form *form, int argc, char **argv)
         if (option == ':')
             return batch_misuse(ERROR_OPTION_VALUE, argv[optind - 1], NULL, "merge",
                                 form->language) == STATUS_HELD;
-        if (!sweep_form_take(form, option, optarg))
+        if (!sweep_form_parse_option(form, option, optarg))
             return batch_usage(argv[optind - 1], "merge", form->language) == STATUS_HELD;
     }
     if (optind == argc)
@@ -37,14 +37,14 @@ static bool file_read(struct sweep_results *results, const char *path, enum lang
     struct error error = {0};
     bool input = strcmp(path, "-") == 0;
     FILE *file = input ? stdin : fopen(path, "r");
-    bool right = file && sweep_lines_read(results, file, &error);
+    bool succeeded = file && sweep_lines_read(results, file, &error);
     if (!file || ferror(file))
-        right = error_set(&error, ERROR_NO_FILE, 0, path, strerror(errno));
+        succeeded = error_set(&error, ERROR_NO_FILE, 0, path, strerror(errno));
     if (file && !input)
         fclose(file);
-    if (!right)
+    if (!succeeded)
         batch_error(path, NULL, &error, language);
-    return right;
+    return succeeded;
 }
 
 /* Reads all files as one sweep, sorts its runs and removes duplicates. */
@@ -53,11 +53,11 @@ static bool files_read(struct sweep_results *results, char **paths, enum languag
     for (; *paths; paths++)
         if (!file_read(results, *paths, language))
             return false;
-    const struct sweep_run *twice = sweep_order(results);
-    if (!twice)
+    const struct sweep_run *conflict = sweep_sort_runs(results);
+    if (!conflict)
         return true;
     char words[4096];
-    sweep_command_add(&TEXT(words), &results->columns, twice);
+    sweep_command_add(&TEXT(words), &results->columns, conflict);
     batch_misuse(ERROR_SWEEP_TWICE, NULL, NULL, "", language);
     fprintf(stderr, "  %s\n", words);
     return false;
@@ -67,17 +67,17 @@ static int merge(struct sweep_results *results, struct sweep_form *form)
 {
     struct sweep_tally tally = {0};
     if (form->csv && !form->no_header && results->run_count)
-        sweep_header_put(stdout, &results->columns);
+        sweep_write_csv_header(stdout, &results->columns);
     for (uint32_t i = 0; i < results->run_count; i++) {
         sweep_tally_add(&tally, &results->columns, results->runs[i]);
         if (form->csv)
-            sweep_line_put(stdout, &results->columns, results->runs[i]);
+            sweep_write_csv_line(stdout, &results->columns, results->runs[i]);
     }
     if (form->json)
         sweep_json(stdout, results);
     else if (!form->csv)
         sweep_table(results, form->language);
-    return sweep_form_close(form, results, sweep_tally_say(&tally, form));
+    return sweep_form_close(form, results, sweep_tally_print(&tally, form));
 }
 
 int batch_merge(int argc, char **argv, enum language language)
@@ -89,7 +89,7 @@ int batch_merge(int argc, char **argv, enum language language)
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     if (options_read(&form, argc, argv) && files_read(&results, argv + optind, language))
         status = merge(&results, &form);
-    output_file_drop(form.svg);
+    output_file_discard(form.svg);
     sweep_close(&results);
     return batch_flush(status, language);
 }

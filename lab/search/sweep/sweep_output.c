@@ -4,7 +4,7 @@
 #include "lab/base/errors.h"
 #include "lab/search/sweep/sweep.h"
 
-bool sweep_form_take(struct sweep_form *form, int option, const char *argument)
+bool sweep_form_parse_option(struct sweep_form *form, int option, const char *argument)
 {
     form->csv |= option == 'c';
     form->no_header |= option == 'h';
@@ -37,7 +37,7 @@ int sweep_form_close(struct sweep_form *form, const struct sweep_results *result
     struct output_file *svg = form->svg;
     form->svg = NULL;
     sweep_chart(svg->stream, results, form->language);
-    if (output_file_keep(svg, &error))
+    if (output_file_commit(svg, &error))
         return status;
     batch_error("--svg", NULL, &error, form->language);
     return STATUS_WRONG;
@@ -58,7 +58,7 @@ void sweep_tally_add(struct sweep_tally *tally, const struct sweep_columns *colu
         tally->status = status;
 }
 
-int sweep_tally_say(const struct sweep_tally *tally, const struct sweep_form *form)
+int sweep_tally_print(const struct sweep_tally *tally, const struct sweep_form *form)
 {
     bool ko = form->language == LANGUAGE_KO;
     FILE *file = form->csv || form->json ? stderr : stdout;

@@ -16,7 +16,7 @@
 static void value_add(struct sweep_setting *setting, const char *value)
 {
     size_t bytes = strlen(setting->name) + 1 + strlen(value);
-    char *set = sweep_memory(bytes + 1);
+    char *set = sweep_alloc(bytes + 1);
     strcat(strcat(strcpy(set, setting->name), "="), value);
     for (uint32_t i = 0; i < setting->count; i++)
         if (strcmp(setting->sets[i], set) == 0) {
@@ -51,14 +51,14 @@ static bool value_next(const char **words, char value[VALUE_BYTES])
     return !quoted;
 }
 
-bool sweep_setting_take(struct sweep_plan *plan, const char *words, bool varied,
-                        struct error *error)
+bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied,
+                         struct error *error)
 {
     const char *sign = strchr(words, '=');
     if (!sign || sign == words)
         return error_set(error, ERROR_NOT_KEY_VALUE, 0, words,
                          varied ? "cache.appendfsync=everysec,always" : "cache.appendfsync=always");
-    char *name = sweep_words(words, (size_t)(sign - words));
+    char *name = sweep_copy_string(words, (size_t)(sign - words));
     for (uint32_t i = 0; i < plan->setting_count; i++)
         if (text_same_key(plan->settings[i].name, name)) {
             error_set(error, ERROR_SWEEP_SETTING, 0, name);
@@ -101,21 +101,21 @@ void sweep_sets(const struct sweep_plan *plan, uint32_t combination,
 /* Keeps the ranges sorted, and merges those that overlap or touch. */
 static void seeds_add(struct sweep_plan *plan, struct sweep_seeds seeds)
 {
-    uint32_t at = 0, behind;
+    uint32_t at = 0, after;
     while (at < plan->seeds_count && plan->seeds[at].to + 1 < seeds.from)
         at++;
-    for (behind = at; behind < plan->seeds_count && plan->seeds[behind].from <= seeds.to + 1;
-         behind++) {
-        if (plan->seeds[behind].from < seeds.from)
-            seeds.from = plan->seeds[behind].from;
-        if (plan->seeds[behind].to > seeds.to)
-            seeds.to = plan->seeds[behind].to;
+    for (after = at; after < plan->seeds_count && plan->seeds[after].from <= seeds.to + 1;
+         after++) {
+        if (plan->seeds[after].from < seeds.from)
+            seeds.from = plan->seeds[after].from;
+        if (plan->seeds[after].to > seeds.to)
+            seeds.to = plan->seeds[after].to;
     }
     plan->seeds =
         array_grow(plan->seeds, plan->seeds_count, &plan->seeds_limit, sizeof *plan->seeds);
-    memmove(plan->seeds + at + 1, plan->seeds + behind,
-            (plan->seeds_count - behind) * sizeof *plan->seeds);
-    plan->seeds_count = plan->seeds_count + 1 - (behind - at);
+    memmove(plan->seeds + at + 1, plan->seeds + after,
+            (plan->seeds_count - after) * sizeof *plan->seeds);
+    plan->seeds_count = plan->seeds_count + 1 - (after - at);
     plan->seeds[at] = seeds;
 }
 
@@ -129,17 +129,17 @@ static bool seed_read(const char **words, uint64_t *seed)
     return *seed > 0 && *seed <= INT64_MAX;
 }
 
-bool sweep_seeds_take(struct sweep_plan *plan, const char *words, struct error *error)
+bool sweep_parse_seeds(struct sweep_plan *plan, const char *words, struct error *error)
 {
     for (const char *at = words;; at++) {
         struct sweep_seeds seeds;
-        bool right = seed_read(&at, &seeds.from);
+        bool valid = seed_read(&at, &seeds.from);
         seeds.to = seeds.from;
-        if (right && strncmp(at, "..", 2) == 0) {
+        if (valid && strncmp(at, "..", 2) == 0) {
             at += 2;
-            right = seed_read(&at, &seeds.to) && seeds.to >= seeds.from;
+            valid = seed_read(&at, &seeds.to) && seeds.to >= seeds.from;
         }
-        if (!right || (*at && *at != ','))
+        if (!valid || (*at && *at != ','))
             return error_set(error, ERROR_BAD_VALUE, 0, words, "seeds", "1..200 or 1,5,9");
         seeds_add(plan, seeds);
         if (!*at)
@@ -160,7 +160,7 @@ uint64_t sweep_seed_of(const struct sweep_plan *plan, uint64_t run)
 
 static bool combinations_count(struct sweep_plan *plan, struct error *error)
 {
-    char number[24], most[24];
+    char number[24], max[24];
     uint64_t count = 1;
     for (uint32_t i = 0; i < plan->setting_count && count < UINT32_MAX; i++)
         count *= plan->settings[i].count;
@@ -168,12 +168,12 @@ static bool combinations_count(struct sweep_plan *plan, struct error *error)
     if (count <= SWEEP_COMBINATIONS_MAX)
         return true;
     text_add_grouped(&TEXT(number), count);
-    text_add_grouped(&TEXT(most), SWEEP_COMBINATIONS_MAX);
-    return error_set(error, ERROR_SWEEP_COMBINATIONS, 0, number, most);
+    text_add_grouped(&TEXT(max), SWEEP_COMBINATIONS_MAX);
+    return error_set(error, ERROR_SWEEP_COMBINATIONS, 0, number, max);
 }
 
 /* Returns the first run of a shard. The shards' sizes differ by at most one run. */
-static uint64_t begin_of(uint64_t runs, uint64_t shard, uint64_t shards)
+static uint64_t shard_first_run(uint64_t runs, uint64_t shard, uint64_t shards)
 {
     uint64_t each = runs / shards, more = runs % shards;
     return each * shard + (shard < more ? shard : more);
@@ -189,8 +189,8 @@ bool sweep_plan_count(struct sweep_plan *plan, uint64_t shard, uint64_t shards, 
     if (runs > UINT32_MAX / plan->combinations)
         return error_set(error, ERROR_SWEEP_RUNS, 0, "4,294,967,295");
     runs *= plan->combinations;
-    plan->first = begin_of(runs, shard - 1, shards);
-    plan->end = begin_of(runs, shard, shards);
+    plan->first = shard_first_run(runs, shard - 1, shards);
+    plan->end = shard_first_run(runs, shard, shards);
     return true;
 }
 

@@ -45,10 +45,10 @@ struct sweep_plan {
 
 /* Parses "NAME.PARAM=VALUE,VALUE". A value with commas or spaces is quoted. For --set,
  * everything after the equals sign is the value. */
-bool sweep_setting_take(struct sweep_plan *plan, const char *words, bool varied,
-                        struct error *error);
-bool sweep_seeds_take(struct sweep_plan *plan, const char *words,
-                      struct error *error); /* Parses a list such as "1..9,12". */
+bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied,
+                         struct error *error);
+bool sweep_parse_seeds(struct sweep_plan *plan, const char *words,
+                       struct error *error); /* Parses a list such as "1..9,12". */
 /* Counts the combinations and the runs, and selects the runs of shard `shard` (from 1) out of
  * `shards`. Runs are numbered by seed, and then by combination. */
 bool sweep_plan_count(struct sweep_plan *plan, uint64_t shard, uint64_t shards,
@@ -64,8 +64,8 @@ void sweep_plan_close(struct sweep_plan *plan);
 
 /* Builds each combination, and chooses the metrics to record: `wanted`, or else the world's key
  * metrics. Prints the reason and returns false if a setting or a metric is invalid. */
-bool sweep_look(const struct sweep_plan *plan, const char *const *wanted, uint32_t wanted_count,
-                struct sweep_columns *columns);
+bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *wanted,
+                          uint32_t wanted_count, struct sweep_columns *columns);
 
 /* --- sweep_tree.c ----------------------------------------------------------------------------- */
 
@@ -121,8 +121,9 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
 /* Executes all runs of the plan on its threads, and passes the outcomes to `take` in order, on
  * the caller's thread. Returns false if `take` returned false or a signal ended the sweep (see
  * sweep_signal()). */
-bool sweep_crew(const struct sweep_plan *plan,
-                bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome), void *user);
+bool sweep_run_all(const struct sweep_plan *plan,
+                   bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome),
+                   void *user);
 int sweep_signal(void); /* Returns the signal that ended the sweep, or 0. */
 
 #endif

@@ -7,7 +7,7 @@
 
 /* --- Memory ----------------------------------------------------------------------------------- */
 
-void *sweep_memory(size_t bytes)
+void *sweep_alloc(size_t bytes)
 {
     void *memory = calloc(1, bytes);
     if (!memory)
@@ -15,16 +15,16 @@ void *sweep_memory(size_t bytes)
     return memory;
 }
 
-char *sweep_words(const char *words, size_t bytes)
+char *sweep_copy_string(const char *words, size_t bytes)
 {
-    char *copy = sweep_memory(bytes + 1);
+    char *copy = sweep_alloc(bytes + 1);
     memcpy(copy, words, bytes);
     return copy;
 }
 
 struct sweep_run *sweep_run_new(const struct sweep_columns *columns)
 {
-    struct sweep_run *run = sweep_memory(sizeof *run + columns->metric_count * sizeof *run->values);
+    struct sweep_run *run = sweep_alloc(sizeof *run + columns->metric_count * sizeof *run->values);
     for (uint32_t i = 0; i < columns->metric_count; i++)
         run->values[i] = SWEEP_NO_VALUE;
     return run;
@@ -75,11 +75,11 @@ struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
                                 const char *const *labels)
 {
     uint32_t count = SWEEP_SETTINGS + results->columns.setting_count;
-    struct sweep_group *group = sweep_memory(sizeof *group + count * sizeof *group->labels);
+    struct sweep_group *group = sweep_alloc(sizeof *group + count * sizeof *group->labels);
     group->number = number;
     group->label_count = count;
     for (uint32_t i = 0; i < count; i++)
-        group->labels[i] = sweep_words(labels[i], strlen(labels[i]));
+        group->labels[i] = sweep_copy_string(labels[i], strlen(labels[i]));
     void *found = tsearch(group, &results->tree, group_compare);
     if (!found)
         abort();
@@ -95,7 +95,7 @@ struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
 
 /* --- Runs ------------------------------------------------------------------------------------- */
 
-void sweep_keep(struct sweep_results *results, struct sweep_run *run)
+void sweep_add_run(struct sweep_results *results, struct sweep_run *run)
 {
     results->runs = array_grow(results->runs, results->run_count, &results->run_limit,
                                sizeof(struct sweep_run *));
@@ -119,31 +119,31 @@ static bool is_same(const struct sweep_run *a, const struct sweep_run *b, uint32
 
 /* Of adjacent identical runs, only the first is kept. Returns the first duplicate whose results
  * differ, or NULL. */
-static const struct sweep_run *doubles_drop(struct sweep_results *results)
+static const struct sweep_run *drop_duplicate_runs(struct sweep_results *results)
 {
-    const struct sweep_run *twice = NULL;
+    const struct sweep_run *conflict = NULL;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < results->run_count; i++) {
         struct sweep_run *run = results->runs[i], *last = kept ? results->runs[kept - 1] : NULL;
-        bool doubled = last && last->seed == run->seed && last->group == run->group;
-        bool same = doubled && is_same(last, run, results->columns.metric_count);
-        if (doubled && !same && !twice)
-            twice = run;
+        bool is_duplicate = last && last->seed == run->seed && last->group == run->group;
+        bool same = is_duplicate && is_same(last, run, results->columns.metric_count);
+        if (is_duplicate && !same && !conflict)
+            conflict = run;
         if (same)
             sweep_run_free(run);
         else
             results->runs[kept++] = run;
     }
     results->run_count = kept;
-    return twice;
+    return conflict;
 }
 
 /* Gives each group a slice of one shared array of runs. */
-static void runs_share_out(struct sweep_results *results)
+static void assign_runs_to_groups(struct sweep_results *results)
 {
     uint32_t at = 0;
     free(results->by_group);
-    results->by_group = sweep_memory((results->run_count + 1) * sizeof(struct sweep_run *));
+    results->by_group = sweep_alloc((results->run_count + 1) * sizeof(struct sweep_run *));
     for (uint32_t i = 0; i < results->group_count; i++)
         results->groups[i]->run_count = 0;
     for (uint32_t i = 0; i < results->run_count; i++)
@@ -160,7 +160,7 @@ static void runs_share_out(struct sweep_results *results)
     }
 }
 
-const struct sweep_run *sweep_order(struct sweep_results *results)
+const struct sweep_run *sweep_sort_runs(struct sweep_results *results)
 {
     if (results->group_count)
         qsort(results->groups, results->group_count, sizeof(struct sweep_group *),
@@ -169,10 +169,10 @@ const struct sweep_run *sweep_order(struct sweep_results *results)
         results->groups[i]->place = i;
     if (results->run_count)
         qsort(results->runs, results->run_count, sizeof(struct sweep_run *), run_compare);
-    const struct sweep_run *twice = doubles_drop(results);
-    if (!twice)
-        runs_share_out(results);
-    return twice;
+    const struct sweep_run *conflict = drop_duplicate_runs(results);
+    if (!conflict)
+        assign_runs_to_groups(results);
+    return conflict;
 }
 
 void sweep_close(struct sweep_results *results)
@@ -216,7 +216,7 @@ struct sweep_statistics sweep_statistics(const struct sweep_group *group,
 {
     struct sweep_statistics found = {0};
     const struct sweep_metric *of = &columns->metrics[metric];
-    int64_t *values = sweep_memory((group->run_count + 1) * sizeof *values);
+    int64_t *values = sweep_alloc((group->run_count + 1) * sizeof *values);
     for (uint32_t i = 0; i < group->run_count; i++) {
         int64_t value = group->runs[i]->values[metric];
         if (value == SWEEP_NO_VALUE)
@@ -243,7 +243,7 @@ struct sweep_statistics *sweep_statistics_of_all(const struct sweep_results *res
                                                  uint32_t metric, uint32_t *worst)
 {
     const struct sweep_metric *of = &results->columns.metrics[metric];
-    struct sweep_statistics *found = sweep_memory((results->group_count + 1) * sizeof *found);
+    struct sweep_statistics *found = sweep_alloc((results->group_count + 1) * sizeof *found);
     *worst = 0;
     for (uint32_t i = 0; i < results->group_count; i++) {
         found[i] = sweep_statistics(results->groups[i], &results->columns, metric);

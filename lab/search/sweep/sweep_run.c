@@ -29,13 +29,13 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
                                     .file = plan->file};
 }
 
-static char *sentence(const char *file, const struct command *command, const struct error *error,
-                      enum language language)
+static char *format_run_error(const char *file, const struct command *command,
+                              const struct error *error, enum language language)
 {
     char words[SENTENCE_BYTES];
     struct text text = TEXT(words);
     language_error(&text, file, command, error, language);
-    return sweep_words(words, text.used);
+    return sweep_copy_string(words, text.used);
 }
 
 /* Keeps only the last error, which is the reason why the run ended. */
@@ -45,8 +45,8 @@ static void on_error(void *user, const struct command *command, const struct err
     const char *file = command && !command->line ? "--set" : running->plan->file;
     free(running->error);
     free(running->outcome->said);
-    running->error = sentence(file, command, error, LANGUAGE_EN);
-    running->outcome->said = sentence(file, command, error, running->plan->language);
+    running->error = format_run_error(file, command, error, LANGUAGE_EN);
+    running->outcome->said = format_run_error(file, command, error, running->plan->language);
 }
 
 static void values_read(const struct sweep_columns *columns, struct world *world,
@@ -64,7 +64,7 @@ static void values_read(const struct sweep_columns *columns, struct world *world
 
 /* Reads each peak and growth metric once, so that it is tracked from the start, as it is when
  * the script names it. */
-static void peaks_ask(const struct sweep_columns *columns, struct session *session)
+static void start_tracking_peaks(const struct sweep_columns *columns, struct session *session)
 {
     for (uint32_t i = 0; i < columns->metric_count; i++) {
         const char *name = columns->metrics[i].name;
@@ -74,7 +74,7 @@ static void peaks_ask(const struct sweep_columns *columns, struct session *sessi
     }
 }
 
-static void defect_look(struct sweep_running *running, struct world *world)
+static void check_world_for_defects(struct sweep_running *running, struct world *world)
 {
     char words[SENTENCE_BYTES];
     struct text text = TEXT(words);
@@ -83,12 +83,12 @@ static void defect_look(struct sweep_running *running, struct world *world)
         return;
     free(running->error);
     free(running->outcome->said);
-    running->error = sweep_words(words, text.used);
-    running->outcome->said = sweep_words(words, text.used);
+    running->error = sweep_copy_string(words, text.used);
+    running->outcome->said = sweep_copy_string(words, text.used);
 }
 
-static void result_take(struct sweep_running *running, struct session *session, uint32_t variant,
-                        bool over)
+static void record_variant_result(struct sweep_running *running, struct session *session,
+                                  uint32_t variant, bool over)
 {
     struct sweep_outcome *outcome = running->outcome;
     struct sweep_run *run = outcome->runs[variant] = sweep_run_new(running->plan->columns);
@@ -103,7 +103,7 @@ static void result_take(struct sweep_running *running, struct session *session, 
     }
     run->digest = session_digest(session);
     if (running->error)
-        run->error = sweep_words(running->error, strlen(running->error));
+        run->error = sweep_copy_string(running->error, strlen(running->error));
     else
         values_read(running->plan->columns, of->world, run);
 }
@@ -111,11 +111,11 @@ static void result_take(struct sweep_running *running, struct session *session, 
 struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
                                       const struct session *from)
 {
-    struct sweep_running *running = sweep_memory(sizeof *running);
+    struct sweep_running *running = sweep_alloc(sizeof *running);
     struct error error;
     running->plan = plan;
     running->seed = sweep_seed_of(plan, run);
-    running->outcome = sweep_memory(sizeof *running->outcome);
+    running->outcome = sweep_alloc(sizeof *running->outcome);
     sweep_sets(plan, (uint32_t)(run % plan->combinations), running->sets);
     struct session_options options = sweep_options(plan, running->sets, running->seed);
     options.output.user = running;
@@ -124,7 +124,7 @@ struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t ru
         running->outcome->shared_ns = session_now(from);
     } else if ((running->session = session_open(plan->script, plan->bytes, &options, &error))) {
         session_build(running->session);
-        peaks_ask(plan->columns, running->session);
+        start_tracking_peaks(plan->columns, running->session);
     } else {
         on_error(running, NULL, &error);
     }
@@ -151,12 +151,12 @@ static void finish(struct sweep_running *running)
         free(outcome->said);
         running->error = outcome->said = NULL;
         for (uint32_t i = 0; i < session_variants(session); i++)
-            defect_look(running, session_variant(session, i)->world);
+            check_world_for_defects(running, session_variant(session, i)->world);
         outcome->expects_left = state == SESSION_OVER ? 0 : session_expects_left(session);
     }
     outcome->count = session_variants(session);
     for (uint32_t i = 0; i < outcome->count; i++)
-        result_take(running, session, i, state == SESSION_OVER);
+        record_variant_result(running, session, i, state == SESSION_OVER);
     free(running->error);
     session_close(session);
 }

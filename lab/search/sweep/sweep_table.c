@@ -11,8 +11,8 @@
 
 #include "lab/base/words/printable.h"
 
-#define CELLS      11 /* Width of a numeric column. */
-#define LINE_BYTES 4096
+#define NUMBER_COLUMN_WIDTH 11 /* Width of a numeric column. */
+#define LINE_BYTES          4096
 
 static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "version"};
 
@@ -78,8 +78,8 @@ static void labels_add(struct text *text, const struct table *table,
                        const struct sweep_group *group, bool differing)
 {
     for (uint32_t i = 0; i < group->label_count; i++) {
-        bool told = differing || (group->labels[i][0] && i != SWEEP_VARIANT && i != SWEEP_VERSION);
-        if (table->differs[i] != differing || !told)
+        bool shown = differing || (group->labels[i][0] && i != SWEEP_VARIANT && i != SWEEP_VERSION);
+        if (table->differs[i] != differing || !shown)
             continue;
         if (text->used)
             text_add_char(text, ' ');
@@ -113,7 +113,7 @@ static void append_all_names(struct text_table *out, const void *user)
 }
 
 /* Each row is printed at once, because a sweep can have more rows than any buffer holds. */
-static void flush(struct text_table *out)
+static void flush_table_rows(struct text_table *out)
 {
     fputs(out->text->at, stdout);
     text_clear(out->text);
@@ -153,13 +153,13 @@ static void print_metric(struct text_table *out, const struct table *table, uint
         for (uint32_t g = 0; g < results->group_count; g++) {
             append_group_name(out, table, results->groups[g]);
             append_statistics(out, metric, &found[g]);
-            flush(out);
+            flush_table_rows(out);
         }
         text_add(out->text, tr(out->language, "  worst run: ", "  최악의 실행: "));
         sweep_command_add(out->text, &results->columns, found[worst].at);
         text_add_char(out->text, '\n');
     }
-    flush(out);
+    flush_table_rows(out);
     free(found);
 }
 
@@ -169,13 +169,13 @@ void sweep_table(const struct sweep_results *results, enum language language)
     char lines[4 * LINE_BYTES] = ""; /* This holds a heading and a row with the longest name. */
     struct text text = TEXT(lines);
     struct text_table out = text_table_begin(&text, language);
-    const struct text_column number = {.width = CELLS, .right = true};
+    const struct text_column number = {.width = NUMBER_COLUMN_WIDTH, .right = true};
     if (!results->run_count)
         return;
     for (uint32_t i = 0; i < SWEEP_SETTINGS + results->columns.setting_count; i++)
         table.differs[i] = sweep_differs(results, i);
     TEXT_TABLE_COLUMNS(&out, {.fit = true}, number, number, number, number, number,
-                       {.width = CELLS - 1, .right = true});
+                       {.width = NUMBER_COLUMN_WIDTH - 1, .right = true});
     text_table_fit(&out, append_all_names, &table);
     labels_add(&text, &table, results->groups[0], false);
     printf("%s%s%u", lines, text.used ? ": " : "", results->run_count);

@@ -6,7 +6,7 @@
 #include "lab/base/files/memory.h"
 
 /* Returns 0 if the setting applies from the start, and otherwise its time plus one. */
-static uint64_t rank_of(const struct sweep_setting *setting)
+static uint64_t setting_time_rank(const struct sweep_setting *setting)
 {
     uint64_t time_ns;
     return session_set_time(setting->sets[0], &time_ns) ? time_ns + 1 : 0;
@@ -16,13 +16,13 @@ void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan)
 {
     /* Under ulimit -v, a world that is kept as a branch point would use up address space that a
      * run needs. */
-    bool branches = memory_addresses() == UINT64_MAX;
+    bool branches = memory_address_space_left() == UINT64_MAX;
     uint64_t ranks[SWEEP_VARIED_MAX];
     uint32_t stride = plan->combinations;
     *tree = (struct sweep_tree){.plan = plan, .spans = {plan->combinations}};
     for (uint32_t i = 0; i < plan->setting_count; i++) {
         const struct sweep_setting *setting = &plan->settings[i];
-        uint64_t rank = branches ? rank_of(setting) : 0;
+        uint64_t rank = branches ? setting_time_rank(setting) : 0;
         stride /= setting->count;
         if (setting->count == 1)
             continue;

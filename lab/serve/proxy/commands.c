@@ -8,21 +8,21 @@
 
 #define BLANKS " \t\r"
 
-struct order {
+struct proxy_command {
     enum line_state state; /* LINE_STATES means the `status` command. */
     uint32_t first, end;   /* Range of servers that the command applies to. */
     uint64_t delay_ns;     /* 0 leaves the delay unchanged. */
 };
 
-void through_greet(const struct through *through, enum language language, FILE *to)
+void through_print_addresses(const struct through *through, enum language language, FILE *to)
 {
-    struct line_look look;
+    struct line_snapshot snapshot;
     for (uint32_t i = 0; i < through_lines(through); i++) {
-        through_look(through, i, &look);
+        through_snapshot(through, i, &snapshot);
         fprintf(to,
                 tr(language, "%s: point your app at 127.0.0.1:%u instead of %s\n",
                    "%s: 앱을 127.0.0.1:%u에 연결하세요 (%s 대신)\n"),
-                look.target->name, look.port, look.target->words);
+                snapshot.target->name, snapshot.port, snapshot.target->words);
     }
 }
 
@@ -40,29 +40,31 @@ static void help_print(enum language language, FILE *to)
           to);
 }
 
-static void status_print(const struct line_look *look, enum language language, FILE *to)
+static void status_print(const struct line_snapshot *snapshot, enum language language, FILE *to)
 {
     static const char *const states[][2] = {[LINK_WAITS] = {"waiting", "대기"},
                                             [LINK_CLOSED] = {"closed by the app", "앱이 닫음"},
                                             [LINK_IDLE] = {"idle", "유휴"}};
-    const struct line_counts *counts = &look->counts;
+    const struct line_counts *counts = &snapshot->counts;
     fprintf(to,
             tr(language,
                "  connections %u, waiting %u, idle %u, longest wait %s, app timeouts %llu, "
                "dropped responses %llu, rejected %llu\n",
                "  커넥션 %u, 대기 %u, 유휴 %u, 최장 대기 %s, 앱 타임아웃 %llu, 응답 손실 %llu, "
                "거절 %llu\n"),
-            look->links, look->in_state[LINK_WAITS], look->in_state[LINK_IDLE],
-            wait_words(look->longest_ns, language).at, (unsigned long long)counts->gave_up,
+            snapshot->links, snapshot->in_state[LINK_WAITS], snapshot->in_state[LINK_IDLE],
+            wait_words(snapshot->longest_ns, language).at, (unsigned long long)counts->gave_up,
             (unsigned long long)counts->lost, (unsigned long long)counts->turned_away);
-    for (const struct link_look *row = look->rows; row < look->rows + look->row_count; row++)
+    for (const struct link_snapshot *row = snapshot->rows;
+         row < snapshot->rows + snapshot->row_count; row++)
         fprintf(to,
                 tr(language, "  :%u %s %s, sent %llu B, received %llu B\n",
                    "  :%u %s %s, 송신 %llu B, 수신 %llu B\n"),
                 row->from, states[row->state][language], wait_words(row->for_ns, language).at,
                 (unsigned long long)row->sent, (unsigned long long)row->received);
-    if (look->links > look->row_count)
-        fprintf(to, tr(language, "  and %u more\n", "  외 %u개\n"), look->links - look->row_count);
+    if (snapshot->links > snapshot->row_count)
+        fprintf(to, tr(language, "  and %u more\n", "  외 %u개\n"),
+                snapshot->links - snapshot->row_count);
 }
 
 /* Parses a delay. Returns 0 unless it is between 1 ms and THROUGH_DELAY_MAX. */
@@ -81,7 +83,8 @@ static uint64_t delay_read(const char *word)
 }
 
 /* Parses the arguments after the verb. Returns false if one is neither a server nor a delay. */
-static bool order_read(const struct through *through, char **rest, struct order *order)
+static bool parse_proxy_arguments(const struct through *through, char **rest,
+                                  struct proxy_command *proxy_command)
 {
     bool named = false;
     for (const char *word; (word = strtok_r(NULL, BLANKS, rest)) != NULL;) {
@@ -90,10 +93,11 @@ static bool order_read(const struct through *through, char **rest, struct order 
             i++;
         if (i < lines && !named) {
             named = true;
-            order->first = i;
-            order->end = i + 1;
-        } else if (order->state == LINE_SLOW && !order->delay_ns && delay_read(word)) {
-            order->delay_ns = delay_read(word);
+            proxy_command->first = i;
+            proxy_command->end = i + 1;
+        } else if (proxy_command->state == LINE_SLOW && !proxy_command->delay_ns &&
+                   delay_read(word)) {
+            proxy_command->delay_ns = delay_read(word);
         } else {
             return false;
         }
@@ -101,22 +105,23 @@ static bool order_read(const struct through *through, char **rest, struct order 
     return true;
 }
 
-static void order_do(struct through *through, const struct order *order, enum language language,
-                     FILE *to)
+static void execute_proxy_command(struct through *through,
+                                  const struct proxy_command *proxy_command, enum language language,
+                                  FILE *to)
 {
-    struct line_look look;
-    for (uint32_t i = order->first; i < order->end; i++) {
-        if (order->delay_ns)
-            through_set_delay(through, i, order->delay_ns);
-        if (order->state != LINE_STATES && !through_set(through, i, order->state))
+    struct line_snapshot snapshot;
+    for (uint32_t i = proxy_command->first; i < proxy_command->end; i++) {
+        if (proxy_command->delay_ns)
+            through_set_delay(through, i, proxy_command->delay_ns);
+        if (proxy_command->state != LINE_STATES && !through_set(through, i, proxy_command->state))
             fprintf(to, "%s\n", line_port_taken_words(language));
-        through_look(through, i, &look);
-        fprintf(to, "%s: %s", look.target->name, line_words(look.state)->is[language]);
-        if (look.state == LINE_SLOW)
-            fprintf(to, " +%s", wait_words(look.delay_ns, language).at);
-        fprintf(to, ". %s\n", line_app_sees(&look, language));
-        if (order->state == LINE_STATES)
-            status_print(&look, language, to);
+        through_snapshot(through, i, &snapshot);
+        fprintf(to, "%s: %s", snapshot.target->name, line_words(snapshot.state)->is[language]);
+        if (snapshot.state == LINE_SLOW)
+            fprintf(to, " +%s", wait_words(snapshot.delay_ns, language).at);
+        fprintf(to, ". %s\n", line_app_sees(&snapshot, language));
+        if (proxy_command->state == LINE_STATES)
+            status_print(&snapshot, language, to);
     }
 }
 
@@ -135,27 +140,28 @@ static void misuse_print(const struct through *through, enum line_state state,
     fputc('\n', to);
 }
 
-bool through_typed(struct through *through, char *line, enum language language, FILE *to)
+bool through_run_command(struct through *through, char *line, enum language language, FILE *to)
 {
     char *rest;
     const char *verb = strtok_r(line, BLANKS, &rest);
-    struct order order = {.end = through_lines(through)};
+    struct proxy_command proxy_command = {.end = through_lines(through)};
     if (!verb || verb[0] == '#')
         return true;
     if (strcmp(verb, "quit") == 0 || strcmp(verb, "q") == 0 || strcmp(verb, "exit") == 0)
         return false;
-    while (order.state < LINE_STATES && strcmp(line_words(order.state)->verb, verb) != 0)
-        order.state++;
-    if (order.state == LINE_STATES && strcmp(verb, "status") != 0) {
+    while (proxy_command.state < LINE_STATES &&
+           strcmp(line_words(proxy_command.state)->verb, verb) != 0)
+        proxy_command.state++;
+    if (proxy_command.state == LINE_STATES && strcmp(verb, "status") != 0) {
         if (strcmp(verb, "help") != 0 && strcmp(verb, "?") != 0)
             fputs(tr(language, "Unknown command. Available commands:\n",
                      "알 수 없는 명령입니다. 사용할 수 있는 명령:\n"),
                   to);
         help_print(language, to);
-    } else if (order_read(through, &rest, &order)) {
-        order_do(through, &order, language, to);
+    } else if (parse_proxy_arguments(through, &rest, &proxy_command)) {
+        execute_proxy_command(through, &proxy_command, language, to);
     } else {
-        misuse_print(through, order.state, language, to);
+        misuse_print(through, proxy_command.state, language, to);
     }
     return true;
 }

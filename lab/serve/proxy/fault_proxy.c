@@ -4,22 +4,23 @@
 
 #include "lab/serve/proxy/state.h"
 
-#define PORT_ABOVE   10000u /* For example, 15432 for 5432. */
-#define PORTS_TRIED  100u
-#define ACCEPTS_MOST 64 /* Per event and loop iteration. */
+#define PORT_OFFSET         10000u /* For example, 15432 for 5432. */
+#define PROXY_PORT_ATTEMPTS 100u
+#define ACCEPTS_MAX         64 /* Per event and loop iteration. */
 
 /* Opens the listening port of endpoint `i`, and stores the last port attempted in `tried`. */
-static bool line_open(struct through *through, uint32_t i, uint16_t *tried)
+static bool endpoint_listen(struct through *through, uint32_t i, uint16_t *tried)
 {
     uint32_t named = through->options.port, server = through->targets.at[i].at.port;
-    uint32_t first = named                                            ? named + i
-                     : server + PORT_ABOVE + PORTS_TRIED > UINT16_MAX ? server - PORT_ABOVE
-                                                                      : server + PORT_ABOVE;
-    struct plug_line *line = &through->lines[i];
-    line->state = LINE_WELL;
+    uint32_t first = named ? named + i
+                     : server + PORT_OFFSET + PROXY_PORT_ATTEMPTS > UINT16_MAX
+                         ? server - PORT_OFFSET
+                         : server + PORT_OFFSET;
+    struct proxy_endpoint *line = &through->lines[i];
+    line->state = LINE_HEALTHY;
     line->since_ns = through->now_ns;
     line->delay_ns = THROUGH_SECOND;
-    for (uint32_t port = first; port < first + (named ? 1 : PORTS_TRIED); port++) {
+    for (uint32_t port = first; port < first + (named ? 1 : PROXY_PORT_ATTEMPTS); port++) {
         *tried = (uint16_t)port;
         errno = EADDRINUSE;
         if (port <= UINT16_MAX && !targets_have_port(&through->targets, port) &&
@@ -42,7 +43,7 @@ struct through *through_open(const struct targets *targets, const struct through
     through->options = *options;
     through->now_ns = options->wall_ns();
     for (uint32_t i = 0; i < targets->count; i++) {
-        if (line_open(through, i, failed))
+        if (endpoint_listen(through, i, failed))
             continue;
         int reason = errno;
         through->targets.count = i;
@@ -82,7 +83,7 @@ const struct target *through_target(const struct through *through, uint32_t line
 /* --- Event loop ------------------------------------------------------------------------------- */
 
 /* Accepts one connection. Returns false if none is pending. */
-static bool line_accept(struct through *through, uint32_t line)
+static bool endpoint_accept(struct through *through, uint32_t line)
 {
     uint32_t index = through->first_free ? through->first_free - 1 : through->used;
     uint16_t from = 0;
@@ -93,7 +94,7 @@ static bool line_accept(struct through *through, uint32_t line)
     if (stream < 0 || index == THROUGH_LINKS_MAX) {
         if (stream >= 0)
             stream_close(stream, true);
-        line_turned_away(through, line);
+        line_count_rejection(through, line);
         return true;
     }
     struct link *link = &through->links[index];
@@ -105,7 +106,7 @@ static bool line_accept(struct through *through, uint32_t line)
                           .from = from,
                           .line = line,
                           .since_ns = through->now_ns};
-    link_due(through, link, 0);
+    link_schedule(through, link, 0);
     return true;
 }
 
@@ -134,7 +135,7 @@ void through_turn(struct through *through)
     through->now_ns = through->options.wall_ns();
     for (const struct stream_event *event = events; event < events + count; event++) {
         if (event->tag < TARGETS_MAX) {
-            for (int i = 0; i < ACCEPTS_MOST && line_accept(through, event->tag); i++)
+            for (int i = 0; i < ACCEPTS_MAX && endpoint_accept(through, event->tag); i++)
                 continue;
             continue;
         }
@@ -143,14 +144,14 @@ void through_turn(struct through *through)
         link->sides[tag % SIDES].readable |= event->readable;
         link->sides[tag % SIDES].writable |= event->writable;
         link->app_closed |= tag % SIDES == APP && event->closed;
-        link_due(through, link, 0);
+        link_schedule(through, link, 0);
     }
     pump_due(through);
 }
 
 /* --- Faults ----------------------------------------------------------------------------------- */
 
-static void line_wake(struct through *through, uint32_t line)
+static void endpoint_apply_state(struct through *through, uint32_t line)
 {
     for (struct link *link = through->links; link < through->links + through->used; link++) {
         if (!link->open || link->line != line)
@@ -158,28 +159,28 @@ static void line_wake(struct through *through, uint32_t line)
         if (through->lines[line].state == LINE_KILLED)
             link_close(through, link, true);
         else
-            link_due(through, link, 0);
+            link_schedule(through, link, 0);
     }
     pump_due(through);
 }
 
 bool through_set(struct through *through, uint32_t line, enum line_state state)
 {
-    struct plug_line *of = &through->lines[line];
-    if (of->state == state)
+    struct proxy_endpoint *endpoint = &through->lines[line];
+    if (endpoint->state == state)
         return true;
     through_turn(through); /* Handle the bytes that arrived under the old state. */
-    if (!stream_port_set(&through->streams, &of->port,
+    if (!stream_port_set(&through->streams, &endpoint->port,
                          state == LINE_CUT      ? PORT_SILENT
                          : state == LINE_KILLED ? PORT_REFUSES
                                                 : PORT_OPEN))
         return false;
-    for (uint32_t i = 0; of->state == LINE_CUT && i < through->used; i++)
+    for (uint32_t i = 0; endpoint->state == LINE_CUT && i < through->used; i++)
         if (through->links[i].open && through->links[i].line == line)
-            link_cut_ends(through, &through->links[i]);
-    of->state = state;
-    of->since_ns = through->now_ns;
-    line_wake(through, line);
+            link_schedule_retransmit(through, &through->links[i]);
+    endpoint->state = state;
+    endpoint->since_ns = through->now_ns;
+    endpoint_apply_state(through, line);
     return true;
 }
 
@@ -187,5 +188,5 @@ void through_set_delay(struct through *through, uint32_t line, uint64_t delay_ns
 {
     through->now_ns = through->options.wall_ns();
     through->lines[line].delay_ns = delay_ns < THROUGH_DELAY_MAX ? delay_ns : THROUGH_DELAY_MAX;
-    line_wake(through, line);
+    endpoint_apply_state(through, line);
 }

@@ -22,9 +22,9 @@ enum line_state {
     LINE_CUT,    /* Nothing is forwarded, not even a close, and new connections hang. */
     LINE_FROZEN, /* New connections succeed, but nothing reaches the server or comes back. */
     LINE_SLOW,   /* Each response is delayed by the endpoint's delay. */
-    LINE_LOSES,  /* Requests are forwarded and responses are dropped. */
-    LINE_KILLED, /* Open connections are reset and new ones are refused. */
-    LINE_WELL,
+    LINE_DROPS_RESPONSES, /* Requests are forwarded and responses are dropped. */
+    LINE_KILLED,          /* Open connections are reset and new ones are refused. */
+    LINE_HEALTHY,
     LINE_STATES
 };
 
@@ -59,7 +59,7 @@ void through_set_delay(struct through *through, uint32_t line, uint64_t delay_ns
 /* A connection is waiting from the first byte that the app sends after a response until the next
  * response begins. */
 enum link_state { LINK_WAITS, LINK_CLOSED /* by the app, not the server */, LINK_IDLE };
-struct link_look {
+struct link_snapshot {
     enum link_state state;
     uint16_t from;     /* The app's source port. */
     bool lost;         /* A response was dropped. */
@@ -78,7 +78,7 @@ struct line_counts {
     uint64_t gave_up_ns;  /* How long the app waited before it last gave up. */
 };
 
-struct line_look {
+struct line_snapshot {
     const struct target *target;
     uint16_t port;
     enum line_state state;
@@ -89,11 +89,11 @@ struct line_look {
     uint64_t held; /* Bytes buffered in the proxy. */
     uint32_t links, in_state[LINK_IDLE + 1], resending;
     uint64_t longest_ns;
-    struct link_look rows[THROUGH_ROWS]; /* Sorted by state, then by longest duration. */
+    struct link_snapshot rows[THROUGH_ROWS]; /* Sorted by state, then by longest duration. */
     uint32_t row_count;
 };
 /* Takes a snapshot of an endpoint. This visits every connection, so call it once per frame, not
  * for each event. */
-void through_look(const struct through *through, uint32_t line, struct line_look *look);
+void through_snapshot(const struct through *through, uint32_t line, struct line_snapshot *look);
 
 #endif

@@ -7,26 +7,27 @@
 
 #include "lab/serve/proxy/state.h"
 
-#define ALL_BYTES   (64u << 20) /* Above this total, each side buffers only one small chunk. */
+#define TOTAL_BUFFER_BYTES                                                                         \
+    (64u << 20) /* Above this total, each side buffers only one small chunk. */
 #define SMALL_BYTES 2048u
 /* A close this soon after a request, as with QUIT, is not counted as a timeout. */
-#define GOODBYE_NS (10 * THROUGH_MS)
-#define RTO_MIN_NS (200 * THROUGH_MS) /* Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
-#define RTO_MAX_NS (120 * THROUGH_SECOND)
+#define QUIT_GRACE_NS (10 * THROUGH_MS)
+#define RTO_MIN_NS    (200 * THROUGH_MS) /* Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
+#define RTO_MAX_NS    (120 * THROUGH_SECOND)
 
-static void tell(const struct through *through, uint32_t line, enum line_news news)
+static void emit_proxy_event(const struct through *through, uint32_t line, enum line_news news)
 {
     if (through->options.news)
         through->options.news(through->options.user, line, news);
 }
 
-void line_turned_away(struct through *through, uint32_t line)
+void line_count_rejection(struct through *through, uint32_t line)
 {
     bool known = through->lines[line].full;
     through->lines[line].counts.turned_away++;
     through->lines[line].full = true;
     if (!known)
-        tell(through, line, NEWS_NO_ROOM);
+        emit_proxy_event(through, line, NEWS_NO_ROOM);
 }
 
 static void piece_drop(struct through *through, struct side *side)
@@ -46,7 +47,7 @@ void link_close(struct through *through, struct link *link, bool reset)
         if (side->stream >= 0)
             stream_close(side->stream, reset);
     }
-    link_due(through, link, DUE_NEVER);
+    link_schedule(through, link, DUE_NEVER);
     *link = (struct link){.next_free = through->first_free};
     through->first_free = (uint32_t)(link - through->links) + 1;
 }
@@ -61,11 +62,11 @@ static void link_enter(const struct through *through, struct link *link, enum li
 
 static void link_app_closed(struct through *through, struct link *link)
 {
-    struct plug_line *line = &through->lines[link->line];
+    struct proxy_endpoint *line = &through->lines[link->line];
     if (link->state == LINK_CLOSED)
         return;
-    if (link->state == LINK_WAITS && line->state != LINE_WELL &&
-        through->now_ns - link->since_ns > GOODBYE_NS) {
+    if (link->state == LINK_WAITS && line->state != LINE_HEALTHY &&
+        through->now_ns - link->since_ns > QUIT_GRACE_NS) {
         line->counts.gave_up++;
         line->counts.gave_up_ns = through->now_ns - link->since_ns;
     }
@@ -82,7 +83,7 @@ static void count_sent(struct through *through, struct link *link, uint64_t byte
 
 static void count_received(struct through *through, struct link *link, uint64_t bytes)
 {
-    struct plug_line *line = &through->lines[link->line];
+    struct proxy_endpoint *line = &through->lines[link->line];
     uint64_t second = through->now_ns / THROUGH_SECOND;
     link->received += bytes;
     line->counts.received += bytes;
@@ -102,12 +103,12 @@ static void count_received(struct through *through, struct link *link, uint64_t 
 
 /* --- Connecting to the server ----------------------------------------------------------------- */
 
-static void server_found(struct through *through, uint32_t line, bool down)
+static void record_server_state(struct through *through, uint32_t line, bool down)
 {
     bool changed = through->lines[line].down != down;
     through->lines[line].down = down;
     if (changed)
-        tell(through, line, down ? NEWS_SERVER_DOWN : NEWS_SERVER_UP);
+        emit_proxy_event(through, line, down ? NEWS_SERVER_DOWN : NEWS_SERVER_UP);
 }
 
 /* Starts or completes the connection to the server. Returns false if the server cannot be
@@ -121,7 +122,7 @@ static bool server_connect(struct through *through, struct link *link)
             return true;
         link->connected = stream_is_connected(server->stream);
         if (link->connected) {
-            server_found(through, link->line, false);
+            record_server_state(through, link->line, false);
             return true;
         }
         stream_close(server->stream, true);
@@ -133,7 +134,7 @@ static bool server_connect(struct through *through, struct link *link)
         int stream = stream_connect(&through->streams, &to,
                                     link_tag((uint32_t)(link - through->links), SERVER));
         if (stream == STREAM_NO_ROOM) {
-            line_turned_away(through, link->line);
+            line_count_rejection(through, link->line);
             return false;
         }
         if (stream >= 0) {
@@ -141,7 +142,7 @@ static bool server_connect(struct through *through, struct link *link)
             return true;
         }
     }
-    server_found(through, link->line, true);
+    record_server_state(through, link->line, true);
     return false;
 }
 
@@ -149,11 +150,11 @@ static bool server_connect(struct through *through, struct link *link)
 
 /* Returns how many bytes may be read now. At 0, the kernel's buffers fill up and the sender
  * blocks. */
-static size_t room_of(const struct through *through, const struct side *side)
+static size_t readable_bytes_allowed(const struct through *through, const struct side *side)
 {
     if (!side->readable || side->ended || side->held >= THROUGH_FLOW_BYTES)
         return 0;
-    if (through->held >= ALL_BYTES)
+    if (through->held >= TOTAL_BUFFER_BYTES)
         return side->first ? 0 : SMALL_BYTES;
     size_t left = THROUGH_FLOW_BYTES - side->held;
     return left < PIECE_BYTES ? left : PIECE_BYTES;
@@ -163,7 +164,7 @@ static size_t room_of(const struct through *through, const struct side *side)
 static bool side_read(struct through *through, struct link *link, unsigned from)
 {
     struct side *side = &link->sides[from];
-    for (size_t room; (room = room_of(through, side)) > 0;) {
+    for (size_t room; (room = readable_bytes_allowed(through, side)) > 0;) {
         long bytes = stream_read(side->stream, through->buffer, room);
         if (bytes == STREAM_WAITS) {
             side->readable = false;
@@ -191,10 +192,10 @@ static bool side_read(struct through *through, struct link *link, unsigned from)
 /* Returns when the side's next chunk, or its close if no data is left, may be forwarded. */
 static uint64_t side_due(const struct through *through, const struct link *link, unsigned from)
 {
-    const struct plug_line *line = &through->lines[link->line];
+    const struct proxy_endpoint *line = &through->lines[link->line];
     const struct side *side = &link->sides[from];
     if (!link->connected || line->state == LINE_CUT || line->state == LINE_FROZEN ||
-        (from == SERVER && line->state == LINE_LOSES))
+        (from == SERVER && line->state == LINE_DROPS_RESPONSES))
         return DUE_NEVER;
     if (side->first ? !link->sides[!from].writable
                     : !side->ended || (side->finished && !side->broken))
@@ -205,7 +206,7 @@ static uint64_t side_due(const struct through *through, const struct link *link,
 }
 
 /* Forwards the data that is due. Returns false if a reset must be forwarded. */
-static bool side_pass(struct through *through, struct link *link, unsigned from)
+static bool side_forward(struct through *through, struct link *link, unsigned from)
 {
     struct side *side = &link->sides[from], *to = &link->sides[!from];
     while (side_due(through, link, from) <= through->now_ns) {
@@ -235,7 +236,7 @@ static bool side_pass(struct through *through, struct link *link, unsigned from)
     return true;
 }
 
-static void answers_drop(struct through *through, struct link *link)
+static void drop_buffered_responses(struct through *through, struct link *link)
 {
     struct side *server = &link->sides[SERVER];
     through->lines[link->line].counts.lost += server->first && !link->lost;
@@ -246,7 +247,7 @@ static void answers_drop(struct through *through, struct link *link)
 
 /* Schedules retransmissions when a partition ends. The sender would have retried after 0.2 s and
  * doubled the interval each time. */
-void link_cut_ends(struct through *through, struct link *link)
+void link_schedule_retransmit(struct through *through, struct link *link)
 {
     uint64_t cut_ns = through->lines[link->line].since_ns;
     for (struct side *side = link->sides; side < link->sides + SIDES; side++) {
@@ -267,20 +268,20 @@ void link_cut_ends(struct through *through, struct link *link)
 static bool link_move(struct through *through, struct link *link)
 {
     enum line_state state = through->lines[link->line].state;
-    bool stands = state == LINE_CUT || state == LINE_FROZEN;
+    bool stalled = state == LINE_CUT || state == LINE_FROZEN;
     /* Resuming after a dropped response would give the driver the response to a different
      * request. */
-    if (link->lost && !stands && state != LINE_LOSES)
+    if (link->lost && !stalled && state != LINE_DROPS_RESPONSES)
         return false;
-    if (!link->connected && !stands && !server_connect(through, link))
+    if (!link->connected && !stalled && !server_connect(through, link))
         return false;
     if (!side_read(through, link, APP) || (link->connected && !side_read(through, link, SERVER)))
         return false;
     if (link->app_closed)
         link_app_closed(through, link);
-    if (state == LINE_LOSES)
-        answers_drop(through, link);
-    return side_pass(through, link, SERVER) && side_pass(through, link, APP);
+    if (state == LINE_DROPS_RESPONSES)
+        drop_buffered_responses(through, link);
+    return side_forward(through, link, SERVER) && side_forward(through, link, APP);
 }
 
 void link_pump(struct through *through, struct link *link)
@@ -292,8 +293,9 @@ void link_pump(struct through *through, struct link *link)
         return;
     }
     uint64_t up_ns = side_due(through, link, APP), down_ns = side_due(through, link, SERVER);
-    if (room_of(through, app) || (link->connected && room_of(through, server)))
-        link_due(through, link, through->now_ns); /* Run again after the other connections. */
+    if (readable_bytes_allowed(through, app) ||
+        (link->connected && readable_bytes_allowed(through, server)))
+        link_schedule(through, link, through->now_ns); /* Run again after the other connections. */
     else
-        link_due(through, link, up_ns < down_ns ? up_ns : down_ns);
+        link_schedule(through, link, up_ns < down_ns ? up_ns : down_ns);
 }

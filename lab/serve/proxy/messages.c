@@ -16,27 +16,28 @@ static const struct line_words states[LINE_STATES] = {
                    {"SLOW", "지연"},
                    {"All responses are delayed, but they arrive in order.",
                     "모든 응답이 지연되지만 순서는 유지됩니다."}},
-    [LINE_LOSES] = {"lose",
-                    {"DROPPING RESPONSES", "응답 손실"},
-                    {"The server executes each request, but your app never gets the response.",
-                     "서버는 요청을 처리하지만 앱은 응답을 받지 못합니다."}},
+    [LINE_DROPS_RESPONSES] =
+        {"lose",
+         {"DROPPING RESPONSES", "응답 손실"},
+         {"The server executes each request, but your app never gets the response.",
+          "서버는 요청을 처리하지만 앱은 응답을 받지 못합니다."}},
     [LINE_KILLED] = {"kill",
                      {"KILLED", "강제 종료"},
                      {"Your app immediately gets \"connection reset\" or \"connection refused\".",
                       "앱에 즉시 connection reset 또는 connection refused 에러가 발생합니다."}},
-    [LINE_WELL] = {"mend",
-                   {"OK", "정상"},
-                   {"The proxy forwards all traffic unchanged.",
-                    "프록시가 모든 트래픽을 그대로 전달합니다."}}};
+    [LINE_HEALTHY] = {"mend",
+                      {"OK", "정상"},
+                      {"The proxy forwards all traffic unchanged.",
+                       "프록시가 모든 트래픽을 그대로 전달합니다."}}};
 
 const struct line_words *line_words(enum line_state state)
 {
     return &states[state];
 }
 
-const char *line_app_sees(const struct line_look *look, enum language language)
+const char *line_app_sees(const struct line_snapshot *look, enum language language)
 {
-    if (look->state != LINE_WELL && look->state != LINE_SLOW)
+    if (look->state != LINE_HEALTHY && look->state != LINE_SLOW)
         return states[look->state].app_sees[language];
     if (look->down)
         return tr(language,

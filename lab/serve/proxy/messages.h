@@ -12,7 +12,7 @@ struct line_words {
 const struct line_words *line_words(enum line_state state);
 
 /* Returns a sentence that describes what the app currently experiences. */
-const char *line_app_sees(const struct line_look *look, enum language language);
+const char *line_app_sees(const struct line_snapshot *look, enum language language);
 const char *line_news_words(enum line_news news, enum language language);
 const char *line_port_taken_words(enum language language);
 

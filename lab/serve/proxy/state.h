@@ -44,7 +44,7 @@ struct link {
     uint64_t since_ns, due_ns, sent, received;
 };
 
-struct plug_line {
+struct proxy_endpoint {
     struct stream_port port;
     enum line_state state;
     bool down, full;
@@ -58,7 +58,7 @@ struct through {
     struct targets targets;
     struct through_options options;
     struct streams streams;
-    struct plug_line lines[TARGETS_MAX];
+    struct proxy_endpoint lines[TARGETS_MAX];
     uint64_t now_ns, turn;
     size_t held;
     uint32_t used, first_free; /* Number of slots ever used, and the first free index plus 1. */
@@ -76,12 +76,12 @@ static inline uint32_t link_tag(uint32_t index, unsigned side)
 }
 
 /* Schedules the next link_pump (ready_queue.c). DUE_NEVER waits for the next socket event. */
-void link_due(struct through *through, struct link *link, uint64_t due_ns);
+void link_schedule(struct through *through, struct link *link, uint64_t due_ns);
 
 /* link.c */
 void link_pump(struct through *through, struct link *link);
 void link_close(struct through *through, struct link *link, bool reset);
-void link_cut_ends(struct through *through, struct link *link);
-void line_turned_away(struct through *through, uint32_t line);
+void link_schedule_retransmit(struct through *through, struct link *link);
+void line_count_rejection(struct through *through, uint32_t line);
 
 #endif

@@ -5,11 +5,11 @@
 #include <string.h>
 #include <strings.h>
 
-#define NAME_SIGNS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
+#define TARGET_NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 
 /* Reads a decimal number up to `max` and returns the text after it, or NULL. A leading zero is
  * rejected, because other programs read 010 as octal. */
-static const char *number_read(const char *at, uint32_t most, uint32_t *number)
+static const char *number_read(const char *at, uint32_t max, uint32_t *number)
 {
     size_t digits = strspn(at, "0123456789");
     if (digits == 0 || digits > 5 || (digits > 1 && at[0] == '0'))
@@ -17,7 +17,7 @@ static const char *number_read(const char *at, uint32_t most, uint32_t *number)
     *number = 0;
     for (size_t i = 0; i < digits; i++)
         *number = *number * 10 + (uint32_t)(at[i] - '0');
-    return *number <= most ? at + digits : NULL;
+    return *number <= max ? at + digits : NULL;
 }
 
 static bool host_read(const char *host, const char *end, struct target *target)
@@ -51,10 +51,10 @@ enum target_error targets_add(struct targets *targets, const char *words)
     if (!equals || !colon || colon < equals)
         return TARGET_BAD_FORM;
     size_t bytes = (size_t)(equals - words);
-    if (bytes == 0 || bytes >= sizeof target.name || strspn(words, NAME_SIGNS) != bytes)
+    if (bytes == 0 || bytes >= sizeof target.name || strspn(words, TARGET_NAME_CHARACTERS) != bytes)
         return TARGET_BAD_NAME;
     if (!host_read(equals + 1, colon, &target))
-        return TARGET_ELSEWHERE;
+        return TARGET_NOT_LOCAL;
     const char *end = number_read(colon + 1, UINT16_MAX, &port);
     if (!end || *end || port == 0)
         return TARGET_BAD_PORT;
@@ -63,7 +63,7 @@ enum target_error targets_add(struct targets *targets, const char *words)
     snprintf(target.words, sizeof target.words, "%.23s", equals + 1);
     for (uint32_t i = 0; i < targets->count; i++)
         if (strcmp(targets->at[i].name, target.name) == 0)
-            return TARGET_TWICE;
+            return TARGET_DUPLICATE_NAME;
     if (targets->count == TARGETS_MAX)
         return TARGET_TOO_MANY;
     targets->at[targets->count++] = target;
@@ -99,10 +99,11 @@ const char *target_error_words(enum target_error error, enum language language)
                              "이름은 영문자, 숫자, -, _로 이루어진 1~16자여야 합니다"},
         [TARGET_BAD_PORT] = {"the server's port must be between 1 and 65535",
                              "서버 포트는 1~65535 범위여야 합니다"},
-        [TARGET_ELSEWHERE] =
+        [TARGET_NOT_LOCAL] =
             {"the server must run on this computer; use 127.x.x.x, [::1] or localhost",
              "이 컴퓨터에서 실행 중인 서버만 지정할 수 있습니다(127.x.x.x, [::1], localhost)"},
-        [TARGET_TWICE] = {"each server needs a unique name", "서버 이름은 중복될 수 없습니다"},
+        [TARGET_DUPLICATE_NAME] = {"each server needs a unique name",
+                                   "서버 이름은 중복될 수 없습니다"},
         [TARGET_TOO_MANY] = {"at most 8 servers are supported",
                              "서버는 최대 8개까지 지정할 수 있습니다"},
         [TARGET_OWN_PORT] = {"the proxy would listen on a server's own port; choose another --port",

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PIECE_BYTES 65536u
-#define HEAD_BYTES  64u /* Maximum size of an input without its arguments. */
-#define MORE        0x80u
+#define PIECE_BYTES     65536u
+#define HEAD_BYTES      64u /* Maximum size of an input without its arguments. */
+#define VARINT_CONTINUE 0x80u
 
 /* The first byte of an input holds its kind and these flags. */
 #define KIND_BITS     0x0fu
@@ -32,28 +32,28 @@ struct input_log_stretch {
 
 /* --- Varints ---------------------------------------------------------------------------------- */
 
-static unsigned char *number_put(unsigned char *to, uint64_t number)
+static unsigned char *input_log_write_varint(unsigned char *to, uint64_t number)
 {
-    for (; number >= MORE; number >>= 7)
-        *to++ = (unsigned char)(number | MORE);
+    for (; number >= VARINT_CONTINUE; number >>= 7)
+        *to++ = (unsigned char)(number | VARINT_CONTINUE);
     *to++ = (unsigned char)number;
     return to;
 }
 
-static uint64_t number_take(const unsigned char **at)
+static uint64_t input_log_read_varint(const unsigned char **at)
 {
     uint64_t number = 0;
     for (unsigned shift = 0;; shift += 7) {
         unsigned char byte = *(*at)++;
-        number |= (uint64_t)(byte & (MORE - 1)) << shift;
-        if ((byte & MORE) == 0)
+        number |= (uint64_t)(byte & (VARINT_CONTINUE - 1)) << shift;
+        if ((byte & VARINT_CONTINUE) == 0)
             return number;
     }
 }
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
-static void piece_let(struct input_log *tape, struct input_log_piece *piece)
+static void release_log_chunk(struct input_log *tape, struct input_log_piece *piece)
 {
     if (--piece->refs > 0)
         return;
@@ -81,7 +81,8 @@ static struct input_log_stretch *stretch_new(struct input_log *tape)
 
 /* Returns a stretch with room for `bytes` at its end, or NULL if out of memory. `always` ignores
  * the memory limit. */
-static struct input_log_stretch *room_for(struct input_log *tape, uint32_t bytes, bool always)
+static struct input_log_stretch *reserve_log_bytes(struct input_log *tape, uint32_t bytes,
+                                                   bool always)
 {
     struct input_log_stretch *last = last_of(tape);
     struct input_log_memory *memory = tape->memory;
@@ -105,34 +106,34 @@ static struct input_log_stretch *room_for(struct input_log *tape, uint32_t bytes
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static unsigned char *head_put(unsigned char *to, const struct input_log *tape,
-                               const struct input_log_input *input)
+static unsigned char *write_input_header(unsigned char *to, const struct input_log *tape,
+                                         const struct input_log_input *input)
 {
-    const struct external_app_input *said = &input->input;
+    const struct external_app_input *app_input = &input->input;
     bool same = input->time_ns == tape->time_ns && input->events == tape->events;
-    *to++ = (unsigned char)(said->kind | (input->repeated ? HAS_REPEATED : 0) |
+    *to++ = (unsigned char)(app_input->kind | (input->repeated ? HAS_REPEATED : 0) |
                             (same ? HAS_SAME_TIME : 0));
     if (!same) {
-        to = number_put(to, input->time_ns - tape->time_ns);
-        to = number_put(to, input->events - tape->events);
+        to = input_log_write_varint(to, input->time_ns - tape->time_ns);
+        to = input_log_write_varint(to, input->events - tape->events);
     }
-    if (said->kind == EXTERNAL_APP_DATE)
-        return number_put(to, said->date_ms);
-    if (said->kind != EXTERNAL_APP_SERVES)
-        to = number_put(to, said->number);
-    if (said->kind == EXTERNAL_APP_SERVES || said->kind == EXTERNAL_APP_OPENS)
-        to = number_put(to, said->to);
-    if (said->kind == EXTERNAL_APP_SERVES)
-        to = number_put(to, said->port);
-    if (said->kind == EXTERNAL_APP_SAYS) {
-        to = number_put(to, said->wire_bytes);
-        to = number_put(to, said->bytes);
+    if (app_input->kind == EXTERNAL_APP_DATE)
+        return input_log_write_varint(to, app_input->date_ms);
+    if (app_input->kind != EXTERNAL_APP_SERVES)
+        to = input_log_write_varint(to, app_input->number);
+    if (app_input->kind == EXTERNAL_APP_SERVES || app_input->kind == EXTERNAL_APP_OPENS)
+        to = input_log_write_varint(to, app_input->to);
+    if (app_input->kind == EXTERNAL_APP_SERVES)
+        to = input_log_write_varint(to, app_input->port);
+    if (app_input->kind == EXTERNAL_APP_SENDS) {
+        to = input_log_write_varint(to, app_input->wire_bytes);
+        to = input_log_write_varint(to, app_input->bytes);
     }
     return to;
 }
 
 /* Returns true for inputs that close a connection, which are exempt from the memory limit. */
-static bool ends(uint32_t kind)
+static bool closes_connection(uint32_t kind)
 {
     return kind == EXTERNAL_APP_CLOSES || kind == EXTERNAL_APP_LEAVES;
 }
@@ -140,19 +141,20 @@ static bool ends(uint32_t kind)
 bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
                     uint32_t tapes)
 {
-    uint64_t words = input->kind == EXTERNAL_APP_SAYS ? input->bytes : 0;
+    uint64_t words = input->kind == EXTERNAL_APP_SENDS ? input->bytes : 0;
     uint64_t each = sizeof(struct input_log_piece) + HEAD_BYTES + words + PIECE_BYTES;
-    return ends(input->kind) || memory->bytes + tapes * each <= memory->most;
+    return closes_connection(input->kind) || memory->bytes + tapes * each <= memory->most;
 }
 
-bool input_log_put(struct input_log *tape, const struct input_log_input *input)
+bool input_log_append(struct input_log *tape, const struct input_log_input *input)
 {
-    uint32_t words = input->input.kind == EXTERNAL_APP_SAYS ? input->input.bytes : 0;
-    struct input_log_stretch *last = room_for(tape, HEAD_BYTES + words, ends(input->input.kind));
+    uint32_t words = input->input.kind == EXTERNAL_APP_SENDS ? input->input.bytes : 0;
+    struct input_log_stretch *last =
+        reserve_log_bytes(tape, HEAD_BYTES + words, closes_connection(input->input.kind));
     if (last == NULL)
         return false;
     unsigned char *to = last->piece->bytes + last->to;
-    uint32_t head_bytes = (uint32_t)(head_put(to, tape, input) - to);
+    uint32_t head_bytes = (uint32_t)(write_input_header(to, tape, input) - to);
     if (words != 0)
         memcpy(to + head_bytes, input->input.words, words);
     last->to += head_bytes + words;
@@ -187,26 +189,26 @@ bool input_log_next(struct input_log_reader *reader, struct input_log_input *inp
     unsigned head = *at++;
     *input = (struct input_log_input){.repeated = (head & HAS_REPEATED) != 0,
                                       .input.kind = head & KIND_BITS};
-    struct external_app_input *said = &input->input;
+    struct external_app_input *app_input = &input->input;
     if ((head & HAS_SAME_TIME) == 0) {
-        reader->time_ns += number_take(&at);
-        reader->events += number_take(&at);
+        reader->time_ns += input_log_read_varint(&at);
+        reader->events += input_log_read_varint(&at);
     }
     input->time_ns = reader->time_ns;
     input->events = reader->events;
-    if (said->kind == EXTERNAL_APP_DATE)
-        said->date_ms = number_take(&at);
-    else if (said->kind != EXTERNAL_APP_SERVES)
-        said->number = (uint32_t)number_take(&at);
-    if (said->kind == EXTERNAL_APP_SERVES || said->kind == EXTERNAL_APP_OPENS)
-        said->to = (uint32_t)number_take(&at);
-    if (said->kind == EXTERNAL_APP_SERVES)
-        said->port = (uint32_t)number_take(&at);
-    if (said->kind == EXTERNAL_APP_SAYS) {
-        said->wire_bytes = (uint32_t)number_take(&at);
-        said->bytes = (uint32_t)number_take(&at);
-        said->words = (const char *)at;
-        at += said->bytes;
+    if (app_input->kind == EXTERNAL_APP_DATE)
+        app_input->date_ms = input_log_read_varint(&at);
+    else if (app_input->kind != EXTERNAL_APP_SERVES)
+        app_input->number = (uint32_t)input_log_read_varint(&at);
+    if (app_input->kind == EXTERNAL_APP_SERVES || app_input->kind == EXTERNAL_APP_OPENS)
+        app_input->to = (uint32_t)input_log_read_varint(&at);
+    if (app_input->kind == EXTERNAL_APP_SERVES)
+        app_input->port = (uint32_t)input_log_read_varint(&at);
+    if (app_input->kind == EXTERNAL_APP_SENDS) {
+        app_input->wire_bytes = (uint32_t)input_log_read_varint(&at);
+        app_input->bytes = (uint32_t)input_log_read_varint(&at);
+        app_input->words = (const char *)at;
+        at += app_input->bytes;
     }
     reader->at = (uint32_t)(at - bytes);
     reader->number++;
@@ -254,7 +256,7 @@ uint64_t input_log_before(const struct input_log *tape, uint64_t time_ns)
 
 /* --- Truncating and sharing ------------------------------------------------------------------- */
 
-void input_log_cut(struct input_log *tape, uint64_t count)
+void input_log_truncate(struct input_log *tape, uint64_t count)
 {
     if (count >= tape->count)
         return;
@@ -262,7 +264,7 @@ void input_log_cut(struct input_log *tape, uint64_t count)
     bool whole = count == 0 || end.at == tape->stretches[end.stretch].from;
     uint32_t kept = count == 0 ? 0 : end.stretch + !whole;
     while (tape->stretch_count > kept)
-        piece_let(tape, tape->stretches[--tape->stretch_count].piece);
+        release_log_chunk(tape, tape->stretches[--tape->stretch_count].piece);
     tape->count = count;
     tape->time_ns = count == 0 ? 0 : end.time_ns;
     tape->events = count == 0 ? 0 : end.events;
@@ -276,7 +278,7 @@ void input_log_cut(struct input_log *tape, uint64_t count)
 
 void input_log_clear(struct input_log *tape)
 {
-    input_log_cut(tape, 0);
+    input_log_truncate(tape, 0);
     free(tape->stretches);
     *tape = (struct input_log){.memory = tape->memory};
 }
@@ -307,6 +309,6 @@ bool input_log_share(struct input_log *tape, const struct input_log *from, uint6
         input_log_clear(tape);
         return false;
     }
-    input_log_cut(tape, count);
+    input_log_truncate(tape, count);
     return true;
 }

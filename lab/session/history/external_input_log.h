@@ -11,7 +11,7 @@
 
 #include "sim/client/external_app.h"
 
-#define INPUT_LOG_BYTES_MOST ((uint64_t)256 << 20)
+#define INPUT_LOG_BYTES_MAX ((uint64_t)256 << 20)
 
 /* Current and maximum memory use of all logs in a session. */
 struct input_log_memory {
@@ -45,12 +45,12 @@ struct input_log_reader {
 void input_log_clear(struct input_log *tape);
 /* Appends an input. Returns false and leaves the log unchanged if there is no room. Closing a
  * connection is exempt from the memory limit. */
-bool input_log_put(struct input_log *tape, const struct input_log_input *input);
+bool input_log_append(struct input_log *tape, const struct input_log_input *input);
 /* Returns true if there is room to append the input to `tapes` logs. */
 bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
                     uint32_t tapes);
-void input_log_cut(struct input_log *tape,
-                   uint64_t count); /* Keeps only the first `count` inputs. */
+void input_log_truncate(struct input_log *tape,
+                        uint64_t count); /* Keeps only the first `count` inputs. */
 /* Makes an empty log share the first `count` inputs of another. Returns false if out of memory. */
 bool input_log_share(struct input_log *tape, const struct input_log *from, uint64_t count);
 /* Appends the log `after`, whose first input must come after the last input of `tape`. */

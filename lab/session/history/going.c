@@ -124,7 +124,7 @@ void history_forget_ahead(struct history *history, const struct world *world)
     history->behind = false;
     history->action_count = history->done;
     history->reader.tape = NULL;
-    input_log_cut(&history->tape, history->heard);
+    input_log_truncate(&history->tape, history->heard);
     while (history->checkpoint_count > 1) {
         struct checkpoint *newest = history->checkpoints[history->checkpoint_count - 1];
         if (is_before(place_of(newest), here))

@@ -154,7 +154,7 @@ bool history_input(struct history *history, struct world *world,
     struct input_log_input kept = {world->now_ns, world->events, repeated, *input};
     history_forget_ahead(history, world);
     char *hidden = secrets_hide(&kept.input);
-    bool room = input_log_put(&history->tape, &kept);
+    bool room = input_log_append(&history->tape, &kept);
     if (room) {
         *done = world_input(world, &kept.input);
         history->heard++;

@@ -33,7 +33,7 @@ struct history_pool *history_pool_open(uint64_t budget_bytes)
     if (!pool)
         return NULL;
     pool->max_budget_bytes = pool->budget_bytes = budget_bytes;
-    pool->tapes.most = INPUT_LOG_BYTES_MOST;
+    pool->tapes.most = INPUT_LOG_BYTES_MAX;
     pool->zeros = calloc(1, sizeof *pool->zeros);
     if (!pool->zeros) {
         free(pool);

@@ -7,7 +7,7 @@
 #include "sim/net/redis_string.h"
 
 /* Overwrites an argument with asterisks. It must point into writable memory. */
-static void star(struct string word)
+static void mask_argument(struct string word)
 {
     char *to;
     memcpy(&to, &word.at, sizeof to);
@@ -33,21 +33,21 @@ static void hide_auth(const char *at, const char *end)
     struct string word;
     for (bool first = true; string_next(&at, end, &word); first = false)
         if (!first || at == end)
-            star(word);
+            mask_argument(word);
 }
 
 /* Masks the password in an option of HELLO (AUTH USER PASSWORD) or MIGRATE (AUTH PASSWORD or
  * AUTH2 USER PASSWORD). `password_offset` is the password's position after AUTH. */
-static void hide_option(const char *at, const char *end, uint32_t behind_auth)
+static void hide_option(const char *at, const char *end, uint32_t password_offset)
 {
     struct string word;
-    for (uint32_t behind = 0; string_next(&at, end, &word);) {
-        if (behind > 0 && --behind == 0)
-            star(word);
-        else if (behind == 0 && string_is(word, "AUTH"))
-            behind = behind_auth;
-        else if (behind == 0 && string_is(word, "AUTH2"))
-            behind = 2;
+    for (uint32_t remaining = 0; string_next(&at, end, &word);) {
+        if (remaining > 0 && --remaining == 0)
+            mask_argument(word);
+        else if (remaining == 0 && string_is(word, "AUTH"))
+            remaining = password_offset;
+        else if (remaining == 0 && string_is(word, "AUTH2"))
+            remaining = 2;
     }
 }
 
@@ -59,7 +59,7 @@ static void hide_config(const char *at, const char *end)
         return;
     while (string_next(&at, end, &parameter) && string_next(&at, end, &word))
         if (names_password(parameter))
-            star(word);
+            mask_argument(word);
 }
 
 /* ACL SETUSER NAME >PASSWORD #HASH ... */
@@ -68,10 +68,10 @@ static void hide_acl(const char *at, const char *end)
     struct string word;
     while (string_next(&at, end, &word))
         if (word.bytes > 1 && strchr("><#!", word.at[0]) != NULL)
-            star((struct string){word.at + 1, word.bytes - 1});
+            mask_argument((struct string){word.at + 1, word.bytes - 1});
 }
 
-static void hide(struct string command, const char *at, const char *end)
+static void mask_command_passwords(struct string command, const char *at, const char *end)
 {
     if (string_is(command, "AUTH"))
         hide_auth(at, end);
@@ -104,7 +104,7 @@ char *secrets_hide(struct external_app_input *input)
 {
     struct string command;
     const char *at = input->words;
-    if (input->kind != EXTERNAL_APP_SAYS ||
+    if (input->kind != EXTERNAL_APP_SENDS ||
         !string_next(&at, input->words + input->bytes, &command))
         return NULL;
     if (!may_have_password(command))
@@ -113,7 +113,7 @@ char *secrets_hide(struct external_app_input *input)
     if (copy == NULL)
         abort(); /* Otherwise the password would be recorded. */
     memcpy(copy, input->words, input->bytes);
-    hide(command, copy + (at - input->words), copy + input->bytes);
+    mask_command_passwords(command, copy + (at - input->words), copy + input->bytes);
     input->words = copy;
     return copy;
 }

@@ -36,7 +36,7 @@ bool line_is_of_experiment(const char *line)
     return row && (row->flags & COMMAND_EXPERIMENT);
 }
 
-bool lab_command_works(const struct lab_command *row)
+bool lab_command_is_supported(const struct lab_command *row)
 {
     return !(row->flags & COMMAND_FOLDER) || !host_is_page();
 }
@@ -55,7 +55,7 @@ bool lab_same_line(const char *a, const char *b)
     return strcmp(joined[0], joined[1]) == 0;
 }
 
-bool lab_word_leaves(const char *line)
+bool lab_is_quit_command(const char *line)
 {
     static const char *const words[] = {"q", "quit", "exit", "끝"};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)

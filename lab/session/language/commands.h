@@ -61,10 +61,10 @@ bool lab_command_writes(const char *line);
 /* Only the first word is read, because such a line may have more words than a command can. */
 bool line_is_of_experiment(const char *line);
 /* Returns true if this platform supports the command. */
-bool lab_command_works(const struct lab_command *row);
+bool lab_command_is_supported(const struct lab_command *row);
 /* Returns true if the lines are the same command, ignoring spacing and quoting. */
 bool lab_same_line(const char *a, const char *b);
 /* Returns true for the words that users type to quit a program. */
-bool lab_word_leaves(const char *line);
+bool lab_is_quit_command(const char *line);
 
 #endif

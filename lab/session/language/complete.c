@@ -27,7 +27,7 @@ static void commands_offer(const struct completion *c)
     for (const struct verb *verb = verbs; verb->name; verb++)
         offer(c, verb->name, tr(c->names->language, verb->en, verb->ko));
     for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+        if (!(row->flags & COMMAND_LESSON) && lab_command_is_supported(row))
             offer(c, row->name, tr(c->names->language, row->en, row->ko));
     char label[COMMAND_BYTES];
     const char *name, *change;

@@ -206,7 +206,7 @@ static void list_add(struct text *text, enum language language)
         row_add(text, verb->usage, tr(language, verb->en, verb->ko), 28);
     text_add(text, tr(language, "Running and measuring\n", "실행과 측정\n"));
     for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+        if (!(row->flags & COMMAND_LESSON) && lab_command_is_supported(row))
             row_add(text, row->usage, tr(language, row->en, row->ko), 28);
     text_add(text, tr(language, "Kinds of components\n", "구성 요소의 종류\n"));
     for (unsigned i = 1; i < KIND_COUNT; i++)
@@ -239,7 +239,7 @@ void help_names_add(struct text *text, enum language language)
     text_add(text, tr(language, "Running and measuring\n", "실행과 측정\n"));
     count = 0;
     for (const struct lab_command *row = lab_commands; row->name && count < 100; row++)
-        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+        if (!(row->flags & COMMAND_LESSON) && lab_command_is_supported(row))
             names[count++] = row->name;
     names_add(text, names, count);
     text_add(text, tr(language, "Kinds of components\n", "구성 요소의 종류\n"));
@@ -357,7 +357,7 @@ static bool mentions_add(struct text *text, const char *topic, enum language lan
     for (const struct verb *verb = verbs; verb->name; verb++)
         mention_try(&mentions, "", verb->usage, tr(language, verb->en, verb->ko));
     for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (!(row->flags & COMMAND_LESSON) && lab_command_works(row))
+        if (!(row->flags & COMMAND_LESSON) && lab_command_is_supported(row))
             mention_try(&mentions, "", row->usage, tr(language, row->en, row->ko));
     for (unsigned k = 1; k < KIND_COUNT; k++)
         kind_mentions(&mentions, catalog[k], language);

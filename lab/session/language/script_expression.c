@@ -117,7 +117,7 @@ static bool read_sum(struct expression_parser *parser, struct quantity *result)
 }
 
 /* A command takes counts, sizes and durations, and the first two also per second. */
-static bool has_spelling(struct quantity quantity)
+static bool can_format_quantity(struct quantity quantity)
 {
     double number = quantity.time < 0 ? quantity.number * (double)SECOND_NS : quantity.number;
     bool is_duration = quantity.time == 1 && quantity.bytes == 0;
@@ -134,7 +134,8 @@ bool script_expression_evaluate(const struct script_fields *fields, const char *
     if (bytes >= sizeof copy)
         return false;
     memcpy(copy, text, bytes);
-    if (!read_sum(&parser, result) || parser.at[strspn(parser.at, " ")] || !has_spelling(*result))
+    if (!read_sum(&parser, result) || parser.at[strspn(parser.at, " ")] ||
+        !can_format_quantity(*result))
         return false;
     if (uses_field)
         *uses_field = parser.uses_field;
@@ -160,7 +161,7 @@ static struct spelling choose_unit(int64_t number, const char *const *units)
     return (struct spelling){number * 1000, *units};
 }
 
-static struct spelling spell_quantity(struct quantity quantity)
+static struct spelling format_field_quantity(struct quantity quantity)
 {
     static const char *const sizes[] = {"TB", "GB", "GiB", "MB", "MiB", "KB", "KiB", "B", NULL};
     static const char *const durations[] = {"s", "ms", "us", "ns", NULL};
@@ -176,7 +177,7 @@ static struct spelling spell_quantity(struct quantity quantity)
 
 void quantity_append_exact(struct text *to, struct quantity quantity)
 {
-    const struct spelling spelling = spell_quantity(quantity);
+    const struct spelling spelling = format_field_quantity(quantity);
     double per_second = quantity.number * (double)SECOND_NS;
     /* A slow rate, such as one message in ten minutes, needs more decimals. */
     if (quantity.time < 0 && !quantity.bytes && per_second < 1)
@@ -188,7 +189,7 @@ void quantity_append_exact(struct text *to, struct quantity quantity)
 
 void quantity_append_readable(struct text *to, struct quantity quantity, enum language language)
 {
-    const struct spelling spelling = spell_quantity(quantity);
+    const struct spelling spelling = format_field_quantity(quantity);
     if (spelling.thousandths % 1000)
         text_add_decimal(to, spelling.thousandths, 3);
     else

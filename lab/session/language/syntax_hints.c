@@ -44,7 +44,7 @@ static bool opens_single_quote(const char *word)
     return word[0] == '\'' || value[0] == '\'' || strncmp(word, "\xE2\x80\x98", 3) == 0;
 }
 
-void habit_explain(const struct command *command, struct error *error)
+void syntax_hint_explain(const struct command *command, struct error *error)
 {
     const char *verb = command_word(command, 0), *word = command_word(command, error->word);
     if (strcmp(verb, "tell") == 0) /* Its words follow the syntax of the real tool. */
@@ -63,7 +63,7 @@ void habit_explain(const struct command *command, struct error *error)
         error_set(error, ERROR_OTHER_COMMENT, error->word, word);
 }
 
-bool habit_check_braces(const struct command *command, struct error *error)
+bool syntax_hint_check_braces(const struct command *command, struct error *error)
 {
     for (uint16_t i = 1; strcmp(command_word(command, 0), "route") == 0 && i < command->count;
          i++) {
@@ -74,7 +74,7 @@ bool habit_check_braces(const struct command *command, struct error *error)
     return true;
 }
 
-void habit_explain_step(const struct command *command, struct error *error)
+void syntax_hint_explain_step(const struct command *command, struct error *error)
 {
     const char *word = command_word(command, 0);
     bool is_step =

@@ -5,10 +5,10 @@
 #include "sim/sim.h"
 
 /* Replaces the error of a failed command if syntax from another language explains it. */
-void habit_explain(const struct command *command, struct error *error);
+void syntax_hint_explain(const struct command *command, struct error *error);
 /* Refuses a line of a file that opens a route with a brace. */
-bool habit_check_braces(const struct command *command, struct error *error);
+bool syntax_hint_check_braces(const struct command *command, struct error *error);
 /* Replaces the error of an unknown command that follows a route, if it looks like a step. */
-void habit_explain_step(const struct command *command, struct error *error);
+void syntax_hint_explain_step(const struct command *command, struct error *error);
 
 #endif

@@ -15,7 +15,7 @@ enum order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
 
 /* Detects UTF-16 and its byte order from the byte-order mark, or from the NUL bytes in the first
  * two characters. */
-static enum order order_of(const unsigned char *at, size_t bytes)
+static enum order detect_utf16_order(const unsigned char *at, size_t bytes)
 {
     if (bytes < 2 || bytes % 2 != 0)
         return ORDER_NONE;
@@ -31,7 +31,7 @@ static enum order order_of(const unsigned char *at, size_t bytes)
 }
 
 /* Converts UTF-16 to UTF-8. Returns NULL if the conversion fails. */
-static char *utf8_of(const unsigned char *at, size_t *bytes, enum order order)
+static char *convert_utf16_to_utf8(const unsigned char *at, size_t *bytes, enum order order)
 {
     size_t units = *bytes / 2, room = 0;
     uint16_t *wide = malloc(*bytes + 1);
@@ -55,7 +55,7 @@ static char *utf8_of(const unsigned char *at, size_t *bytes, enum order order)
 /* --- Reading a file --------------------------------------------------------------------------- */
 
 /* Converts CR-only line endings, which some spreadsheets and old editors write, to LF. */
-static void lines_end(char *text, size_t bytes)
+static void normalize_cr_line_endings(char *text, size_t bytes)
 {
     if (memchr(text, '\n', bytes))
         return;
@@ -65,7 +65,7 @@ static void lines_end(char *text, size_t bytes)
 
 /* Returns the size limit for a file. A shared run may be larger because it contains everything
  * that an app sent. */
-static size_t most_of(const char *beginning)
+static size_t text_file_size_limit(const char *beginning)
 {
     static const char shared[] = "made-with ";
     return (size_t)(strncmp(beginning, shared, sizeof shared - 1) == 0 ? 512 : 32) << 20;
@@ -74,7 +74,7 @@ static size_t most_of(const char *beginning)
 char *text_file_read(const char *path, size_t *bytes, struct error *error)
 {
     char limit[32];
-    char *text = input_file_read(path, most_of, bytes);
+    char *text = input_file_read(path, text_file_size_limit, bytes);
     if (!text && errno == EFBIG) {
         snprintf(limit, sizeof limit, "%zu MiB", *bytes >> 20);
         error_set(error, ERROR_FILE_HUGE, 0, limit);
@@ -84,13 +84,13 @@ char *text_file_read(const char *path, size_t *bytes, struct error *error)
         error_set(error, ERROR_NO_FILE, 0, path, strerror(errno));
         return NULL;
     }
-    enum order order = order_of((unsigned char *)text, *bytes);
-    char *changed = order ? utf8_of((unsigned char *)text, bytes, order) : NULL;
+    enum order order = detect_utf16_order((unsigned char *)text, *bytes);
+    char *changed = order ? convert_utf16_to_utf8((unsigned char *)text, bytes, order) : NULL;
     if (changed)
         free(text);
     else if (*bytes >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0)
         memmove(text, text + 3, (*bytes -= 3) + 1);
     text = changed ? changed : text;
-    lines_end(text, *bytes);
+    normalize_cr_line_endings(text, *bytes);
     return text;
 }

@@ -11,7 +11,7 @@ static const char *const step_keywords[STEP_TYPES] = {
 #undef ROUTE_STEP
 };
 
-bool race_replay_is_part_name(const char *name)
+bool race_replay_is_row_name(const char *name)
 {
     const size_t length = strcspn(name, ".");
     return (length == 1 && name[1] == '.' && (name[0] == 'a' || name[0] == 'b')) ||
@@ -26,8 +26,7 @@ static const char *row_keyword(const struct race_replay_row *row)
     return row->side == RACE_REPLAY_BETWEEN && row->tone == NOTE_PLAIN ? "" : EVENT_NAME;
 }
 
-void race_replay_part_name_append(struct text *to, const struct race_replay *collision,
-                                  uint32_t row)
+void race_replay_append_row_name(struct text *to, const struct race_replay *collision, uint32_t row)
 {
     const struct race_replay_row *named = &collision->rows[row];
     const char *keyword = row_keyword(named);
@@ -43,11 +42,11 @@ void race_replay_part_name_append(struct text *to, const struct race_replay *col
         text_printf(to, ".%u", occurrence);
 }
 
-int race_replay_part_row(const struct race_replay *collision, const char *name)
+int race_replay_find_row(const struct race_replay *collision, const char *name)
 {
     for (uint32_t row = 0; row < collision->row_count; row++) {
         char found[NAME_BYTES] = "";
-        race_replay_part_name_append(&TEXT(found), collision, row);
+        race_replay_append_row_name(&TEXT(found), collision, row);
         if (found[0] && strcmp(found, name) == 0)
             return (int)row;
     }

@@ -85,11 +85,11 @@ bool race_replay_read(struct session *session, uint32_t variant, const struct an
 
 /* A lesson's callout names a row as "a.unlock", as "b.select.2" for B's second select, or as
  * "event" for the first fault or timeout between the requests. */
-bool race_replay_is_part_name(const char *name);
+bool race_replay_is_row_name(const char *name);
 /* Appends the name of a row, or nothing if it has none. */
-void race_replay_part_name_append(struct text *to, const struct race_replay *collision,
-                                  uint32_t row);
+void race_replay_append_row_name(struct text *to, const struct race_replay *collision,
+                                 uint32_t row);
 /* Returns the index of the row with this name, or -1. */
-int race_replay_part_row(const struct race_replay *collision, const char *name);
+int race_replay_find_row(const struct race_replay *collision, const char *name);
 
 #endif

@@ -15,8 +15,8 @@
 
 /* --- The input of each world ------------------------------------------------------------------ */
 
-static void speech_add(struct speeches *speeches, const struct world *world,
-                       const struct history *history, const char *name)
+static void add_world_input(struct speeches *speeches, const struct world *world,
+                            const struct history *history, const char *name)
 {
     struct speech *speech = &speeches->speech[speeches->count];
     if (!history)
@@ -31,10 +31,10 @@ void speeches_open(const struct session *session, struct speeches *speeches)
 {
     speeches->count = 0;
     if (session->forked)
-        speech_add(speeches, session->base, session->base_history, "");
+        add_world_input(speeches, session->base, session->base_history, "");
     for (uint32_t i = 0; i < session->variant_count; i++)
-        speech_add(speeches, session->variants[i].world, session->variants[i].history,
-                   variant_label(session, (int32_t)i));
+        add_world_input(speeches, session->variants[i].world, session->variants[i].history,
+                        variant_label(session, (int32_t)i));
 }
 
 void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_t *values)
@@ -44,7 +44,7 @@ void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_
     for (uint32_t i = 0; i < speeches->count; i++) {
         struct input_log_reader reader = speeches->speech[i].reader;
         while (reader.number < speeches->speech[i].count && input_log_next(&reader, &input)) {
-            *requests += input.input.kind == EXTERNAL_APP_SAYS;
+            *requests += input.input.kind == EXTERNAL_APP_SENDS;
             *values += values_count(&input.input);
         }
     }
@@ -70,7 +70,7 @@ static void word_end(struct command *command)
     command->bytes[command->used++] = '\0';
 }
 
-static void word_put(struct command *command, const char *word)
+static void append_plain_word(struct command *command, const char *word)
 {
     size_t bytes = strlen(word);
     word_begin(command);
@@ -79,11 +79,11 @@ static void word_put(struct command *command, const char *word)
     word_end(command);
 }
 
-static void number_put(struct command *command, uint64_t number, enum unit unit)
+static void append_number_word(struct command *command, uint64_t number, enum unit unit)
 {
     char words[40];
     value_add_exact(&TEXT(words), number, unit, NULL);
-    word_put(command, words);
+    append_plain_word(command, words);
 }
 
 /* Returns true if the character needs no encoding. Control characters, bidi controls and `%`
@@ -104,12 +104,12 @@ static bool is_plain(const char *at, size_t bytes)
 }
 
 /* Appends one character, or one percent-encoded byte, and returns the number of bytes consumed. */
-static size_t letter_put(struct command *command, const char *at, size_t left)
+static size_t append_encoded_character(struct command *command, const char *at, size_t remaining)
 {
     static const char digits[] = "0123456789ABCDEF";
     size_t bytes = language_character_bytes(at);
     char *to = command->bytes + command->used;
-    if (bytes <= left && is_plain(at, bytes)) {
+    if (bytes <= remaining && is_plain(at, bytes)) {
         memcpy(to, at, bytes);
         command->used = (uint16_t)(command->used + bytes);
         return bytes;
@@ -121,27 +121,27 @@ static size_t letter_put(struct command *command, const char *at, size_t left)
     return 1;
 }
 
-static void words_put(struct speeches *speeches, struct command *command,
-                      const struct external_app_input *input)
+static void append_request_words(struct speeches *speeches, struct command *command,
+                                 const struct external_app_input *input)
 {
     const char *at = input->words, *end = at + input->bytes;
     struct string word;
     while (string_next(&at, end, &word)) {
         if (command->count >= LINE_WORDS || command->used >= LINE_BYTES) {
             line_end(speeches, command);
-            word_put(command, "heard");
-            word_put(command, "more");
+            append_plain_word(command, "heard");
+            append_plain_word(command, "more");
         }
         word_begin(command);
         for (size_t i = 0; i < word.bytes;) {
             if (command->used >= LINE_BYTES) {
                 word_end(command);
                 line_end(speeches, command);
-                word_put(command, "heard");
-                word_put(command, "rest");
+                append_plain_word(command, "heard");
+                append_plain_word(command, "rest");
                 word_begin(command);
             }
-            i += letter_put(command, word.at + i, word.bytes - i);
+            i += append_encoded_character(command, word.at + i, word.bytes - i);
         }
         word_end(command);
     }
@@ -153,10 +153,10 @@ static void request_write(struct speeches *speeches, struct command *command,
     struct external_app_input shown = *input;
     char *hidden = speeches->hide ? values_hide(speeches->hide, &shown) : NULL;
     bool typed = heard_wire_bytes(input->words, input->bytes) != input->wire_bytes;
-    word_put(command, typed ? "inline" : "says");
+    append_plain_word(command, typed ? "inline" : "says");
     if (typed)
-        number_put(command, input->wire_bytes, UNIT_COUNT);
-    words_put(speeches, command, &shown);
+        append_number_word(command, input->wire_bytes, UNIT_COUNT);
+    append_request_words(speeches, command, &shown);
     free(hidden);
 }
 
@@ -166,31 +166,31 @@ static void input_write(struct speeches *speeches, const struct speech *speech,
     static const char *const kinds[] = {
         [EXTERNAL_APP_SERVES] = "serves", [EXTERNAL_APP_DATE] = "date",
         [EXTERNAL_APP_OPENS] = "opens",   [EXTERNAL_APP_READS] = "reads",
-        [EXTERNAL_APP_WRITES] = "writes", [EXTERNAL_APP_RESTS] = "rests",
+        [EXTERNAL_APP_WRITES] = "writes", [EXTERNAL_APP_STOPS_READING] = "rests",
         [EXTERNAL_APP_CLOSES] = "closes", [EXTERNAL_APP_LEAVES] = "leaves",
         [EXTERNAL_APP_PROBES] = "probes", [EXTERNAL_APP_PIPES] = "pipes"};
     const struct external_app_input *input = &heard->input;
     struct command command = {.count = 0};
-    word_put(&command, "heard");
-    number_put(&command, heard->time_ns, UNIT_DURATION);
-    number_put(&command, heard->events, UNIT_COUNT);
+    append_plain_word(&command, "heard");
+    append_number_word(&command, heard->time_ns, UNIT_DURATION);
+    append_number_word(&command, heard->events, UNIT_COUNT);
     if (speech->name[0]) {
-        word_put(&command, speech->name);
+        append_plain_word(&command, speech->name);
         command.bytes[command.used - 1] = ':';
         word_end(&command);
     }
     if (input->kind != EXTERNAL_APP_SERVES && input->kind != EXTERNAL_APP_DATE)
-        number_put(&command, input->number, UNIT_COUNT);
-    if (input->kind == EXTERNAL_APP_SAYS)
+        append_number_word(&command, input->number, UNIT_COUNT);
+    if (input->kind == EXTERNAL_APP_SENDS)
         request_write(speeches, &command, input);
     else
-        word_put(&command, kinds[input->kind]);
+        append_plain_word(&command, kinds[input->kind]);
     if (input->kind == EXTERNAL_APP_DATE)
-        number_put(&command, input->date_ms, UNIT_COUNT);
+        append_number_word(&command, input->date_ms, UNIT_COUNT);
     if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_OPENS)
-        word_put(&command, component_at(speech->world, input->to)->name);
+        append_plain_word(&command, component_at(speech->world, input->to)->name);
     if (input->kind == EXTERNAL_APP_SERVES)
-        number_put(&command, input->port, UNIT_COUNT);
+        append_number_word(&command, input->port, UNIT_COUNT);
     line_end(speeches, &command);
 }
 

@@ -13,7 +13,7 @@ static const struct words run_saved = {
     {"Saved %s. Open it with outage to replay this run.",
      "%s 파일에 저장했습니다. outage로 열면 실행 과정을 재현할 수 있습니다."}};
 
-#define NAMES_TRIED 1000
+#define FILE_NAME_ATTEMPTS 1000
 
 const char *link_page(void)
 {
@@ -51,7 +51,7 @@ static size_t without_comment(const char *line)
     return bytes;
 }
 
-static void line_take(void *user, const char *line)
+static void collect_link_line(void *user, const char *line)
 {
     struct lines *lines = user;
     const char *contents = strncmp(line, "made-with ", 10) == 0 ? strstr(line, "# ") : NULL;
@@ -76,7 +76,8 @@ static void title_add(struct text *to, const struct session *session)
         TEXT_TEMPLATE(to, TITLE_KO "{0}\n", ko);
 }
 
-static void say_too_long(const struct session *session, struct link *link, size_t characters)
+static void report_link_too_long(const struct session *session, struct link *link,
+                                 size_t characters)
 {
     TEXT_TEMPLATE(
         &TEXT(link->words),
@@ -88,18 +89,18 @@ static void say_too_long(const struct session *session, struct link *link, size_
                    : tr(session->options.language,
                         "No link was created: this run does not fit in a link of {1} characters.",
                         "실행 기록이 너무 커서 {1}자 링크에 담을 수 없습니다."),
-        GROUPED(characters), GROUPED(LINK_MOST));
+        GROUPED(characters), GROUPED(LINK_MAX_CHARS));
 }
 
 static void link_make(const struct session *session, const struct text *lines, struct link *link)
 {
     const char *page = link_page();
     if (lines->cut) {
-        say_too_long(session, link, 0);
+        report_link_too_long(session, link, 0);
         return;
     }
     enum link_verdict state = link_check(lines->at);
-    if (state != LINK_WHOLE) {
+    if (state != LINK_VALID) {
         snprintf(link->words, sizeof link->words, "%s",
                  state == LINK_WRITES
                      ? tr(session->options.language,
@@ -110,14 +111,14 @@ static void link_make(const struct session *session, const struct text *lines, s
                           "실행 기록에 제어 문자가 있어 링크를 만들 수 없습니다."));
         return;
     }
-    char *letters = link_pack(lines->at, lines->used);
+    char *encoded = link_pack(lines->at, lines->used);
     int characters = snprintf(link->url, sizeof link->url, "%.*s#run=%s", (int)strcspn(page, "#"),
-                              page, letters);
-    free(letters);
-    if (characters <= LINK_MOST)
+                              page, encoded);
+    free(encoded);
+    if (characters <= LINK_MAX_CHARS)
         return;
     link->url[0] = 0;
-    say_too_long(session, link, (size_t)characters);
+    report_link_too_long(session, link, (size_t)characters);
 }
 
 bool session_append_link_lines(struct text *to, struct session *session)
@@ -125,20 +126,20 @@ bool session_append_link_lines(struct text *to, struct session *session)
     struct link unused = {0};
     struct lines lines = {.all = *to, .link = &unused};
     title_add(&lines.all, session);
-    bool shared = session_share(session, line_take, &lines);
+    bool shared = session_share(session, collect_link_line, &lines);
     *to = lines.all;
     return shared;
 }
 
 bool session_link(struct session *session, bool no_values, struct link *link, struct error *error)
 {
-    struct lines lines = {{malloc(LINK_RUN_MOST), LINK_RUN_MOST, 0, false}, link};
+    struct lines lines = {{malloc(LINK_RUN_MAX_BYTES), LINK_RUN_MAX_BYTES, 0, false}, link};
     if (!lines.all.at)
         abort();
     *link = (struct link){0};
     text_clear(&lines.all);
     title_add(&lines.all, session);
-    bool shared = session_share_lines(session, no_values, line_take, &lines, error);
+    bool shared = session_share_lines(session, no_values, collect_link_line, &lines, error);
     if (shared)
         link_make(session, &lines.all, link);
     free(lines.all.at);
@@ -147,10 +148,10 @@ bool session_link(struct session *session, bool no_values, struct link *link, st
 
 /* --- The `share` command ---------------------------------------------------------------------- */
 
-static void name_free(char *name, size_t bytes)
+static void find_unused_file_name(char *name, size_t bytes)
 {
     snprintf(name, bytes, "run.lab");
-    for (unsigned i = 2; i < NAMES_TRIED && access(name, F_OK) == 0; i++)
+    for (unsigned i = 2; i < FILE_NAME_ATTEMPTS && access(name, F_OK) == 0; i++)
         snprintf(name, bytes, "run-%u.lab", i);
 }
 
@@ -180,7 +181,7 @@ static bool share_linked(struct session *session, const char *path, bool no_valu
     if (!session_link(session, no_values, &link, error))
         return false;
     if (!path && !link.url[0]) {
-        name_free(name, sizeof name);
+        find_unused_file_name(name, sizeof name);
         path = name;
     }
     if (path && !session_share_file(session, path, no_values, error))

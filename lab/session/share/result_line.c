@@ -8,9 +8,9 @@
 
 #include "lab/session/language/language.h"
 
-#define CHECK_DIGITS 4
-#define CELLS_AROUND 6 /* kind, name, subject; version, seed, check */
-#define CELLS_MOST   (LINE_CELLS + CELLS_AROUND)
+#define CHECK_DIGITS     4
+#define FIXED_CELLS      6 /* kind, name, subject; version, seed, check */
+#define RESULT_CELLS_MAX (LINE_CELLS + FIXED_CELLS)
 
 static const char *const marks[2][2] = {[LINE_GUESS] = {"outage guess |", "outage 예측 |"},
                                         [LINE_NIGHT] = {"outage night |", "outage 온콜 |"}};
@@ -46,7 +46,7 @@ static void words_add(struct text *to, const char *at, const char *end)
     }
 }
 
-static void check_add(struct text *to, const char *at, const char *end)
+static void append_line_checksum(struct text *to, const char *at, const char *end)
 {
     uLong sum = 0;
     while (at < end) {
@@ -81,12 +81,12 @@ void result_line_add(struct text *to, const struct result_line *line, enum langu
     for (unsigned i = 0; i < LINE_CELLS && line->cells[i][0]; i++)
         cell_add(to, line->cells[i]);
     text_printf(to, " v" OUTAGE_VERSION " | seed %" PRIu64 " | ", line->seed);
-    check_add(to, to->at + from, to->at + to->used);
+    append_line_checksum(to, to->at + from, to->at + to->used);
 }
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
 
-static bool is_mark(const char *at, enum line_kind *kind)
+static bool is_result_line_prefix(const char *at, enum line_kind *kind)
 {
     for (unsigned i = 0; *at == 'o' && i < 4; i++)
         if (strncmp(at, marks[i / 2][i % 2], strlen(marks[i / 2][i % 2])) == 0) {
@@ -104,11 +104,11 @@ static void cell_read(struct text to, const char *const *bars, unsigned cell)
 
 /* Verifies the checksum that follows this `|` and returns the position after it, or NULL if it
  * is missing or does not match. */
-static const char *check_end(const char *begin, const char *bar)
+static const char *verify_line_checksum(const char *begin, const char *bar)
 {
     char sum[16];
     const char *at = bar + 1;
-    check_add(&TEXT(sum), begin, at);
+    append_line_checksum(&TEXT(sum), begin, at);
     for (const char *want = sum; *want; want++) {
         while (blank_bytes(at))
             at += blank_bytes(at);
@@ -135,22 +135,22 @@ static bool cells_read(const char *const *bars, unsigned count, struct result_li
 
 const char *result_line_next(const char **at, struct result_line *line)
 {
-    const char *begin = *at, *bars[CELLS_MOST - 1], *end = NULL;
+    const char *begin = *at, *bars[RESULT_CELLS_MAX - 1], *end = NULL;
     enum line_kind next;
     unsigned count = 0;
     memset(line, 0, sizeof *line);
-    while (*begin && !is_mark(begin, &line->kind))
+    while (*begin && !is_result_line_prefix(begin, &line->kind))
         begin++;
     if (!*begin)
         return NULL;
     const char *c = begin + 1;
-    for (; *c && !end && count < CELLS_MOST - 1 && c < begin + 2 * LINE_FOR_CHAT_BYTES; c++) {
-        if (is_mark(c, &next))
+    for (; *c && !end && count < RESULT_CELLS_MAX - 1 && c < begin + 2 * LINE_FOR_CHAT_BYTES; c++) {
+        if (is_result_line_prefix(c, &next))
             break;
         if (*c != '|')
             continue;
         bars[count++] = c;
-        end = count >= CELLS_AROUND - 1 ? check_end(begin, c) : NULL;
+        end = count >= FIXED_CELLS - 1 ? verify_line_checksum(begin, c) : NULL;
     }
     size_t row = strcspn(begin, "\r\n");
     if (count > 1 && (end || bars[1] < begin + row))
@@ -178,8 +178,8 @@ char *link_lines_joined(const char *bytes, size_t count)
     return NULL;
 }
 
-bool result_line_fits(const struct result_line *line, enum line_kind kind, const char *subject,
-                      uint64_t seed, enum language language, struct text *why)
+bool result_line_matches(const struct result_line *line, enum line_kind kind, const char *subject,
+                         uint64_t seed, enum language language, struct text *why)
 {
     enum { BROKEN, VERSION, SUBJECT, SEED, FITS };
     static const char *const words[FITS][2] = {

@@ -43,7 +43,7 @@ const char *result_line_next(const char **at, struct result_line *line);
 char *link_lines_joined(const char *bytes, size_t count);
 /* Returns true if the line is intact and matches this version, kind, subject and seed. Otherwise
  * appends a sentence about the mismatch to `why`. */
-bool result_line_fits(const struct result_line *line, enum line_kind kind, const char *subject,
-                      uint64_t seed, enum language language, struct text *why);
+bool result_line_matches(const struct result_line *line, enum line_kind kind, const char *subject,
+                         uint64_t seed, enum language language, struct text *why);
 
 #endif

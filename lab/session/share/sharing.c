@@ -222,8 +222,8 @@ bool session_share_output(struct session *session, struct output_file *output, b
                           struct error *error)
 {
     if (session_share_lines(session, no_values, line_put, output->stream, error))
-        return output_file_keep(output, error);
-    output_file_drop(output);
+        return output_file_commit(output, error);
+    output_file_discard(output);
     return false;
 }
 

@@ -25,7 +25,7 @@ struct walk {
     const char *words, *next; /* The command's pattern from values.def, and the position in it. */
 };
 
-static const char *words_of(struct string command)
+static const char *find_argument_pattern(struct string command)
 {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         if (string_is(command, rows[i].command))
@@ -37,12 +37,12 @@ static struct walk walk_begin(const struct external_app_input *input)
 {
     const struct walk none = {.words = "", .next = ""};
     struct string command;
-    if (input->kind != EXTERNAL_APP_SAYS)
+    if (input->kind != EXTERNAL_APP_SENDS)
         return none;
     struct walk walk = {.at = input->words, .end = input->words + input->bytes};
     if (!string_next(&walk.at, walk.end, &command))
         return none;
-    walk.words = walk.next = words_of(command);
+    walk.words = walk.next = find_argument_pattern(command);
     return walk;
 }
 
@@ -56,7 +56,7 @@ static bool is_option(struct string word)
 }
 
 /* Returns the pattern letter that applies to the next argument. */
-static char letter_of(struct walk *walk, struct string word)
+static char next_pattern_letter(struct walk *walk, struct string word)
 {
     if (*walk->next == 'o' && is_option(word))
         return 'k';
@@ -74,7 +74,7 @@ static bool walk_next(struct walk *walk, struct string *data)
 {
     struct string word;
     while (string_next(&walk->at, walk->end, &word)) {
-        char letter = letter_of(walk, word);
+        char letter = next_pattern_letter(walk, word);
         uint32_t skip = letter == 'x';
         if (letter == 'k' || word.bytes <= skip)
             continue;
@@ -101,13 +101,13 @@ uint32_t values_count(const struct external_app_input *input)
 /* A value that has been seen, identified by two hashes. Its placeholder comes from a counter, so
  * the value cannot be recovered from it. */
 struct seen {
-    uint64_t sums[2];
+    uint64_t hashes[2];
     uint64_t number; /* Sequence number among values of this length, from 1. 0 marks a free slot. */
 };
 
 struct values {
     struct seen *seen;
-    uint64_t count, places; /* The capacity is a power of two. */
+    uint64_t count, capacity; /* The capacity is a power of two. */
     uint64_t numbers[LENGTHS];
 };
 
@@ -115,7 +115,7 @@ struct values *values_open(void)
 {
     struct values *values = calloc(1, sizeof *values);
     if (values)
-        values->seen = calloc(values->places = 1024, sizeof *values->seen);
+        values->seen = calloc(values->capacity = 1024, sizeof *values->seen);
     if (values && values->seen)
         return values;
     free(values);
@@ -129,39 +129,39 @@ void values_close(struct values *values)
     free(values);
 }
 
-static struct seen *seen_find(const struct values *values, const uint64_t sums[2])
+static struct seen *seen_find(const struct values *values, const uint64_t hashes[2])
 {
-    uint64_t place = sums[0] & (values->places - 1);
-    while (values->seen[place].number != 0 &&
-           memcmp(values->seen[place].sums, sums, sizeof values->seen->sums) != 0)
-        place = (place + 1) & (values->places - 1);
-    return &values->seen[place];
+    uint64_t slot = hashes[0] & (values->capacity - 1);
+    while (values->seen[slot].number != 0 &&
+           memcmp(values->seen[slot].hashes, hashes, sizeof values->seen->hashes) != 0)
+        slot = (slot + 1) & (values->capacity - 1);
+    return &values->seen[slot];
 }
 
 static void seen_grow(struct values *values)
 {
     struct values old = *values;
-    values->places *= 2;
-    values->seen = xcalloc(values->places, sizeof *values->seen);
-    for (uint64_t i = 0; i < old.places; i++)
+    values->capacity *= 2;
+    values->seen = xcalloc(values->capacity, sizeof *values->seen);
+    for (uint64_t i = 0; i < old.capacity; i++)
         if (old.seen[i].number != 0)
-            *seen_find(values, old.seen[i].sums) = old.seen[i];
+            *seen_find(values, old.seen[i].hashes) = old.seen[i];
     free(old.seen);
 }
 
-static uint64_t number_of(struct values *values, struct string data)
+static uint64_t value_sequence_number(struct values *values, struct string data)
 {
-    uint64_t sums[2] = {hash_add_bytes(HASH_START, data.at, data.bytes), data.bytes};
+    uint64_t hashes[2] = {hash_add_bytes(HASH_START, data.at, data.bytes), data.bytes};
     for (uint32_t i = 0; i < data.bytes; i++) {
-        sums[1] = (sums[1] + (unsigned char)data.at[i] + 1) * 6364136223846793005u;
-        sums[1] ^= sums[1] >> 29;
+        hashes[1] = (hashes[1] + (unsigned char)data.at[i] + 1) * 6364136223846793005u;
+        hashes[1] ^= hashes[1] >> 29;
     }
-    if (values->count * 2 >= values->places)
+    if (values->count * 2 >= values->capacity)
         seen_grow(values);
-    struct seen *seen = seen_find(values, sums);
+    struct seen *seen = seen_find(values, hashes);
     if (seen->number == 0) {
         uint32_t length = data.bytes < LENGTHS ? data.bytes : 0;
-        *seen = (struct seen){{sums[0], sums[1]}, ++values->numbers[length]};
+        *seen = (struct seen){{hashes[0], hashes[1]}, ++values->numbers[length]};
         values->count++;
     }
     return seen->number;
@@ -183,9 +183,9 @@ static bool is_number(struct string data)
 
 /* Overwrites the value with its sequence number, right-aligned and written in the letters a-z
  * or, for a number, in digits. */
-static void hide(struct values *values, struct string data)
+static void mask_data_value(struct values *values, struct string data)
 {
-    uint64_t rest = number_of(values, data) - 1;
+    uint64_t rest = value_sequence_number(values, data) - 1;
     char *to; /* data.at points into a writable copy. */
     memcpy(&to, &data.at, sizeof to);
     bool number = is_number(data);
@@ -213,6 +213,6 @@ char *values_hide(struct values *values, struct external_app_input *input)
     memcpy(copy, input->words, input->bytes);
     input->words = copy;
     for (struct walk walk = walk_begin(input); walk_next(&walk, &data);)
-        hide(values, data);
+        mask_data_value(values, data);
     return copy;
 }

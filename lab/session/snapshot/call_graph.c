@@ -10,7 +10,7 @@
 #include "sim/net/way.h"
 
 /* Merges the family of `part` into the family of `of`, which it replicates or can replace. */
-static void join(struct look *look, uint32_t part, uint32_t of)
+static void merge_families(struct look *look, uint32_t part, uint32_t of)
 {
     const struct part *a = part ? look_part_id(look, part) : NULL;
     const struct part *b = of ? look_part_id(look, of) : NULL;
@@ -22,7 +22,8 @@ static void join(struct look *look, uint32_t part, uint32_t of)
             look->parts[i].family = to;
 }
 
-static void add(struct look *look, const struct world *world, uint32_t from, struct look_call call)
+static void add_call_edge(struct look *look, const struct world *world, uint32_t from,
+                          struct look_call call)
 {
     for (uint32_t i = 0; i < look->call_count; i++)
         if (look->calls[i].from == from && look->calls[i].to == call.to) {
@@ -40,8 +41,8 @@ static void add(struct look *look, const struct world *world, uint32_t from, str
 
 /* Adds an edge in the direction in which work flows, so it leads from a queue to its worker even
  * though the worker connects. */
-static void add_way(struct look *look, const struct world *world, uint32_t id,
-                    struct look_call call)
+static void add_work_flow_edge(struct look *look, const struct world *world, uint32_t id,
+                               struct look_call call)
 {
     const struct kind *kind = component_kind(world, id);
     bool takes = call.to != 0 && kind->asks && (kind->asks(world, id) & ASKS_TAKES) != 0 &&
@@ -49,35 +50,38 @@ static void add_way(struct look *look, const struct world *world, uint32_t id,
     uint32_t from = takes ? call.to : id;
     call.to = takes ? id : call.to;
     call.taken = takes;
-    add(look, world, from, call);
+    add_call_edge(look, world, from, call);
 }
 
 /* Returns true if an earlier dependency of the same family serves the same need. Only the first
  * of them is called. */
-static bool is_spare(const struct look *look, const struct dependencies *on, uint32_t at)
+static bool is_spare(const struct look *look, const struct dependencies *dependencies_list,
+                     uint32_t at)
 {
-    const struct part *part = look_part_id(look, on->at[at].part);
+    const struct part *part = look_part_id(look, dependencies_list->at[at].part);
     for (uint32_t i = 0; part && i < at; i++) {
-        const struct part *other = look_part_id(look, on->at[i].part);
-        if (other && on->at[i].need == on->at[at].need && other->family == part->family)
+        const struct part *other = look_part_id(look, dependencies_list->at[i].part);
+        if (other && dependencies_list->at[i].need == dependencies_list->at[at].need &&
+            other->family == part->family)
             return true;
     }
     return false;
 }
 
 /* Returns a call to `to`, with the need that it serves for the caller. */
-static struct look_call call_to(const struct dependencies *on, uint32_t to)
+static struct look_call call_to(const struct dependencies *dependencies_list, uint32_t to)
 {
-    for (uint32_t i = 0; i < on->count; i++)
-        if (on->at[i].part == to)
-            return (struct look_call){
-                .to = to, .need = on->at[i].need, .optional = on->at[i].optional};
+    for (uint32_t i = 0; i < dependencies_list->count; i++)
+        if (dependencies_list->at[i].part == to)
+            return (struct look_call){.to = to,
+                                      .need = dependencies_list->at[i].need,
+                                      .optional = dependencies_list->at[i].optional};
     return (struct look_call){.to = to};
 }
 
 /* Returns the component that receives calls to `id`, which is its standby if that has taken over
  * the address. */
-static uint32_t who_answers(const struct look *look, const struct world *world, uint32_t id)
+static uint32_t resolve_standby(const struct look *look, const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     uint32_t spare = kind->stands_in ? kind->stands_in(world, id) : 0;
@@ -91,12 +95,12 @@ static void add_subscriptions(struct look *look, const struct world *world, uint
     const char *names = parameter_text(world, id, SERVER_SUBSCRIBE);
     for (uint32_t i = 0, to; (to = component_named(world, names, i)) != 0; i++)
         if (component_at(world, to)->kind != KIND_SENTINEL)
-            add(look, world, id,
-                (struct look_call){.to = to,
-                                   .need = UINT16_MAX,
-                                   .optional = true,
-                                   .used = true,
-                                   .subscription = true});
+            add_call_edge(look, world, id,
+                          (struct look_call){.to = to,
+                                             .need = UINT16_MAX,
+                                             .optional = true,
+                                             .used = true,
+                                             .subscription = true});
 }
 
 void look_take_calls(struct look *look, struct world *world)
@@ -106,31 +110,34 @@ void look_take_calls(struct look *look, struct world *world)
         const struct part *part = &look->parts[i];
         const struct kind *kind = catalog[part->kind];
         uint32_t copied = kind->copy_of ? kind->copy_of(world, part->id) : 0;
-        join(look, part->id, copied);
-        join(look, kind->stands_in ? kind->stands_in(world, part->id) : 0, part->id);
-        add(look, world, copied, (struct look_call){.to = copied ? part->id : 0, .copies = true});
+        merge_families(look, part->id, copied);
+        merge_families(look, kind->stands_in ? kind->stands_in(world, part->id) : 0, part->id);
+        add_call_edge(look, world, copied,
+                      (struct look_call){.to = copied ? part->id : 0, .copies = true});
     }
     for (uint32_t i = 0; i < look->part_count; i++) {
         uint32_t id = look->parts[i].id;
         const struct kind *kind = catalog[look->parts[i].kind];
-        struct dependencies on;
+        struct dependencies dependencies_list;
         if (kind->role == ROLE_GROUND)
             continue;
-        dependencies_of(world, id, &on);
-        for (uint32_t k = 0; k < on.count; k++)
-            if (!is_spare(look, &on, k))
-                add_way(look, world, id, call_to(&on, on.at[k].part));
+        dependencies_of(world, id, &dependencies_list);
+        for (uint32_t k = 0; k < dependencies_list.count; k++)
+            if (!is_spare(look, &dependencies_list, k))
+                add_work_flow_edge(look, world, id,
+                                   call_to(&dependencies_list, dependencies_list.at[k].part));
         for (uint32_t k = 0, to; kind->leads_to && (to = kind->leads_to(world, id, k)) != 0; k++) {
             if (component_at(world, to)->kind == KIND_NONE)
                 continue; /* It was removed, and the caller does not know yet. */
-            struct look_call call = call_to(&on, who_answers(look, world, to));
+            struct look_call call = call_to(&dependencies_list, resolve_standby(look, world, to));
             /* A DNS endpoint only answers lookups, so its callers connect to the database. */
             const struct part *callee = look_part_id(look, to);
             bool resolves = callee && callee->kind == KIND_ENDPOINT;
             call.used = !resolves && look->parts[i].kind != KIND_ENDPOINT;
-            add_way(look, world, id, call);
+            add_work_flow_edge(look, world, id, call);
             if (resolves)
-                add(look, world, id,
+                add_call_edge(
+                    look, world, id,
                     (struct look_call){
                         .to = callee->to, .need = UINT16_MAX, .optional = true, .used = true});
         }

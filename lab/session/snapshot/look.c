@@ -135,8 +135,8 @@ static bool is_host_destroyed(const struct world *world, uint32_t id)
 /* A master's slots are a single range if they end where those of the next master begin. */
 static void take_slot_ranges(struct look *look, const struct world *world)
 {
-    struct cluster_seat seats[LOOK_PARTS];
-    unsigned count = cluster_seats(world, seats, LOOK_PARTS);
+    struct cluster_master_info seats[LOOK_PARTS];
+    unsigned count = cluster_list_masters(world, seats, LOOK_PARTS);
     for (unsigned i = 0; i < count && i < LOOK_PARTS; i++) {
         uint32_t end = i + 1 < count && i + 1 < LOOK_PARTS ? seats[i + 1].first : SLOTS;
         if (seats[i].first + seats[i].slots != end)
@@ -176,7 +176,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->stopped_ns = component->stopped_ns;
         part->full = kind->is_full && kind->is_full(world, id);
         part->dark = kind->is_dark && kind->is_dark(world, id);
-        part->coming = kind->keeps ? next_fault_fault(world, id) : NEXT_FAULT_NOTHING;
+        part->coming = kind->keeps ? next_fault_for_component(world, id) : NEXT_FAULT_NOTHING;
         memcpy(part->name, component->name, sizeof part->name);
         part->kind = component->kind;
         if (part->kind == KIND_MACHINE)
@@ -196,7 +196,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     }
     take_slot_ranges(look, world);
     look_take_calls(look, world);
-    user_view_take(world, &look->crowd);
+    user_view_snapshot(world, &look->crowd);
     history_view_take(world, look->crowd.client, &look->history);
     server_walls_take(world, &look->walls);
     look_ring_take(&look->ring, world);
@@ -283,7 +283,7 @@ void look_samples_back(struct look *look, uint64_t now_ns)
 {
     for (uint32_t i = 0; i < look->chart_count; i++)
         chart_back(&look->charts[i], now_ns);
-    metric_history_back(&look->tracks, now_ns);
+    metric_history_rewind(&look->tracks, now_ns);
 }
 
 bool look_has_process(const struct look *look)

@@ -118,7 +118,7 @@ struct look {
     struct tracks tracks;
     struct system_status status;
     /* Hidden by nothing: who draws them asks the metrics that say the same. */
-    struct crowd_sight crowd;
+    struct user_snapshot crowd;
     struct history_view history;
     struct server_walls walls;
     struct look_ring ring;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define METRIC_HISTORY_MOST 768u
+#define METRIC_HISTORY_MAX 768u
 /* For example, a latency without requests. No metric shown here is negative. */
 #define NOT_KNOWN (-1)
 
@@ -20,8 +20,8 @@ static bool is_named(const struct chart *chart, const char *part, const char *me
 
 /* Finds a chart, starting at `from`. Metrics are sampled in the same order each time, so that is
  * the most likely position. */
-static struct chart *find(const struct tracks *tracks, uint32_t from, const char *part,
-                          const char *metric)
+static struct chart *find_metric_chart(const struct tracks *tracks, uint32_t from, const char *part,
+                                       const char *metric)
 {
     for (uint32_t i = 0; i < tracks->count; i++) {
         struct chart *chart = &tracks->all[(from + i) % tracks->count];
@@ -46,9 +46,9 @@ static bool make_room(struct tracks *tracks, uint32_t wanted)
     return true;
 }
 
-static struct chart *add(struct tracks *tracks, const char *part, const char *metric)
+static struct chart *add_metric_chart(struct tracks *tracks, const char *part, const char *metric)
 {
-    if (tracks->count == METRIC_HISTORY_MOST || !make_room(tracks, tracks->count + 1))
+    if (tracks->count == METRIC_HISTORY_MAX || !make_room(tracks, tracks->count + 1))
         return NULL;
     struct chart *chart = &tracks->all[tracks->count++];
     memset(chart, 0, sizeof *chart);
@@ -100,9 +100,9 @@ static void sample(struct tracks *tracks, uint32_t *next, struct world *world, u
                    const char *metric, int64_t sum)
 {
     const char *part = component_at(world, id)->name;
-    struct chart *chart = find(tracks, *next, part, metric);
+    struct chart *chart = find_metric_chart(tracks, *next, part, metric);
     if (!chart && sum != NOT_KNOWN) /* A network card without a limit never has a value. */
-        chart = add(tracks, part, metric);
+        chart = add_metric_chart(tracks, part, metric);
     if (!chart)
         return;
     chart_sample(chart, world->now_ns, sum);
@@ -125,7 +125,7 @@ void metric_history_sample(struct tracks *tracks, struct world *world)
     }
 }
 
-void metric_history_back(struct tracks *tracks, uint64_t time_ns)
+void metric_history_rewind(struct tracks *tracks, uint64_t time_ns)
 {
     status_history_rewind(&tracks->status, time_ns);
     ring_history_rewind(&tracks->ring, time_ns);
@@ -229,13 +229,15 @@ static bool track_open(const struct look *look, const struct part *part, const c
 bool track_of(const struct look *look, const struct part *part, unsigned row, struct track *track)
 {
     const char *metrics = catalog[part->kind]->over_time[row].metric;
-    return track_open(look, part, metrics, find(&look->tracks, 0, part->name, metrics), track);
+    return track_open(look, part, metrics, find_metric_chart(&look->tracks, 0, part->name, metrics),
+                      track);
 }
 
 bool track_named(const struct look *look, const struct part *part, const char *metric,
                  struct track *track)
 {
-    return track_open(look, part, metric, find(&look->tracks, 0, part->name, metric), track);
+    return track_open(look, part, metric, find_metric_chart(&look->tracks, 0, part->name, metric),
+                      track);
 }
 
 const struct part *track_watched(const struct look *look, uint32_t i, struct track *track)

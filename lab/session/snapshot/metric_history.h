@@ -9,7 +9,7 @@
 
 /* Samples the metrics of all components at the world's current time. */
 void metric_history_sample(struct tracks *tracks, struct world *world);
-void metric_history_back(struct tracks *tracks, uint64_t time_ns); /* Removes later samples. */
+void metric_history_rewind(struct tracks *tracks, uint64_t time_ns); /* Removes later samples. */
 void metric_history_copy(struct tracks *to, const struct tracks *from);
 void metric_history_release(struct tracks *tracks);
 

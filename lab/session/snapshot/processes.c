@@ -13,10 +13,10 @@ void look_processes_take(struct look_processes *processes, const struct world *w
         processes->count += route_view_process(world, id, &process->view);
     }
     const uint32_t server = component_next(world, 0, KIND_SERVER);
-    struct pool_line_sight connection;
+    struct pool_connection_status connection;
     for (uint32_t at = 0; processes->connection_count < LOOK_MAX_CONNECTIONS &&
-                          pool_line_sight(world, server, &at, &connection);)
-        if (connection.state != POOL_LINE_CONNECTS)
+                          pool_connection_status(world, server, &at, &connection);)
+        if (connection.state != POOL_LINE_CONNECTING)
             processes->connections[processes->connection_count++] = connection;
 }
 

@@ -15,7 +15,7 @@ struct look_processes {
         struct process_view view;
     } list[LOOK_MAX_PROCESSES];
     /* The first server's open connections, each of which keeps its index. */
-    struct pool_line_sight connections[LOOK_MAX_CONNECTIONS];
+    struct pool_connection_status connections[LOOK_MAX_CONNECTIONS];
 };
 
 void look_processes_take(struct look_processes *processes, const struct world *world);

@@ -11,18 +11,18 @@
 
 /* Collects a worker's partitions. The worker belongs to its configured group even if it is dead
  * or has no partitions. */
-static void share_take(struct look_share *share, const struct world *world, uint32_t log,
+static void share_take(struct look_share *share, const struct world *world, uint32_t broker,
                        uint32_t worker)
 {
     const struct kind *kind = component_kind(world, worker);
     const char *name = parameter_text(world, worker, (unsigned)parameter_find(kind, "group"));
-    uint32_t group = partition_group_next(world, log, 0);
+    uint32_t group = partition_group_next(world, broker, 0);
     name = name[0] ? name : component_at(world, worker)->name;
     while (group && strcmp(partition_group_name(world, group), name) != 0)
-        group = partition_group_next(world, log, group);
+        group = partition_group_next(world, broker, group);
     *share = (struct look_share){.worker = worker, .group = group, .since_ns = TIME_NEVER};
-    for (uint32_t i = 0; group && i < partitions_count(world, log); i++) {
-        const struct partition_reader reader = partition_reader(world, log, group, i);
+    for (uint32_t i = 0; group && i < partitions_count(world, broker); i++) {
+        const struct partition_reader reader = partition_reader(world, broker, group, i);
         share->unread += !reader.worker;
         share->unread_lag += reader.worker ? 0 : reader.lag;
         if (reader.worker != worker)
@@ -36,7 +36,7 @@ static void share_take(struct look_share *share, const struct world *world, uint
 
 static void alert_take(struct look_alert *alert, struct world *world)
 {
-    if (!monitor_foremost(world, &alert->view))
+    if (!monitor_most_urgent_alert(world, &alert->view))
         return;
     uint32_t id = alert->view.alert;
     const struct kind *kind = component_kind(world, id);
@@ -45,10 +45,12 @@ static void alert_take(struct look_alert *alert, struct world *world)
              parameter_text(world, id, (unsigned)parameter_find(kind, "expr")));
     alert->for_ns = parameter_get(world, id, (unsigned)parameter_find(kind, "for"));
     alert->down_ns = TIME_NEVER;
-    for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;) {
-        const struct component *component = component_at(world, part);
-        uint64_t down_ns =
-            component->up && !component->paused ? TIME_NEVER : monitor_down_since(world, part);
+    for (uint32_t component_id = 0;
+         (component_id = component_next(world, component_id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, component_id);
+        uint64_t down_ns = component->up && !component->paused
+                               ? TIME_NEVER
+                               : monitor_down_since(world, component_id);
         alert->down_ns = down_ns < alert->down_ns ? down_ns : alert->down_ns;
     }
 }
@@ -81,17 +83,17 @@ void look_waits_take(struct look_waits *waits, struct world *world,
                      bool (*hidden)(void *user, const char *metric), void *user)
 {
     char state[NAME_BYTES + sizeof ".state"];
-    uint32_t log = component_next(world, 0, KIND_KAFKA);
+    uint32_t broker = component_next(world, 0, KIND_KAFKA);
     uint32_t server = component_next(world, 0, KIND_SERVER);
     memset(waits, 0, sizeof *waits);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         waits->backend_count += backend_views(world, id, waits->backends + waits->backend_count,
                                               WAITS_ROWS - waits->backend_count);
-    for (uint32_t id = 0; log && waits->share_count < WAITS_ROWS &&
+    for (uint32_t id = 0; broker && waits->share_count < WAITS_ROWS &&
                           (id = component_next(world, id, KIND_WORKER)) != 0;)
-        share_take(&waits->shares[waits->share_count++], world, log, id);
+        share_take(&waits->shares[waits->share_count++], world, broker, id);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (lock_view_line(world, id, &waits->table))
+        if (lock_view_longest_queue(world, id, &waits->table))
             break;
     if (server)
         queue_view_take(world, server, &waits->queue);

@@ -50,7 +50,8 @@ struct look_waits {
     struct scraped scrapes[WAITS_SCRAPES]; /* The first server's latest `up`, oldest first. */
     struct look_rule rules[WAITS_RULES];   /* The first alerts that were defined. */
     uint32_t scrape_count, rule_count;
-    struct lock_line table;  /* The lock queue of the first database in which a lock is held. */
+    struct lock_queue_snapshot
+        table;               /* The lock queue of the first database in which a lock is held. */
     struct queue_view queue; /* The first server's queue. */
 };
 

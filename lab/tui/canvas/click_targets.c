@@ -53,7 +53,7 @@ struct spot canvas_spot_at(const struct canvas *canvas, int row, int column)
     return (struct spot){(enum spot_kind)cell->spot_kind, cell->spot_value};
 }
 
-static bool is_of_name(const struct cell *cell)
+static bool is_name_character(const struct cell *cell)
 {
     return strspn(cell->bytes,
                   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_") == 1;
@@ -66,9 +66,10 @@ void canvas_name_at(const struct canvas *canvas, int row, int column, char *to, 
     if (row < 0 || row >= canvas->rows || column < 0 || column >= canvas->columns)
         return;
     const struct cell *cells = canvas->cells + (size_t)row * (size_t)canvas->columns;
-    while (column > 0 && is_of_name(&cells[column]) && is_of_name(&cells[column - 1]))
+    while (column > 0 && is_name_character(&cells[column]) && is_name_character(&cells[column - 1]))
         column--;
-    for (; column < canvas->columns && is_of_name(&cells[column]) && used + 1 < bytes; column++)
+    for (; column < canvas->columns && is_name_character(&cells[column]) && used + 1 < bytes;
+         column++)
         to[used++] = cells[column].bytes[0];
     to[used] = 0;
 }

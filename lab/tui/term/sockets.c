@@ -27,7 +27,7 @@ static struct connection *connection_of(struct sockets *sockets, uint32_t number
 
 /* --- Event registration ----------------------------------------------------------------------- */
 
-static void watch(struct sockets *sockets, uint32_t number)
+static void update_epoll_events(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
     uint32_t wanted =
@@ -56,7 +56,7 @@ int sockets_descriptor(const struct sockets *sockets)
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static void forget(struct connection *connection)
+static void release_socket_connection(struct connection *connection)
 {
     close(connection->descriptor);
     free(connection->unsent);
@@ -82,11 +82,11 @@ void sockets_connected(struct sockets *sockets, int descriptor, uint32_t port)
     sockets->callbacks.opened(sockets->callbacks.user, number, port);
 }
 
-static void gone(struct sockets *sockets, uint32_t number)
+static void handle_peer_disconnect(struct sockets *sockets, uint32_t number)
 {
-    bool told = connection_of(sockets, number)->finishing;
-    forget(connection_of(sockets, number));
-    if (!told)
+    bool closed_by_owner = connection_of(sockets, number)->finishing;
+    release_socket_connection(connection_of(sockets, number));
+    if (!closed_by_owner)
         sockets->callbacks.ended(sockets->callbacks.user, number, true);
 }
 
@@ -98,10 +98,10 @@ static void read_piece(struct sockets *sockets, uint32_t number)
         sockets->callbacks.said(sockets->callbacks.user, number, sockets->piece, (size_t)bytes);
     } else if (bytes == 0) {
         connection->ended = true;
-        watch(sockets, number);
+        update_epoll_events(sockets, number);
         sockets->callbacks.ended(sockets->callbacks.user, number, false);
     } else if (errno != EAGAIN && errno != EINTR) {
-        gone(sockets, number);
+        handle_peer_disconnect(sockets, number);
     }
 }
 
@@ -115,7 +115,7 @@ static void send_unsent(struct sockets *sockets, uint32_t number)
         if (sent < 0 && errno == EINTR)
             continue;
         if (sent < 0 && errno != EAGAIN) {
-            gone(sockets, number);
+            handle_peer_disconnect(sockets, number);
             return;
         }
         if (sent < 0)
@@ -133,15 +133,15 @@ static void send_unsent(struct sockets *sockets, uint32_t number)
     }
     connection->rests = rests;
     if (!rests && connection->finishing) {
-        forget(connection);
+        release_socket_connection(connection);
         return;
     }
-    watch(sockets, number);
+    update_epoll_events(sockets, number);
     if (changed && !connection->finishing)
         sockets->callbacks.rests(sockets->callbacks.user, number, rests);
 }
 
-void sockets_say(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
+void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
 {
     struct connection *connection = connection_of(sockets, number);
     if (!connection || connection->finishing)
@@ -184,13 +184,13 @@ void sockets_flush(struct sockets *sockets)
     sockets->listed_count = 0;
 }
 
-void sockets_hear(struct sockets *sockets, uint32_t number, bool hears)
+void sockets_set_reading(struct sockets *sockets, uint32_t number, bool hears)
 {
     struct connection *connection = connection_of(sockets, number);
     if (!connection)
         return;
     connection->held = !hears;
-    watch(sockets, number);
+    update_epoll_events(sockets, number);
 }
 
 void sockets_finish(struct sockets *sockets, uint32_t number)
@@ -202,7 +202,7 @@ void sockets_finish(struct sockets *sockets, uint32_t number)
     if (!connection->rests)
         send_unsent(sockets, number);
     else
-        watch(sockets, number);
+        update_epoll_events(sockets, number);
 }
 
 void sockets_reset(struct sockets *sockets, uint32_t number)
@@ -215,7 +215,7 @@ void sockets_reset(struct sockets *sockets, uint32_t number)
         (void)!send(connection->descriptor, connection->unsent + connection->sent,
                     connection->bytes - connection->sent, MSG_NOSIGNAL);
     setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &now, sizeof now);
-    forget(connection);
+    release_socket_connection(connection);
 }
 
 /* --- Event loop and lifecycle ----------------------------------------------------------------- */
@@ -225,22 +225,22 @@ void sockets_turn(struct sockets *sockets)
     struct epoll_event events[EVENTS];
     int count = epoll_wait(sockets->epoll, events, EVENTS, 0);
     for (int i = 0; i < count; i++) {
-        uint32_t who = events[i].data.u32;
-        if (who == TIMER)
+        uint32_t tag = events[i].data.u32;
+        if (tag == TIMER)
             sockets->wakes_ns = 0; /* No read is needed, because rearming clears the timer. */
-        else if (who >= FIRST_PORT)
-            sockets_accept(sockets, who - FIRST_PORT);
-        else if (connection_of(sockets, who) && (events[i].events & EPOLLOUT))
-            send_unsent(sockets, who);
-        else if (connection_of(sockets, who) && connection_of(sockets, who)->ended)
-            gone(sockets, who); /* The client no longer reads either. */
-        else if (connection_of(sockets, who))
-            read_piece(sockets, who);
+        else if (tag >= FIRST_PORT)
+            sockets_accept(sockets, tag - FIRST_PORT);
+        else if (connection_of(sockets, tag) && (events[i].events & EPOLLOUT))
+            send_unsent(sockets, tag);
+        else if (connection_of(sockets, tag) && connection_of(sockets, tag)->ended)
+            handle_peer_disconnect(sockets, tag); /* The client no longer reads either. */
+        else if (connection_of(sockets, tag))
+            read_piece(sockets, tag);
     }
 }
 
 /* Raises the descriptor limit, because many systems default to 1,024 but allow more on request. */
-static void descriptors_ask(void)
+static void raise_descriptor_limit(void)
 {
     struct rlimit limit;
     const rlim_t wanted = SOCKETS_MAX + 200;
@@ -250,7 +250,7 @@ static void descriptors_ask(void)
     setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-bool sockets_exist(void)
+bool sockets_supported(void)
 {
     return true;
 }
@@ -260,7 +260,7 @@ struct sockets *sockets_open(const struct sockets_callbacks *callbacks)
     struct sockets *sockets = calloc(1, sizeof *sockets);
     if (!sockets)
         return NULL;
-    descriptors_ask();
+    raise_descriptor_limit();
     sockets->callbacks = *callbacks;
     sockets->piece = malloc(PIECE_BYTES);
     sockets->epoll = epoll_create1(EPOLL_CLOEXEC);

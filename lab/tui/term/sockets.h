@@ -33,7 +33,7 @@ struct sockets_callbacks {
 
 /* Returns false on macOS and in the browser, where the help and the screens do not offer
  * `serve`. */
-bool sockets_exist(void);
+bool sockets_supported(void);
 
 /* Returns NULL and sets errno on failure. */
 struct sockets *sockets_open(const struct sockets_callbacks *callbacks);
@@ -58,15 +58,16 @@ enum port_state {
 };
 /* Binds a port, which refuses connections at first. Returns false and sets errno on failure, for
  * example if the port is in use. */
-bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port);
+bool sockets_bind_port(struct sockets *sockets, uint32_t port_index, uint16_t port);
 /* Changes a port's state. Returns false if another program took the port while it was refusing,
  * in which case the state does not change. */
-bool sockets_set_port(struct sockets *sockets, uint32_t place, enum port_state state);
+bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_state state);
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-void sockets_say(struct sockets *sockets, uint32_t number, const char *at, size_t bytes);
-void sockets_hear(struct sockets *sockets, uint32_t number, bool hears); /* False pauses reading. */
+void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size_t bytes);
+void sockets_set_reading(struct sockets *sockets, uint32_t number,
+                         bool hears); /* False pauses reading. */
 /* Closes after the queued data has been sent. */
 void sockets_finish(struct sockets *sockets, uint32_t number);
 void sockets_reset(struct sockets *sockets, uint32_t number);

@@ -7,7 +7,7 @@
 
 #include <errno.h>
 
-bool sockets_exist(void)
+bool sockets_supported(void)
 {
     return false;
 }
@@ -45,24 +45,24 @@ void sockets_flush(struct sockets *sockets)
     (void)sockets;
 }
 
-bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
+bool sockets_bind_port(struct sockets *sockets, uint32_t port_index, uint16_t port)
 {
-    (void)sockets, (void)place, (void)port;
+    (void)sockets, (void)port_index, (void)port;
     return false;
 }
 
-bool sockets_set_port(struct sockets *sockets, uint32_t place, enum port_state state)
+bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_state state)
 {
-    (void)sockets, (void)place, (void)state;
+    (void)sockets, (void)port_index, (void)state;
     return false;
 }
 
-void sockets_say(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
+void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
 {
     (void)sockets, (void)number, (void)at, (void)bytes;
 }
 
-void sockets_hear(struct sockets *sockets, uint32_t number, bool hears)
+void sockets_set_reading(struct sockets *sockets, uint32_t number, bool hears)
 {
     (void)sockets, (void)number, (void)hears;
 }

@@ -10,8 +10,8 @@
 
 #include "lab/tui/term/sockets_state.h"
 
-#define QUEUE       511 /* Redis's tcp-backlog. */
-#define A_TURN_MOST 64
+#define LISTEN_BACKLOG   511 /* Redis's tcp-backlog. */
+#define ACCEPT_BATCH_MAX 64
 
 static struct sockaddr_in address_of(uint16_t port)
 {
@@ -19,7 +19,7 @@ static struct sockaddr_in address_of(uint16_t port)
         .sin_family = AF_INET, .sin_port = htons(port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 }
 
-bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
+bool sockets_bind_port(struct sockets *sockets, uint32_t port_index, uint16_t port)
 {
     const int on = 1;
     struct sockaddr_in address = address_of(port);
@@ -30,26 +30,26 @@ bool sockets_take_port(struct sockets *sockets, uint32_t place, uint16_t port)
      * show only in listen(). */
     setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (bind(descriptor, (struct sockaddr *)&address, sizeof address) != 0 ||
-        listen(descriptor, QUEUE) != 0) {
+        listen(descriptor, LISTEN_BACKLOG) != 0) {
         int reason = errno;
         close(descriptor);
         errno = reason;
         return false;
     }
     shutdown(descriptor, SHUT_RD);
-    sockets->ports[place] = (struct port){.descriptor = descriptor, .filler = -1};
+    sockets->ports[port_index] = (struct port){.descriptor = descriptor, .filler = -1};
     return true;
 }
 
 /* Makes a port silent. Linux does not answer a SYN when the accept queue is full, so this
  * minimizes the backlog and fills it with a connection of our own. Pending connections are
  * accepted first. */
-static void fall_silent(struct sockets *sockets, uint32_t place)
+static void make_port_silent(struct sockets *sockets, uint32_t port_index)
 {
-    struct port *port = &sockets->ports[place];
+    struct port *port = &sockets->ports[port_index];
     struct sockaddr_in address;
     socklen_t bytes = sizeof address;
-    sockets_accept(sockets, place);
+    sockets_accept(sockets, port_index);
     listen(port->descriptor, 0);
     epoll_ctl(sockets->epoll, EPOLL_CTL_DEL, port->descriptor, NULL);
     port->filler = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -77,33 +77,33 @@ static void refuse(struct sockets *sockets, struct port *port)
     shutdown(port->descriptor, SHUT_RD);
 }
 
-bool sockets_set_port(struct sockets *sockets, uint32_t place, enum port_state state)
+bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_state state)
 {
-    struct port *port = &sockets->ports[place];
-    struct epoll_event event = {.events = EPOLLIN, .data.u32 = FIRST_PORT + place};
+    struct port *port = &sockets->ports[port_index];
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = FIRST_PORT + port_index};
     if (port->state == state)
         return true;
     empty_queue(port);
     if (state == PORT_REFUSES)
         refuse(sockets, port);
-    else if (listen(port->descriptor, QUEUE) != 0)
+    else if (listen(port->descriptor, LISTEN_BACKLOG) != 0)
         return false;
     else if (port->state != PORT_OPEN)
         epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, port->descriptor, &event);
     port->state = state;
     if (state == PORT_SILENT)
-        fall_silent(sockets, place);
+        make_port_silent(sockets, port_index);
     return true;
 }
 
-void sockets_accept(struct sockets *sockets, uint32_t place)
+void sockets_accept(struct sockets *sockets, uint32_t port_index)
 {
-    for (int i = 0; i < A_TURN_MOST; i++) {
-        int descriptor =
-            accept4(sockets->ports[place].descriptor, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    for (int i = 0; i < ACCEPT_BATCH_MAX; i++) {
+        int descriptor = accept4(sockets->ports[port_index].descriptor, NULL, NULL,
+                                 SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (descriptor < 0)
             return;
-        sockets_connected(sockets, descriptor, place);
+        sockets_connected(sockets, descriptor, port_index);
     }
 }
 

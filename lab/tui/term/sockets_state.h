@@ -38,7 +38,7 @@ struct sockets {
 };
 
 void sockets_connected(struct sockets *sockets, int descriptor, uint32_t port);
-void sockets_accept(struct sockets *sockets, uint32_t place);
+void sockets_accept(struct sockets *sockets, uint32_t port_index);
 void sockets_close_ports(struct sockets *sockets);
 
 #endif

@@ -12,9 +12,9 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
-#define QUEUE     4096
-#define TIMER_TAG UINT32_MAX
-#define FLAGS     (SOCK_NONBLOCK | SOCK_CLOEXEC)
+#define STREAM_LISTEN_BACKLOG 4096
+#define TIMER_TAG             UINT32_MAX
+#define FLAGS                 (SOCK_NONBLOCK | SOCK_CLOEXEC)
 
 static bool watch(struct streams *streams, int descriptor, uint32_t events, uint32_t tag)
 {
@@ -121,7 +121,8 @@ bool stream_port_set(struct streams *streams, struct stream_port *port, enum por
 {
     if (port->state == state)
         return true;
-    if (state != PORT_REFUSES && listen(port->descriptor, state == PORT_OPEN ? QUEUE : 0) != 0)
+    if (state != PORT_REFUSES &&
+        listen(port->descriptor, state == PORT_OPEN ? STREAM_LISTEN_BACKLOG : 0) != 0)
         return false;
     if (port->state == PORT_OPEN)
         epoll_ctl(streams->descriptor, EPOLL_CTL_DEL, port->descriptor, NULL);
@@ -157,7 +158,7 @@ static int adopt(struct streams *streams, int stream, uint32_t tag)
 
 /* Uses the spare descriptor to accept and reset a connection, which would otherwise stay in the
  * queue and wake the loop forever. */
-static int turn_away(struct streams *streams, const struct stream_port *port)
+static int reject_pending_connection(struct streams *streams, const struct stream_port *port)
 {
     release(&streams->spare);
     int stream = accept4(port->descriptor, NULL, NULL, FLAGS);
@@ -173,7 +174,8 @@ int stream_accept(struct streams *streams, struct stream_port *port, uint32_t ta
     socklen_t bytes = sizeof peer;
     int stream = accept4(port->descriptor, (struct sockaddr *)&peer, &bytes, FLAGS);
     if (stream < 0)
-        return errno == EMFILE || errno == ENFILE ? turn_away(streams, port) : STREAM_WAITS;
+        return errno == EMFILE || errno == ENFILE ? reject_pending_connection(streams, port)
+                                                  : STREAM_WAITS;
     if (port->filler >= 0 && getsockname(port->filler, (struct sockaddr *)&own, &bytes) == 0 &&
         own.sin_port == peer.sin_port) {
         stream_close(stream, true);

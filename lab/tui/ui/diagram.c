@@ -270,12 +270,12 @@ static int drop_nodes(struct ui_node *nodes, int count, int columns)
 }
 
 /* Distributes columns one at a time, so that all entries approach their preferred widths evenly. */
-static int grow(int *widths, const int *wishes, int count, int spare)
+static int grow(int *widths, const int *preferred, int count, int spare)
 {
     for (int before = -1; spare > 0 && spare != before;) {
         before = spare;
         for (int i = 0; i < count && spare > 0; i++)
-            if (widths[i] && widths[i] < wishes[i])
+            if (widths[i] && widths[i] < preferred[i])
                 widths[i]++, spare--;
     }
     return spare;
@@ -284,18 +284,18 @@ static int grow(int *widths, const int *wishes, int count, int spare)
 /* If there is room, each box gets exactly its own `columns`, so that it stays where it is in every
  * step of a lesson.  Returns the columns that this takes. */
 static int widths_fix(const struct ui_node *nodes, int count, int spare, int *widths,
-                      int wishes[3][2 * UI_MAX_NODES])
+                      int preferred[3][2 * UI_MAX_NODES])
 {
     int needed = 0;
     for (int i = 0; i < count; i++) {
-        if (widths[2 * i + 1] == 0 || wishes[0][2 * i + 1] > nodes[i].columns)
+        if (widths[2 * i + 1] == 0 || preferred[0][2 * i + 1] > nodes[i].columns)
             return 0;
         needed += nodes[i].columns - widths[2 * i + 1];
     }
     if (needed + 2 * (count - 1) > spare)
         return 0;
     for (int i = 0; i < count; i++)
-        widths[2 * i + 1] = wishes[1][2 * i + 1] = wishes[2][2 * i + 1] = nodes[i].columns;
+        widths[2 * i + 1] = preferred[1][2 * i + 1] = preferred[2][2 * i + 1] = nodes[i].columns;
     return needed;
 }
 
@@ -303,7 +303,7 @@ static int widths_fix(const struct ui_node *nodes, int count, int spare, int *wi
 static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int count, int columns,
                          int *widths)
 {
-    int wishes[3][2 * UI_MAX_NODES];
+    int preferred[3][2 * UI_MAX_NODES];
     for (int i = 0; i < count; i++)
         nodes[i].area = (struct rect){.columns = nodes[i].box.min_columns};
     int spare = drop_nodes(nodes, count, columns), shown = 0;
@@ -313,14 +313,14 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
         int content = node->box.full_columns;
         widths[2 * i] = node->area.columns && shown++ ? MIN_WIRE_COLUMNS : 0;
         widths[2 * i + 1] = node->area.columns;
-        wishes[0][2 * i] = 5;
-        wishes[1][2 * i] = ui_max(7, label + 2);
-        wishes[2][2 * i] = 30;
-        wishes[0][2 * i + 1] = content;
-        wishes[1][2 * i + 1] = wishes[2][2 * i + 1] =
+        preferred[0][2 * i] = 5;
+        preferred[1][2 * i] = ui_max(7, label + 2);
+        preferred[2][2 * i] = 30;
+        preferred[0][2 * i + 1] = content;
+        preferred[1][2 * i + 1] = preferred[2][2 * i + 1] =
             ui_max(node->columns, content + 2 * canvas->large);
     }
-    spare -= widths_fix(nodes, count, spare, widths, wishes);
+    spare -= widths_fix(nodes, count, spare, widths, preferred);
     for (; spare < 0; spare++) { /* The widest box shrinks and loses its longest lines. */
         int widest = 1;
         for (int i = 1; i < 2 * count; i += 2)
@@ -328,7 +328,7 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
         widths[widest] -= widths[widest] > 0;
     }
     for (int round = 0; round < 3; round++)
-        spare = grow(widths, wishes[round], 2 * count, spare);
+        spare = grow(widths, preferred[round], 2 * count, spare);
     return spare;
 }
 

@@ -231,7 +231,7 @@ bool quic_receive(struct world *world, uint32_t id, uint32_t component, struct m
         return false;
     struct quic_message *item = quic_message_at(world, row);
     *message = item->message;
-    payload_came(world, message);
+    payload_received(world, message);
     item->message.payload = 0;
     item->taken = 1;
     quic_message_done(world, row);

@@ -19,7 +19,7 @@
 /* --- Keepalive -------------------------------------------------------------------------------- */
 
 /* Keepalive applies only while there is no unsent or unacknowledged data. */
-static bool keeps_alive(const struct world *world, const struct tcp_end *end)
+static bool keepalive_applies(const struct world *world, const struct tcp_end *end)
 {
     const struct tcp_flight *flight = tcp_flight(world, end);
     return end_is(end, END_KEEPALIVE) && end->snd_nxt == end->snd_end &&
@@ -38,13 +38,14 @@ static uint64_t keepalive_due(const struct world *world, const struct tcp_end *e
 static void keepalive(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
-    if (!keeps_alive(world, end) || keepalive_due(world, end) > world->now_ns)
+    if (!keepalive_applies(world, end) || keepalive_due(world, end) > world->now_ns)
         return;
     struct tcp_keepalive options = tcp_keepalive_of(world, end);
-    bool over = end->probes >= options.count;
+    bool expired = end->probes >= options.count;
     if (options.user_timeout_ms != 0) /* TCP_USER_TIMEOUT overrides the probe count. */
-        over = end->probes > 0 && since_ns(world, end->heard_ms) >= options.user_timeout_ms * MS_NS;
-    if (over) {
+        expired =
+            end->probes > 0 && since_ns(world, end->heard_ms) >= options.user_timeout_ms * MS_NS;
+    if (expired) {
         tcp_send_reset(world, index, e);
         tcp_end_fail(world, index, e, SOCKET_RESET, TCP_TIMED_OUT);
         return;
@@ -56,7 +57,7 @@ static void keepalive(struct world *world, uint32_t index, unsigned e)
 
 /* --- The timer -------------------------------------------------------------------------------- */
 
-static void earlier(uint64_t *due, uint64_t at_ns)
+static void lower_tcp_deadline(uint64_t *due, uint64_t at_ns)
 {
     if (at_ns != 0 && (*due == 0 || at_ns < *due))
         *due = at_ns;
@@ -121,19 +122,19 @@ void tcp_end_lingers(struct world *world, uint32_t index, unsigned e, uint64_t d
 /* Returns tcp_max_tw_buckets. Linux's default is half the size of its connection hash table,
  * which has one bucket per 128 KiB of memory, rounded up to a power of two (tcp_init,
  * inet_twsk_alloc). */
-static uint64_t time_waits_most(const struct world *world, uint32_t machine)
+static uint64_t time_wait_limit(const struct world *world, uint32_t machine)
 {
-    uint64_t most = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
+    uint64_t configured = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
     uint64_t rows = 1, wanted = parameter_get(world, machine, MACHINE_RAM) / (128 << 10);
     while (rows < wanted && rows < 512 << 10)
         rows *= 2;
-    return most != 0 ? most : rows / 2;
+    return configured != 0 ? configured : rows / 2;
 }
 
 void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
 {
     uint32_t machine = end_machine(world, index, e);
-    if (tcp_time_wait(world, machine) <= time_waits_most(world, machine)) {
+    if (tcp_time_wait(world, machine) <= time_wait_limit(world, machine)) {
         tcp_end_lingers(world, index, e, TCP_TIME_WAIT_NS);
         return;
     }
@@ -150,11 +151,11 @@ COLD void tcp_timer_arm_any(struct world *world, uint32_t index, unsigned e)
     if (is_lingering(end))
         return;
     if (flight != NULL) {
-        earlier(&due, flight->transmit_at_ns);
-        earlier(&due, flight->ack_at_ns);
+        lower_tcp_deadline(&due, flight->transmit_at_ns);
+        lower_tcp_deadline(&due, flight->ack_at_ns);
     }
-    if (keeps_alive(world, end))
-        earlier(&due, keepalive_due(world, end));
+    if (keepalive_applies(world, end))
+        lower_tcp_deadline(&due, keepalive_due(world, end));
     if (due == 0)
         return;
     bool reserved = event_is_reserved(end->timer);
@@ -166,7 +167,7 @@ COLD void tcp_timer_arm_any(struct world *world, uint32_t index, unsigned e)
         tcp_timer_queue(world, index, e);
 }
 
-static void deadlines(struct world *world, uint32_t index, unsigned e)
+static void run_due_tcp_deadlines(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     struct tcp_flight *flight = tcp_flight(world, end);
@@ -182,7 +183,7 @@ static void deadlines(struct world *world, uint32_t index, unsigned e)
 
 /* Fast path for a timer that fires early: sets it to the next deadline.  Returns false if the end
  * needs the full handling. */
-static bool timer_follows(struct world *world, uint32_t index, unsigned e)
+static bool rearm_early_timer(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     const struct tcp_flight *flight = tcp_flight(world, end);
@@ -190,7 +191,7 @@ static bool timer_follows(struct world *world, uint32_t index, unsigned e)
         !end_has_power(world, index, e))
         return false;
     uint64_t due = flight->transmit_at_ns;
-    earlier(&due, flight->ack_at_ns);
+    lower_tcp_deadline(&due, flight->ack_at_ns);
     if (due <= world->now_ns)
         return false;
     end->timer = queue_reserve(&world->queue);
@@ -201,7 +202,7 @@ static bool timer_follows(struct world *world, uint32_t index, unsigned e)
 
 COLD void tcp_timer(struct world *world, uint32_t index, unsigned e)
 {
-    if (timer_follows(world, index, e))
+    if (rearm_early_timer(world, index, e))
         return;
     struct connection *connection = tcp_at(world, index);
     struct tcp_end *end = &connection->ends[e];
@@ -210,7 +211,7 @@ COLD void tcp_timer(struct world *world, uint32_t index, unsigned e)
     if (!end_has_power(world, index, e) || is_lingering(end))
         tcp_end_gone(world, index, e);
     else
-        deadlines(world, index, e);
+        run_due_tcp_deadlines(world, index, e);
     tcp_timer_arm(world, index, e);
     connection->in_flight--;
     tcp_release(world, index);

@@ -7,21 +7,21 @@
 
 #include "sim/net/tcp/tcp_state.h"
 
-#define RTO_LEAST_US (uint32_t)(TCP_RTO_LEAST_NS / US_NS)
+#define RTO_MIN_US (uint32_t)(TCP_RTO_LEAST_NS / US_NS)
 
 /* Jacobson's algorithm with Linux's two changes: the variance is never below 200 ms, and it
  * rises immediately but moves down by only a quarter of the difference per round trip. */
 HOT void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t rtt_ns)
 {
-    uint64_t most_us = UINT32_MAX / 16;
+    uint64_t max_us = UINT32_MAX / 16;
     uint64_t rtt_us = rtt_ns / US_NS;
-    uint32_t r = (uint32_t)(rtt_us == 0 ? 1 : rtt_us < most_us ? rtt_us : most_us);
+    uint32_t r = (uint32_t)(rtt_us == 0 ? 1 : rtt_us < max_us ? rtt_us : max_us);
     if (flight->rtt_least_us == 0 || r < flight->rtt_least_us)
         flight->rtt_least_us = r;
     if (end->srtt == 0) {
         end->srtt = r << 3;
         end->mdev = r << 1;
-        end->rttvar = end->mdev_max = end->mdev > RTO_LEAST_US ? end->mdev : RTO_LEAST_US;
+        end->rttvar = end->mdev_max = end->mdev > RTO_MIN_US ? end->mdev : RTO_MIN_US;
         flight->rtt_seq = end->snd_nxt;
         return;
     }
@@ -41,7 +41,7 @@ HOT void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t
     if (end->mdev_max < end->rttvar)
         end->rttvar -= (end->rttvar - end->mdev_max) >> 2;
     flight->rtt_seq = end->snd_nxt;
-    end->mdev_max = RTO_LEAST_US;
+    end->mdev_max = RTO_MIN_US;
 }
 
 /* Returns the retransmission timeout without backoff. */

@@ -15,8 +15,8 @@
 
 /* Returns whether no loss recovery is in progress at either end. In that case, no unacknowledged
  * segment has been retransmitted or flagged. */
-static inline bool is_at_rest(const struct world *world, const struct tcp_end *end,
-                              const struct tcp_flight *flight)
+static inline bool tcp_is_steady(const struct world *world, const struct tcp_end *end,
+                                 const struct tcp_flight *flight)
 {
     if (end->state != TCP_ESTABLISHED || end->backoff != 0 || end_is(end, END_FORGOTTEN) ||
         wire_is_heard(world))
@@ -30,10 +30,10 @@ static inline bool is_at_rest(const struct world *world, const struct tcp_end *e
 /* --- Sending segments ------------------------------------------------------------------------- */
 
 /* Sends a segment with the next `length` bytes, or a pure ACK. */
-static inline __attribute__((always_inline)) void segment_leaves(struct world *world,
-                                                                 const struct tcp_site *site,
-                                                                 struct tcp_flight *flight,
-                                                                 uint32_t length)
+static inline __attribute__((always_inline)) void fast_send_segment(struct world *world,
+                                                                    const struct tcp_site *site,
+                                                                    struct tcp_flight *flight,
+                                                                    uint32_t length)
 {
     struct way *way = site->way;
     struct tcp_end *end = site->end;
@@ -48,7 +48,7 @@ static inline __attribute__((always_inline)) void segment_leaves(struct world *w
     end->snd_nxt += length;
     assert(send_sequence_is_valid(end));
     end->rcv_wnd = segment.window;
-    tcp_ack_paid(end, flight);
+    tcp_clear_pending_ack(end, flight);
     uint64_t arrival_ns =
         way_send_plain(world, way, &site->kernel->card, length + TCP_HEADER_BYTES);
     if (arrival_ns == 0) {
@@ -66,9 +66,9 @@ bool tcp_short_ack(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_site site = tcp_site(world, index, e);
     struct tcp_flight *flight = tcp_flight(world, site.end);
-    if (!is_at_rest(world, site.end, flight))
+    if (!tcp_is_steady(world, site.end, flight))
         return false;
-    segment_leaves(world, &site, flight, 0);
+    fast_send_segment(world, &site, flight, 0);
     return true;
 }
 
@@ -88,19 +88,19 @@ bool tcp_short_output(struct world *world, const struct tcp_site *site)
 {
     struct tcp_end *end = site->end;
     struct tcp_flight *flight = tcp_flight(world, end);
-    if (flight == NULL || !is_at_rest(world, end, flight))
+    if (flight == NULL || !tcp_is_steady(world, end, flight))
         return false;
     uint32_t mss = way_mss(site->way), length = sendable(end, flight, mss);
     struct tcp_sent *sent = length == 0 ? NULL : tcp_sent_push(world, flight);
     if (sent == NULL)
         return false;
-    note_answer(world, end);
+    note_data_sent(world, end);
     do {
         *sent = (struct tcp_sent){
             .time_ns = world->now_ns, .seq = end->snd_nxt, .end = end->snd_nxt + length};
         if (length < mss)
             flight->small_seq = sent->end;
-        segment_leaves(world, site, flight, length);
+        fast_send_segment(world, site, flight, length);
         length = sendable(end, flight, mss);
     } while (length != 0 && (sent = tcp_sent_push(world, flight)) != NULL);
     note_usage(end, flight);
@@ -138,8 +138,8 @@ static inline bool reaches_kernel(const struct world *world, const struct tcp_si
 }
 
 /* The ACK covers one or more whole segments. */
-static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight *flight,
-                     uint32_t ack)
+static void fast_process_ack(struct world *world, struct tcp_end *end, struct tcp_flight *flight,
+                             uint32_t ack)
 {
     struct tcp_sent *sent = tcp_sent_at(world, flight, 0);
     uint64_t rtt_ns = world->now_ns - sent->time_ns;
@@ -168,7 +168,8 @@ static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight
 }
 
 /* Returns true if the data completes a message. */
-static inline bool take_data(struct world *world, const struct tcp_site *site, uint32_t length)
+static inline bool fast_process_data(struct world *world, const struct tcp_site *site,
+                                     uint32_t length)
 {
     struct tcp_end *end = site->end;
     struct tcp_flight *written = tcp_flight(world, site->peer);
@@ -178,7 +179,7 @@ static inline bool take_data(struct world *world, const struct tcp_site *site, u
     memory_grown(world, site->machine);
     end_set(end, END_ACK);
     note_data(world, end, length);
-    if (written != NULL && messages_become_whole(world, written, end->rcv_nxt) > 0)
+    if (written != NULL && mark_complete_messages(world, written, end->rcv_nxt) > 0)
         return true;
     tcp_window_read(world, site->index, site->e);
     return false;
@@ -218,7 +219,7 @@ bool tcp_short_input(struct world *world, const struct event *event)
     struct tcp_end *end = site.end;
     struct tcp_flight *flight = tcp_flight(world, end);
     if (event_what(event) != TCP_EVENT_SEGMENT || !is_expected(end, &segment) ||
-        !is_at_rest(world, end, flight) || !owner_is_ready(world, end) ||
+        !tcp_is_steady(world, end, flight) || !owner_is_ready(world, end) ||
         !reaches_kernel(world, &site, way, &segment))
         return false;
     bool advances = flight != NULL && segment.ack != end->snd_una;
@@ -230,8 +231,8 @@ bool tcp_short_input(struct world *world, const struct event *event)
     end->snd_wnd = segment.window;
     site.kernel->tcp_bytes -= segment.ack - end->snd_una;
     if (advances)
-        take_ack(world, end, flight, segment.ack);
-    bool readable = segment.length > 0 && take_data(world, &site, segment.length);
+        fast_process_ack(world, end, flight, segment.ack);
+    bool readable = segment.length > 0 && fast_process_data(world, &site, segment.length);
     tcp_ack_or_delay(world, index, e, end);
     output_waiting(world, &site);
     const struct kind *kind = readable ? tcp_owner_kind(world, site.connection, e) : NULL;

@@ -47,7 +47,7 @@ uint32_t tcp_address(const struct world *world, uint32_t machine)
 
 static bool is_of_person(const struct connection *connection)
 {
-    return connection->address >= ADDRESS_OF_PERSONS;
+    return connection->address >= USER_ADDRESS_BASE;
 }
 
 uint32_t tcp_end_address(const struct world *world, uint32_t index, unsigned end)

@@ -54,7 +54,7 @@ static inline uint32_t way_mss(const struct way *way)
 
 /* Linux tcp_event_data_sent: data sent within 40 ms of receiving data is a response, which can
  * carry the ACKs. */
-static inline void note_answer(const struct world *world, struct tcp_end *end)
+static inline void note_data_sent(const struct world *world, struct tcp_end *end)
 {
     end->sent_ms = time_ms(world);
     if (end_is(end, END_DATA) && end->sent_ms - end->received_ms < TCP_DELAYED_ACK_NS / MS_NS)
@@ -87,7 +87,7 @@ static inline void note_usage(const struct tcp_end *end, struct tcp_flight *flig
 }
 
 /* Clears the pending ACK when a segment that carries it is sent. `flight` may be NULL. */
-static inline void tcp_ack_paid(struct tcp_end *end, struct tcp_flight *flight)
+static inline void tcp_clear_pending_ack(struct tcp_end *end, struct tcp_flight *flight)
 {
     end->rcv_acked = end->rcv_nxt;
     end_clear(end, END_ACK);
@@ -130,12 +130,12 @@ static inline bool end_reads(const struct world *world, const struct tcp_end *en
 static inline uint32_t receive_room(const struct world *world, const struct tcp_site *site)
 {
     const struct tcp_end *end = site->end;
-    uint64_t most = site->settings[MACHINE_TCP_RMEM];
+    uint64_t rmem_max = site->settings[MACHINE_TCP_RMEM];
     uint64_t room = TCP_UNREAD_MOST;
     uint64_t grown = (2 * (uint64_t)site->peer->cwnd + 16) * end->receive_mss;
     if (grown > room && end_reads(world, end))
         room = grown;
-    return (uint32_t)(room < most ? room : most);
+    return (uint32_t)(room < rmem_max ? room : rmem_max);
 }
 
 /* Returns the window to advertise now. It never shrinks a window that was already offered. */
@@ -179,8 +179,8 @@ static inline void note_data(const struct world *world, struct tcp_end *end, uin
 }
 
 /* Marks the peer's messages that have now arrived completely, and returns how many are new. */
-static inline uint32_t messages_become_whole(const struct world *world, struct tcp_flight *writer,
-                                             uint32_t rcv_nxt)
+static inline uint32_t mark_complete_messages(const struct world *world, struct tcp_flight *writer,
+                                              uint32_t rcv_nxt)
 {
     uint32_t before = writer->whole;
     while (writer->fresh != 0) {

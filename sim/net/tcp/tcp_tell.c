@@ -86,7 +86,7 @@ static uint16_t port_open(const struct world *world, uint32_t component, unsigne
 
 /* All sockets of a machine: who listens, then the connections in the order of their slots. */
 void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
-                     row_taker *take, void *user)
+                     ss_row_callback *take, void *user)
 {
     struct ss_row row;
     for (uint32_t i = 1; i < world->listeners.count; i++)

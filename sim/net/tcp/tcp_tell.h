@@ -22,9 +22,9 @@ struct ss_row {
 
 /* tcp_each_socket calls this for each socket. Its `filter` is a state name as in `ss state
  * NAME`, or NULL. */
-typedef void row_taker(void *user, const struct ss_row *row);
+typedef void ss_row_callback(void *user, const struct ss_row *row);
 void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
-                     row_taker *take, void *user);
+                     ss_row_callback *callback, void *user);
 
 /* These append the output of `ss -s` and `nstat`. */
 void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t listeners,

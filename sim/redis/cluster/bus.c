@@ -11,11 +11,11 @@
 #include "sim/net/protocol.h"
 #include "sim/redis/store_state.h"
 
-#define HEAD_BYTES     2256u /* The size of clusterMsg without its data. */
-#define GOSSIP_BYTES   104u
-#define UPDATE_BYTES   2096u
-#define NAME_HEX_BYTES 40u
-#define GOSSIP_LEAST   3u
+#define HEAD_BYTES         2256u /* The size of clusterMsg without its data. */
+#define GOSSIP_BYTES       104u
+#define UPDATE_BYTES       2096u
+#define NAME_HEX_BYTES     40u
+#define GOSSIP_ENTRIES_MIN 3u
 
 bool bus_is_message(const struct message *message)
 {
@@ -28,8 +28,8 @@ void bus_connect(struct world *world, uint32_t id, uint32_t row)
 {
     static const struct tcp_options options = {.nodelay = true, .port = BUS_PORT};
     struct cluster_node *node = node_at(world, cluster_of(world, id), row);
-    const struct component *there = component_at(world, node->component);
-    bool known = there->kind == KIND_STORE && there->machine == node->machine;
+    const struct component *peer = component_at(world, node->component);
+    bool known = peer->kind == KIND_STORE && peer->machine == node->machine;
     node->link = known ? connector_connect_with(world, id, node->component, &options) : 0;
     node->linked = cluster_ms(world);
     if (node->link != 0)
@@ -51,8 +51,8 @@ void bus_drop(struct world *world, uint32_t id, uint32_t row)
 
 /* --- Sending messages ------------------------------------------------------------------------- */
 
-static struct bus_head *head_write(struct world *world, uint32_t id, struct message *message,
-                                   enum bus_type type, uint32_t rows)
+static struct bus_head *write_bus_header(struct world *world, uint32_t id, struct message *message,
+                                         enum bus_type type, uint32_t rows)
 {
     struct cluster *cluster = cluster_of(world, id);
     const uint64_t *slots = slots_of_messages(world, cluster);
@@ -87,13 +87,13 @@ static bool may_gossip(const struct cluster_node *node, uint64_t number)
 
 /* Chooses random nodes (a tenth of the cluster, but at least 3) and every node in PFAIL. */
 static uint32_t gossip_choose(struct world *world, struct cluster *cluster, uint32_t *rows,
-                              uint32_t most)
+                              uint32_t max_count)
 {
     uint32_t all = cluster->nodes.count, count = 0, fresh = all > 2 ? all - 2 : 0;
-    uint32_t wanted = all / 10 > GOSSIP_LEAST ? all / 10 : GOSSIP_LEAST;
+    uint32_t wanted = all / 10 > GOSSIP_ENTRIES_MIN ? all / 10 : GOSSIP_ENTRIES_MIN;
     uint64_t number = ++cluster->messages;
     wanted = wanted < fresh ? wanted : fresh;
-    for (uint32_t tries = wanted * 3; tries > 0 && count < wanted && count < most; tries--) {
+    for (uint32_t tries = wanted * 3; tries > 0 && count < wanted && count < max_count; tries--) {
         uint32_t row = 1 + (uint32_t)stream_below(&cluster->draws, all);
         struct cluster_node *node = node_at(world, cluster, row);
         if (row == 1 || !may_gossip(node, number))
@@ -101,21 +101,21 @@ static uint32_t gossip_choose(struct world *world, struct cluster *cluster, uint
         node->gossip = number;
         rows[count++] = row;
     }
-    for (uint32_t row = 2; row <= all && count < most; row++)
+    for (uint32_t row = 2; row <= all && count < max_count; row++)
         if (node_is(node_at(world, cluster, row), NODE_PFAIL))
             rows[count++] = row;
     return count;
 }
 
-#define GOSSIP_MOST 256u
+#define GOSSIP_ENTRIES_MAX 256u
 
 static void ping_send(struct world *world, uint32_t id, uint32_t connection, enum bus_type type)
 {
     struct cluster *cluster = cluster_of(world, id);
-    uint32_t rows[GOSSIP_MOST];
-    uint32_t count = gossip_choose(world, cluster, rows, GOSSIP_MOST);
+    uint32_t rows[GOSSIP_ENTRIES_MAX];
+    uint32_t count = gossip_choose(world, cluster, rows, GOSSIP_ENTRIES_MAX);
     struct message message;
-    struct bus_head *head = head_write(world, id, &message, type, count);
+    struct bus_head *head = write_bus_header(world, id, &message, type, count);
     if (head == NULL)
         return;
     struct bus_gossip *gossip = (struct bus_gossip *)(void *)(head + 1);
@@ -154,15 +154,15 @@ void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings)
     }
 }
 
-void bus_say(struct world *world, uint32_t id, uint32_t row, enum bus_type type)
+void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type)
 {
     uint32_t link = node_at(world, cluster_of(world, id), row)->link;
     struct message message;
-    if (link != 0 && head_write(world, id, &message, type, 0) != NULL)
+    if (link != 0 && write_bus_header(world, id, &message, type, 0) != NULL)
         tcp_send(world, link, id, &message);
 }
 
-static void say_all(struct world *world, uint32_t id, const struct message *message)
+static void broadcast_bus_message(struct world *world, uint32_t id, const struct message *message)
 {
     const struct cluster *cluster = cluster_of(world, id);
     for (uint32_t row = 2; row <= cluster->nodes.count; row++)
@@ -170,15 +170,15 @@ static void say_all(struct world *world, uint32_t id, const struct message *mess
             tcp_send(world, node_at(world, cluster, row)->link, id, message);
 }
 
-void bus_say_fail(struct world *world, uint32_t id, uint32_t about)
+void bus_send_fail(struct world *world, uint32_t id, uint32_t about)
 {
     struct message message;
-    struct bus_head *head = head_write(world, id, &message, BUS_FAIL, 0);
+    struct bus_head *head = write_bus_header(world, id, &message, BUS_FAIL, 0);
     if (head == NULL)
         return;
     head->about = node_at(world, cluster_of(world, id), about)->name;
     message.bytes += NAME_HEX_BYTES;
-    say_all(world, id, &message);
+    broadcast_bus_message(world, id, &message);
 }
 
 void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
@@ -195,23 +195,23 @@ void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
     }
 }
 
-void bus_ask_votes(struct world *world, uint32_t id)
+void bus_request_votes(struct world *world, uint32_t id)
 {
     struct message message;
-    struct bus_head *head = head_write(world, id, &message, BUS_AUTH_REQUEST, 0);
+    struct bus_head *head = write_bus_header(world, id, &message, BUS_AUTH_REQUEST, 0);
     if (head == NULL)
         return;
     head->forced = cluster_of(world, id)->manual.end != 0;
-    say_all(world, id, &message);
+    broadcast_bus_message(world, id, &message);
 }
 
-void bus_say_update(struct world *world, uint32_t id, uint32_t to, uint32_t about)
+void bus_send_update(struct world *world, uint32_t id, uint32_t to, uint32_t about)
 {
     const struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *node = node_at(world, cluster, about);
     uint32_t link = node_at(world, cluster, to)->link;
     struct message message;
-    struct bus_head *head = link == 0 ? NULL : head_write(world, id, &message, BUS_UPDATE, 0);
+    struct bus_head *head = link == 0 ? NULL : write_bus_header(world, id, &message, BUS_UPDATE, 0);
     if (head == NULL)
         return;
     head->about = node->name;
@@ -244,7 +244,7 @@ static void bus_connected(struct world *world, uint32_t id, uint32_t row)
 
 /* A node that refuses the connection counts as unresponsive from the time of the attempt, as
  * when connect(2) fails immediately (createClusterLink). TRUTH redis.cluster-failover.*. */
-static void link_gone(struct cluster_node *node, bool refused)
+static void handle_bus_link_closed(struct cluster_node *node, bool refused)
 {
     node->link = 0;
     if (refused && node->ping_sent == 0)
@@ -264,7 +264,7 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
     case SOCKET_FAILED:
     case SOCKET_RESET:
         if (row != 0)
-            link_gone(node_at(world, cluster, row), what == SOCKET_FAILED);
+            handle_bus_link_closed(node_at(world, cluster, row), what == SOCKET_FAILED);
         loop_forget(world, id, connection);
         if (what == SOCKET_CLOSED)
             tcp_close(world, connection, id);
@@ -276,22 +276,24 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
 
 /* --- Describing messages to the user ---------------------------------------------------------- */
 
-static void spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_bus_message(struct spelling *to, const struct message *message,
+                                  const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
-#define SAYS(type, name) [(type)&0xff] = {name, MESSAGE_EITHER, NULL, spell, "RCmb"}
+#define BUS_MESSAGE_ROW(type, name)                                                                \
+    [(type)&0xff] = {name, MESSAGE_EITHER, NULL, serialize_bus_message, "RCmb"}
 static const struct message_row rows[] = {
-    SAYS(BUS_PING, "cluster PING"),
-    SAYS(BUS_PONG, "cluster PONG"),
-    SAYS(BUS_FAIL, "FAIL"),
-    SAYS(BUS_AUTH_REQUEST, "FAILOVER_AUTH_REQUEST"),
-    SAYS(BUS_AUTH_ACK, "FAILOVER_AUTH_ACK"),
-    SAYS(BUS_UPDATE, "UPDATE"),
-    SAYS(BUS_MFSTART, "MFSTART"),
-    SAYS(BUS_PUBLISH, "cluster PUBLISH"),
+    BUS_MESSAGE_ROW(BUS_PING, "cluster PING"),
+    BUS_MESSAGE_ROW(BUS_PONG, "cluster PONG"),
+    BUS_MESSAGE_ROW(BUS_FAIL, "FAIL"),
+    BUS_MESSAGE_ROW(BUS_AUTH_REQUEST, "FAILOVER_AUTH_REQUEST"),
+    BUS_MESSAGE_ROW(BUS_AUTH_ACK, "FAILOVER_AUTH_ACK"),
+    BUS_MESSAGE_ROW(BUS_UPDATE, "UPDATE"),
+    BUS_MESSAGE_ROW(BUS_MFSTART, "MFSTART"),
+    BUS_MESSAGE_ROW(BUS_PUBLISH, "cluster PUBLISH"),
 };
 const struct protocol cluster_protocol = {PROTOCOL_OF(KIND_STORE), true,
                                           sizeof rows / sizeof rows[0], rows};

@@ -15,7 +15,7 @@
 #define BUS_PORT   16379u
 #define SLOT_WORDS (SLOTS / 64)
 /* The maximum number of nodes that Redis Cluster is designed for. */
-#define CLUSTER_NODES_MOST 1000u
+#define REDIS_CLUSTER_NODES_MAX 1000u
 
 /* Cluster bus message types. */
 enum bus_type {
@@ -145,7 +145,7 @@ struct cluster_plan {
 bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error);
 
 /* --- slots.c: slot ownership and cluster state ------------------------------------------------ */
-void slot_give(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row);
+void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row);
 /* Tests a slot in a message's slot bitmap. */
 static inline bool slot_in(const uint64_t *slots, uint32_t slot)
 {
@@ -157,8 +157,8 @@ void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch
                    const uint64_t *slots);
 /* Returns the slot bitmap for this node's messages, and updates its hash in `claim`. */
 const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster);
-bool slots_fit(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
-               const uint64_t *slots);
+bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
+                       const uint64_t *slots);
 void cluster_update_state(struct world *world, uint32_t id);
 /* Calls `take` for each range of slots with the same owner, in order. */
 void slots_each(const struct cluster *cluster,
@@ -188,10 +188,10 @@ void bus_ping(struct world *world, uint32_t id, uint32_t row);
 void bus_pong(struct world *world, uint32_t id, uint32_t connection);
 /* Sends a PONG to all nodes or, with `siblings`, only to replicas of this node or its master. */
 void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings);
-void bus_say(struct world *world, uint32_t id, uint32_t row, enum bus_type type);
-void bus_say_fail(struct world *world, uint32_t id, uint32_t about);
-void bus_say_update(struct world *world, uint32_t id, uint32_t to, uint32_t about);
-void bus_ask_votes(struct world *world, uint32_t id);
+void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type);
+void bus_send_fail(struct world *world, uint32_t id, uint32_t about);
+void bus_send_update(struct world *world, uint32_t id, uint32_t to, uint32_t about);
+void bus_request_votes(struct world *world, uint32_t id);
 /* Sends a published message to the other nodes, whether or not they have subscribers. */
 void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes);
 /* Handles socket events other than SOCKET_READABLE, which the event loop handles. */
@@ -201,13 +201,14 @@ extern const struct protocol cluster_protocol;
 
 /* --- gossip.c -----------------------------------------------------------------------------------
  */
-void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struct message *message);
+void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
+                        const struct message *message);
 
 /* --- failure_detection.c: failure reports ----------------------------------------------------- */
 void report_add(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 void report_forget(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 uint32_t report_count(struct world *world, uint32_t id, uint32_t about);
-void fail_if_most_agree(struct world *world, uint32_t id, uint32_t about);
+void fail_if_majority_agrees(struct world *world, uint32_t id, uint32_t about);
 void fail_set(struct world *world, uint32_t id, uint32_t about);
 /* Called when a failed node replies again. */
 void fail_clear(struct world *world, uint32_t id, uint32_t about);
@@ -215,10 +216,10 @@ void fail_clear(struct world *world, uint32_t id, uint32_t about);
 /* --- election.c ------------------------------------------------------------------------------- */
 void election_step(struct world *world, uint32_t id);
 void election_vote(struct world *world, uint32_t id, uint32_t by, const struct bus_head *request);
-void election_counted(struct world *world, uint32_t id, uint32_t by, uint64_t epoch);
+void election_count_vote(struct world *world, uint32_t id, uint32_t by, uint64_t epoch);
 /* Makes this node a replica of `row`. */
 void cluster_set_master(struct world *world, uint32_t id, uint32_t row);
-void cluster_node_is_master(struct cluster *cluster, struct cluster_node *node, bool self);
+void cluster_mark_as_master(struct cluster *cluster, struct cluster_node *node, bool self);
 /* Promotes this replica, which takes its master's slots and notifies all other nodes. */
 void cluster_replace_master(struct world *world, uint32_t id);
 /* Takes a configEpoch higher than any that this node knows. */
@@ -226,13 +227,15 @@ void cluster_take_epoch(struct world *world, uint32_t id);
 
 /* --- manual_failover.c: CLUSTER FAILOVER
  * --------------------------------------------------------------- */
-enum manual_way {
+enum manual_failover_mode {
     MANUAL_AGREED,  /* The master pauses its writes first. */
     MANUAL_FORCE,   /* Skips the master, but needs the votes of a majority of masters. */
     MANUAL_TAKEOVER /* Needs neither the master nor any votes. */
 };
-bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct text *why);
-void manual_asked(struct world *world, uint32_t id, uint32_t by); /* Handles MFSTART on a master. */
+bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
+                  struct text *why);
+void manual_handle_request(struct world *world, uint32_t id,
+                           uint32_t by); /* Handles MFSTART on a master. */
 void manual_offset(struct world *world, uint32_t id, uint64_t offset);
 void manual_step(struct world *world, uint32_t id);
 void manual_end(struct world *world, uint32_t id);
@@ -245,24 +248,24 @@ void cluster_before_sleep(struct world *world, uint32_t id);
 /* --- query.c: slot checks for requests -------------------------------------------------------- */
 /* Returns RESP_OK, RESP_MOVED (with the owner's component in *to), RESP_CLUSTERDOWN or
  * RESP_UNSERVED. */
-enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
-                               bool read_only, uint32_t *to);
+enum resp_type cluster_check_slot(const struct world *world, uint32_t id, uint32_t slot, bool reads,
+                                  bool read_only, uint32_t *to);
 /* Builds the CLUSTER SLOTS reply with its slot ranges. */
-struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas);
+struct message cluster_slots_reply(struct world *world, uint32_t id, bool of_replicas);
 
 /* --- cluster_command.c: CLUSTER ...
  * ---------------------------------------------------------------------- */
 struct query;
 /* Returns the server's cluster state. If cluster support is disabled, replies with an error and
  * returns NULL. */
-const struct cluster *cluster_asked(struct query *query);
+const struct cluster *cluster_require_enabled(struct query *query);
 
 /* --- redirect.c ------------------------------------------------------------------------------ */
 /* Returns true, and replies with an error, if this node cannot serve the command's keys. */
-bool cluster_query_elsewhere(struct query *query);
+bool cluster_redirect_query(struct query *query);
 /* cluster_query_slot returns the slot of the command's keys, or of the commands that EXEC runs. */
 #define SLOT_OF_NO_KEY UINT32_MAX
-#define SLOTS_OF_KEYS  (UINT32_MAX - 1) /* The keys are in different slots. */
+#define SLOT_CROSSSLOT (UINT32_MAX - 1) /* The keys are in different slots. */
 uint32_t cluster_query_slot(const struct query *query);
 
 /* --- counts.c --------------------------------------------------------------------------------- */

@@ -4,7 +4,7 @@
 
 static const char disabled[] = "ERR This instance has cluster support disabled";
 
-const struct cluster *cluster_asked(struct query *query)
+const struct cluster *cluster_require_enabled(struct query *query)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
     if (cluster == NULL)
@@ -14,13 +14,13 @@ const struct cluster *cluster_asked(struct query *query)
 
 void redis_cluster_keyslot(struct query *query)
 {
-    if (cluster_asked(query) != NULL)
+    if (cluster_require_enabled(query) != NULL)
         reply_integer(query->reply, slot_of(query->words[2].at, query->words[2].bytes));
 }
 
 /* --- NODES ------------------------------------------------------------------------------------ */
 
-static void flags_add(struct text *text, const struct cluster_node *node, bool self)
+static void append_cluster_node_flags(struct text *text, const struct cluster_node *node, bool self)
 {
     static const struct {
         unsigned flag;
@@ -37,7 +37,7 @@ static void flags_add(struct text *text, const struct cluster_node *node, bool s
 }
 
 /* Appends a time based on the simulation's date, as LASTSAVE does. A time of 0 stays 0. */
-static void time_add(struct text *text, const struct query *query, uint64_t time)
+static void append_cluster_time(struct text *text, const struct query *query, uint64_t time)
 {
     text_add_char(text, ' ');
     text_add_u64(text, time == 0 ? 0 : time - CLUSTER_EPOCH_MS + query_date_ms(query));
@@ -48,7 +48,7 @@ struct slots_of {
     uint32_t row;
 };
 
-static void slots_add(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void append_node_slot_range(void *user, uint32_t first, uint32_t last, uint32_t row)
 {
     const struct slots_of *of = user;
     if (row != of->row)
@@ -59,8 +59,8 @@ static void slots_add(void *user, uint32_t first, uint32_t last, uint32_t row)
     text_printf(of->text, "-%u", last);
 }
 
-static void node_add(const struct query *query, const struct cluster *cluster, uint32_t row,
-                     struct text *text)
+static void append_cluster_nodes_line(const struct query *query, const struct cluster *cluster,
+                                      uint32_t row, struct text *text)
 {
     const struct cluster_node *node = node_at(query->world, cluster, row);
     const struct cluster_node *master =
@@ -69,13 +69,13 @@ static void node_add(const struct query *query, const struct cluster *cluster, u
     text_printf(text, "%s ", REPL_ID(node->name));
     uint16_t port = query_ip_add(text, query, node->component);
     text_printf(text, ":%u@%u ", port, port + BUS_PORT - 6379u);
-    flags_add(text, node, row == 1);
+    append_cluster_node_flags(text, node, row == 1);
     text_printf(text, " %s", master != NULL ? REPL_ID(master->name) : "-");
-    time_add(text, query, node->ping_sent);
-    time_add(text, query, row == 1 ? 0 : node->pong_received);
+    append_cluster_time(text, query, node->ping_sent);
+    append_cluster_time(text, query, row == 1 ? 0 : node->pong_received);
     text_printf(text, " %" PRIu64 "%s", master != NULL ? master->config_epoch : node->config_epoch,
                 row == 1 || node->link != 0 ? " connected" : " disconnected");
-    slots_each(cluster, slots_add, &of);
+    slots_each(cluster, append_node_slot_range, &of);
     text_add_char(text, '\n');
 }
 
@@ -85,7 +85,7 @@ static void node_add(const struct query *query, const struct cluster *cluster, u
 void redis_cluster_nodes(struct query *query)
 {
     struct message scratch = {0};
-    const struct cluster *cluster = cluster_asked(query);
+    const struct cluster *cluster = cluster_require_enabled(query);
     char *line = cluster == NULL ? NULL : payload_write(query->world, &scratch, NODE_BYTES);
     struct text text = {.at = line, .bytes = NODE_BYTES};
     uint32_t begun = query->reply->used;
@@ -93,7 +93,7 @@ void redis_cluster_nodes(struct query *query)
         return;
     for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
         text_clear(&text);
-        node_add(query, cluster, row, &text);
+        append_cluster_nodes_line(query, cluster, row, &text);
         reply_raw(query->reply, line, (uint32_t)text.used);
     }
     reply_verbatim_end(query->reply, begun);
@@ -103,7 +103,7 @@ void redis_cluster_nodes(struct query *query)
 
 void redis_cluster_info(struct query *query)
 {
-    const struct cluster *cluster = cluster_asked(query);
+    const struct cluster *cluster = cluster_require_enabled(query);
     char lines[600];
     struct text text = TEXT(lines);
     if (cluster == NULL)
@@ -132,15 +132,15 @@ void redis_cluster_failover(struct query *query)
 {
     char words[120];
     struct text why = TEXT(words);
-    enum manual_way way = query_is(query, 2, "FORCE")      ? MANUAL_FORCE
-                          : query_is(query, 2, "TAKEOVER") ? MANUAL_TAKEOVER
-                                                           : MANUAL_AGREED;
+    enum manual_failover_mode mode = query_is(query, 2, "FORCE")      ? MANUAL_FORCE
+                                     : query_is(query, 2, "TAKEOVER") ? MANUAL_TAKEOVER
+                                                                      : MANUAL_AGREED;
     text_add(&why, "");
-    if (cluster_asked(query) == NULL)
+    if (cluster_require_enabled(query) == NULL)
         return;
-    if (query->count > 3 || (query->count == 3 && way == MANUAL_AGREED))
+    if (query->count > 3 || (query->count == 3 && mode == MANUAL_AGREED))
         reply_error(query->reply, syntax_error);
-    else if (manual_begin(query->world, query->id, way, &why))
+    else if (manual_begin(query->world, query->id, mode, &why))
         reply_status(query->reply, "OK");
     else
         reply_error(query->reply, words);
@@ -148,7 +148,7 @@ void redis_cluster_failover(struct query *query)
 
 void redis_cluster_reset(struct query *query)
 {
-    const struct cluster *cluster = cluster_asked(query);
+    const struct cluster *cluster = cluster_require_enabled(query);
     if (cluster == NULL)
         return;
     if (node_is(node_self(query->world, cluster), NODE_MASTER) && query_keys(query)->keys != 0) {
@@ -162,7 +162,7 @@ void redis_cluster_reset(struct query *query)
 
 void redis_cluster_myid(struct query *query)
 {
-    const struct cluster *cluster = cluster_asked(query);
+    const struct cluster *cluster = cluster_require_enabled(query);
     char name[48] = "";
     if (cluster == NULL)
         return;

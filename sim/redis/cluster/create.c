@@ -4,9 +4,9 @@
  */
 #include "sim/redis/store_state.h"
 
-#define MASTERS_LEAST 3u
+#define CLUSTER_MASTERS_MIN 3u
 
-static bool node_fits(const struct world *world, uint32_t id, struct error *error)
+static bool check_node_can_join(const struct world *world, uint32_t id, struct error *error)
 {
     const struct cluster *cluster = cluster_of(world, id);
     const char *name = component_at(world, id)->name;
@@ -19,13 +19,13 @@ static bool node_fits(const struct world *world, uint32_t id, struct error *erro
     return true;
 }
 
-static bool plan_fits(const struct world *world, const struct cluster_plan *plan,
-                      struct error *error)
+static bool check_cluster_plan(const struct world *world, const struct cluster_plan *plan,
+                               struct error *error)
 {
-    if (plan->master_count < MASTERS_LEAST)
+    if (plan->master_count < CLUSTER_MASTERS_MIN)
         return error_set(error, ERROR_CLUSTER_FEW, 2, NULL);
     for (unsigned i = 0; i < plan->count; i++) {
-        if (!node_fits(world, plan->nodes[i], error))
+        if (!check_node_can_join(world, plan->nodes[i], error))
             return false;
         for (unsigned j = 0; j < i; j++)
             if (plan->nodes[j] == plan->nodes[i])
@@ -36,11 +36,11 @@ static bool plan_fits(const struct world *world, const struct cluster_plan *plan
 }
 
 /* Node i gets config epoch i + 1, as with SET-CONFIG-EPOCH. */
-static void node_fill(struct world *world, const struct cluster_plan *plan, unsigned self)
+static void init_node_from_plan(struct world *world, const struct cluster_plan *plan, unsigned self)
 {
     uint32_t id = plan->nodes[self];
     struct cluster *cluster = cluster_of(world, id);
-    uint32_t row_of[CLUSTER_NODES_MOST];
+    uint32_t row_of[REDIS_CLUSTER_NODES_MAX];
     for (unsigned i = 0; i < plan->count; i++) {
         uint32_t other = plan->nodes[i];
         uint64_t name = node_self(world, cluster_of(world, other))->name;
@@ -59,7 +59,7 @@ static void node_fill(struct world *world, const struct cluster_plan *plan, unsi
             uint32_t after = (uint32_t)((SLOTS * (uint64_t)(i + 1) * 2 + plan->master_count) /
                                         (2 * (uint64_t)plan->master_count));
             for (uint32_t slot = first; slot < after; slot++)
-                slot_give(world, cluster, slot, row_of[i]);
+                slot_assign(world, cluster, slot, row_of[i]);
             continue;
         }
         uint32_t master = row_of[(i - plan->master_count) % plan->master_count];
@@ -71,10 +71,10 @@ static void node_fill(struct world *world, const struct cluster_plan *plan, unsi
 
 bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error)
 {
-    if (!plan_fits(world, plan, error))
+    if (!check_cluster_plan(world, plan, error))
         return false;
     for (unsigned i = 0; i < plan->count; i++)
-        node_fill(world, plan, i);
+        init_node_from_plan(world, plan, i);
     for (unsigned i = 0; i < plan->count; i++) {
         uint32_t id = plan->nodes[i];
         struct cluster *cluster = cluster_of(world, id);

@@ -8,15 +8,15 @@
  */
 #include "sim/redis/store_state.h"
 
-#define DELAY_LEAST     500u /* Gives the failure time to propagate to all nodes. */
-#define DELAY_DRAWN     500u
-#define DELAY_EACH_RANK 1000u
-#define PATIENCE_LEAST  2000u
-#define VALIDITY_FACTOR 10u /* cluster-replica-validity-factor */
+#define ELECTION_DELAY_MIN_MS      500u /* Gives the failure time to propagate to all nodes. */
+#define ELECTION_JITTER_MS         500u
+#define ELECTION_DELAY_PER_RANK_MS 1000u
+#define ELECTION_TIMEOUT_MIN_MS    2000u
+#define VALIDITY_FACTOR            10u /* cluster-replica-validity-factor */
 
 /* --- Role changes ----------------------------------------------------------------------------- */
 
-void cluster_node_is_master(struct cluster *cluster, struct cluster_node *node, bool self)
+void cluster_mark_as_master(struct cluster *cluster, struct cluster_node *node, bool self)
 {
     if (node_is(node, NODE_MASTER))
         return;
@@ -68,7 +68,7 @@ static bool is_stale(const struct world *world, uint32_t id)
                      timeout * VALIDITY_FACTOR;
 }
 
-static bool has_cause(const struct world *world, uint32_t id, bool manual)
+static bool should_start_failover(const struct world *world, uint32_t id, bool manual)
 {
     const struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *self = node_self(world, cluster);
@@ -80,15 +80,16 @@ static bool has_cause(const struct world *world, uint32_t id, bool manual)
                        parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) == 0));
 }
 
-static void election_plan(struct world *world, uint32_t id)
+static void schedule_cluster_election(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
     uint64_t now = cluster_ms(world);
     uint32_t rank = cluster->manual.end != 0 ? 0 : rank_of(world, id);
-    uint64_t delay =
-        cluster->manual.end != 0
-            ? 0
-            : DELAY_LEAST + stream_below(&cluster->draws, DELAY_DRAWN) + rank * DELAY_EACH_RANK;
+    uint64_t delay = cluster->manual.end != 0
+                         ? 0
+                         : ELECTION_DELAY_MIN_MS +
+                               stream_below(&cluster->draws, ELECTION_JITTER_MS) +
+                               rank * ELECTION_DELAY_PER_RANK_MS;
     cluster->election = (struct cluster_election){.time = now + delay, .rank = rank};
     if (cluster->manual.end != 0)
         cluster->todo |= TODO_ELECTION;
@@ -98,17 +99,17 @@ static void election_plan(struct world *world, uint32_t id)
 }
 
 /* Adds delay when other replicas have a higher replication offset. */
-static void rank_again(struct world *world, uint32_t id)
+static void update_replica_rank(struct world *world, uint32_t id)
 {
     struct cluster_election *election = &cluster_of(world, id)->election;
     uint32_t rank = rank_of(world, id);
     if (election->epoch != 0 || cluster_of(world, id)->manual.end != 0 || rank <= election->rank)
         return;
-    uint64_t more = (rank - election->rank) * DELAY_EACH_RANK;
-    election->time += more;
+    uint64_t added_delay = (rank - election->rank) * ELECTION_DELAY_PER_RANK_MS;
+    election->time += added_delay;
     election->rank = rank;
     log_printf(world, id, "Replica rank updated to #%u, added %" PRIu64 " milliseconds of delay.",
-               rank, more);
+               rank, added_delay);
 }
 
 void cluster_replace_master(struct world *world, uint32_t id)
@@ -116,10 +117,10 @@ void cluster_replace_master(struct world *world, uint32_t id)
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *self = node_self(world, cluster);
     uint32_t before = self->of;
-    cluster_node_is_master(cluster, self, true);
+    cluster_mark_as_master(cluster, self, true);
     for (uint32_t slot = 0; slot < SLOTS; slot++)
         if (cluster->owner[slot] == before)
-            slot_give(world, cluster, slot, 1);
+            slot_assign(world, cluster, slot, 1);
     repl_order(world, id, 0, true);
     cluster_update_state(world, id);
     bus_broadcast_pong(world, id, false);
@@ -160,29 +161,29 @@ void election_step(struct world *world, uint32_t id)
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_election *election = &cluster->election;
     bool manual = cluster->manual.end != 0 && cluster->manual.ready != 0;
-    uint64_t now = cluster_ms(world), patience = 2 * cluster_timeout(world, id);
-    patience = patience < PATIENCE_LEAST ? PATIENCE_LEAST : patience;
+    uint64_t now = cluster_ms(world), auth_timeout = 2 * cluster_timeout(world, id);
+    auth_timeout = auth_timeout < ELECTION_TIMEOUT_MIN_MS ? ELECTION_TIMEOUT_MIN_MS : auth_timeout;
     cluster->todo &= ~(uint32_t)TODO_ELECTION;
-    if (!has_cause(world, id, manual))
+    if (!should_start_failover(world, id, manual))
         return;
-    if (now > election->time + 2 * patience) {
-        election_plan(world, id);
+    if (now > election->time + 2 * auth_timeout) {
+        schedule_cluster_election(world, id);
         return;
     }
-    rank_again(world, id);
-    if (now < election->time || now - election->time > patience)
+    update_replica_rank(world, id);
+    if (now < election->time || now - election->time > auth_timeout)
         return;
     if (election->epoch == 0) {
         election->epoch = ++cluster->epoch;
         log_printf(world, id, "Starting a failover election for epoch %" PRIu64 ".",
                    election->epoch);
-        bus_ask_votes(world, id);
+        bus_request_votes(world, id);
     } else if (election->votes >= cluster->size / 2 + 1) {
         election_won(world, id);
     }
 }
 
-void election_counted(struct world *world, uint32_t id, uint32_t by, uint64_t epoch)
+void election_count_vote(struct world *world, uint32_t id, uint32_t by, uint64_t epoch)
 {
     struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *voter = node_at(world, cluster, by);
@@ -235,5 +236,5 @@ void election_vote(struct world *world, uint32_t id, uint32_t by, const struct b
     cluster->vote_epoch = cluster->epoch;
     node_at(world, cluster, node_at(world, cluster, by)->of)->voted = cluster_ms(world);
     trace(world, id, TRACE_NODE_VOTED, node_at(world, cluster, by)->component, cluster->epoch);
-    bus_say(world, id, by, BUS_AUTH_ACK);
+    bus_send(world, id, by, BUS_AUTH_ACK);
 }

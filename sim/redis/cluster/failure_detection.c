@@ -6,8 +6,8 @@
  */
 #include "sim/redis/store_state.h"
 
-#define REPORT_COUNTS 2u /* Both are multiples of cluster-node-timeout. */
-#define FAIL_LASTS    2u
+#define REPORT_VALIDITY_FACTOR 2u /* Both are multiples of cluster-node-timeout. */
+#define FAIL_UNDO_FACTOR       2u
 
 static struct cluster_report *report_at(const struct world *world, const struct cluster *cluster,
                                         uint32_t i)
@@ -50,12 +50,13 @@ void report_forget(struct world *world, uint32_t id, uint32_t about, uint32_t by
 uint32_t report_count(struct world *world, uint32_t id, uint32_t about)
 {
     struct cluster *cluster = cluster_of(world, id);
-    uint64_t counts = REPORT_COUNTS * cluster_timeout(world, id), now = cluster_ms(world);
+    uint64_t validity_ms = REPORT_VALIDITY_FACTOR * cluster_timeout(world, id),
+             now = cluster_ms(world);
     uint32_t count = 0;
     for (uint32_t i = cluster->reports.count; i-- > 0;) {
         if (report_at(world, cluster, i)->about != about)
             continue;
-        if (now - report_at(world, cluster, i)->time > counts)
+        if (now - report_at(world, cluster, i)->time > validity_ms)
             report_remove(world, cluster, i);
         else
             count++;
@@ -63,8 +64,8 @@ uint32_t report_count(struct world *world, uint32_t id, uint32_t about)
     return count;
 }
 
-static void say(struct world *world, uint32_t id, const char *before, uint32_t about,
-                const char *after)
+static void log_about_cluster_node(struct world *world, uint32_t id, const char *before,
+                                   uint32_t about, const char *after)
 {
     uint64_t name = node_at(world, cluster_of(world, id), about)->name;
     log_printf(world, id, "%s%s%s", before, REPL_ID(name), after);
@@ -79,7 +80,7 @@ void fail_set(struct world *world, uint32_t id, uint32_t about)
     cluster->todo |= TODO_STATE;
 }
 
-void fail_if_most_agree(struct world *world, uint32_t id, uint32_t about)
+void fail_if_majority_agrees(struct world *world, uint32_t id, uint32_t about)
 {
     struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *node = node_at(world, cluster, about);
@@ -89,10 +90,10 @@ void fail_if_most_agree(struct world *world, uint32_t id, uint32_t about)
     agree += node_is(node_self(world, cluster), NODE_MASTER);
     if (agree < cluster->size / 2 + 1)
         return;
-    say(world, id, "Marking node ", about, " as failing (quorum reached).");
+    log_about_cluster_node(world, id, "Marking node ", about, " as failing (quorum reached).");
     trace(world, id, TRACE_NODE_FAILS, node->component, 0);
     fail_set(world, id, about);
-    bus_say_fail(world, id, about);
+    bus_send_fail(world, id, about);
 }
 
 /* A replica or a master without slots is cleared immediately. A master with slots is cleared
@@ -102,9 +103,10 @@ void fail_clear(struct world *world, uint32_t id, uint32_t about)
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *node = node_at(world, cluster, about);
     bool serves = node_is(node, NODE_MASTER) && node->slots != 0;
-    if (serves && cluster_ms(world) - node->failed <= FAIL_LASTS * cluster_timeout(world, id))
+    if (serves && cluster_ms(world) - node->failed <= FAIL_UNDO_FACTOR * cluster_timeout(world, id))
         return;
-    say(world, id, "Clear FAIL state for node ", about,
+    log_about_cluster_node(
+        world, id, "Clear FAIL state for node ", about,
         serves ? ": is reachable again and nobody is serving its slots after some time."
         : node_is(node, NODE_REPLICA) ? ": replica is reachable again."
                                       : ": master without slots is reachable again.");

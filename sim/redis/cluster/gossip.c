@@ -8,7 +8,8 @@
 
 #define AHEAD_MS 500u /* How far another node's clock may be ahead. */
 
-static void epochs_heard(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
+static void update_epochs_from_header(struct world *world, uint32_t id, uint32_t by,
+                                      const struct bus_head *head)
 {
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *sender = node_at(world, cluster, by);
@@ -23,7 +24,7 @@ static void epochs_heard(struct world *world, uint32_t id, uint32_t by, const st
 
 /* --- PING and PONG ---------------------------------------------------------------------------- */
 
-static void answer_heard(struct world *world, uint32_t id, uint32_t by)
+static void record_pong_received(struct world *world, uint32_t id, uint32_t by)
 {
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *node = node_at(world, cluster, by);
@@ -37,18 +38,18 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t by)
     }
 }
 
-static void role_heard(struct world *world, struct cluster *cluster, uint32_t by,
-                       const struct bus_head *head)
+static void update_sender_role(struct world *world, struct cluster *cluster, uint32_t by,
+                               const struct bus_head *head)
 {
     struct cluster_node *sender = node_at(world, cluster, by);
     if (head->master == 0) {
-        cluster_node_is_master(cluster, sender, false);
+        cluster_mark_as_master(cluster, sender, false);
         return;
     }
     if (node_is(sender, NODE_MASTER)) {
         for (uint32_t slot = 0; slot < SLOTS && sender->slots != 0; slot++)
             if (cluster->owner[slot] == by)
-                slot_give(world, cluster, slot, 0);
+                slot_assign(world, cluster, slot, 0);
         sender->flags &= ~(uint32_t)(NODE_MASTER | NODE_HAD_REPLICAS);
         sender->flags |= NODE_REPLICA;
         cluster->todo |= TODO_STATE;
@@ -61,7 +62,8 @@ static void role_heard(struct world *world, struct cluster *cluster, uint32_t by
 }
 
 /* Sends an UPDATE if the sender claims a slot whose owner has a newer epoch. */
-static void tell_newer(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
+static void notify_stale_slot_claim(struct world *world, uint32_t id, uint32_t by,
+                                    const struct bus_head *head)
 {
     const struct cluster *cluster = cluster_of(world, id);
     for (uint32_t slot = 0; slot < SLOTS; slot++) {
@@ -69,13 +71,13 @@ static void tell_newer(struct world *world, uint32_t id, uint32_t by, const stru
         if (!slot_in(head->slots, slot) || owner == by || owner == 0 ||
             node_at(world, cluster, owner)->config_epoch <= head->config_epoch)
             continue;
-        bus_say_update(world, id, by, owner);
+        bus_send_update(world, id, by, owner);
         return;
     }
 }
 
 /* If two masters have the same epoch, the one with the smaller ID takes a new one. */
-static void epoch_part(struct world *world, struct cluster *cluster, uint32_t by)
+static void resolve_epoch_collision(struct world *world, struct cluster *cluster, uint32_t by)
 {
     struct cluster_node *self = node_self(world, cluster);
     const struct cluster_node *sender = node_at(world, cluster, by);
@@ -84,8 +86,8 @@ static void epoch_part(struct world *world, struct cluster *cluster, uint32_t by
         self->config_epoch = ++cluster->epoch;
 }
 
-static void gossip_heard(struct world *world, uint32_t id, uint32_t by,
-                         const struct bus_gossip *gossip)
+static void process_gossip_entry(struct world *world, uint32_t id, uint32_t by,
+                                 const struct bus_gossip *gossip)
 {
     struct cluster *cluster = cluster_of(world, id);
     bool down = (gossip->flags & (NODE_PFAIL | NODE_FAIL)) != 0;
@@ -97,7 +99,7 @@ static void gossip_heard(struct world *world, uint32_t id, uint32_t by,
     if (row != 1 && node_is(node_at(world, cluster, by), NODE_MASTER)) {
         if (down) {
             report_add(world, id, row, by);
-            fail_if_most_agree(world, id, row);
+            fail_if_majority_agrees(world, id, row);
         } else {
             report_forget(world, id, row, by);
         }
@@ -108,28 +110,30 @@ static void gossip_heard(struct world *world, uint32_t id, uint32_t by,
         node->pong_received = gossip->pong_received;
 }
 
-static void ping_heard(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
+static void process_ping_or_pong(struct world *world, uint32_t id, uint32_t by,
+                                 const struct bus_head *head)
 {
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *sender = node_at(world, cluster, by);
     sender->flags =
         (sender->flags & ~(uint32_t)NODE_NO_FAILOVER) | (head->flags & NODE_NO_FAILOVER);
-    role_heard(world, cluster, by, head);
+    update_sender_role(world, cluster, by, head);
     uint32_t master = node_is(sender, NODE_MASTER) ? by : sender->of;
-    if (master != 0 && !slots_fit(world, cluster, master, head->claim, head->slots)) {
+    if (master != 0 && !slots_match_table(world, cluster, master, head->claim, head->slots)) {
         if (master == by)
             slots_claimed(world, id, by, head->config_epoch, head->slots);
-        tell_newer(world, id, by, head);
+        notify_stale_slot_claim(world, id, by, head);
     }
-    epoch_part(world, cluster, by);
+    resolve_epoch_collision(world, cluster, by);
     const struct bus_gossip *gossip = (const struct bus_gossip *)(const void *)(head + 1);
     for (uint32_t i = 0; i < head->rows; i++)
-        gossip_heard(world, id, by, &gossip[i]);
+        process_gossip_entry(world, id, by, &gossip[i]);
 }
 
 /* --- Other messages --------------------------------------------------------------------------- */
 
-static void fail_heard(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
+static void process_fail_message(struct world *world, uint32_t id, uint32_t by,
+                                 const struct bus_head *head)
 {
     struct cluster *cluster = cluster_of(world, id);
     uint32_t about = cluster_find(world, cluster, head->about);
@@ -140,22 +144,23 @@ static void fail_heard(struct world *world, uint32_t id, uint32_t by, const stru
     fail_set(world, id, about);
 }
 
-static void update_heard(struct world *world, uint32_t id, const struct bus_head *head)
+static void process_update_message(struct world *world, uint32_t id, const struct bus_head *head)
 {
     struct cluster *cluster = cluster_of(world, id);
     uint32_t about = cluster_find(world, cluster, head->about);
     if (about == 0 || node_at(world, cluster, about)->config_epoch >= head->about_epoch)
         return;
-    cluster_node_is_master(cluster, node_at(world, cluster, about), about == 1);
+    cluster_mark_as_master(cluster, node_at(world, cluster, about), about == 1);
     node_at(world, cluster, about)->config_epoch = head->about_epoch;
     slots_claimed(world, id, about, head->about_epoch, head->slots);
 }
 
-void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struct message *message)
+void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
+                        const struct message *message)
 {
     struct cluster *cluster = cluster_of(world, id);
     if (message->type == BUS_PUBLISH) {
-        pubsub_hear(world, id, bus_message_of(message));
+        pubsub_deliver_local(world, id, bus_message_of(message));
         return;
     }
     const struct bus_head *head = payload_of(world, message);
@@ -164,7 +169,7 @@ void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struc
     uint32_t by = cluster_find(world, cluster, head->name);
     if (by > 1) {
         node_at(world, cluster, by)->data_received = cluster_ms(world);
-        epochs_heard(world, id, by, head);
+        update_epochs_from_header(world, id, by, head);
     }
     if (message->type == BUS_PING && connection != 0)
         bus_pong(world, id, connection);
@@ -173,26 +178,26 @@ void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struc
     switch ((enum bus_type)message->type) {
     case BUS_PONG:
         if (connection != 0 && node_at(world, cluster, by)->link == connection)
-            answer_heard(world, id, by);
-        ping_heard(world, id, by, head);
+            record_pong_received(world, id, by);
+        process_ping_or_pong(world, id, by, head);
         break;
     case BUS_PING:
-        ping_heard(world, id, by, head);
+        process_ping_or_pong(world, id, by, head);
         break;
     case BUS_FAIL:
-        fail_heard(world, id, by, head);
+        process_fail_message(world, id, by, head);
         break;
     case BUS_AUTH_REQUEST:
         election_vote(world, id, by, head);
         break;
     case BUS_AUTH_ACK:
-        election_counted(world, id, by, head->epoch);
+        election_count_vote(world, id, by, head->epoch);
         break;
     case BUS_MFSTART:
-        manual_asked(world, id, by);
+        manual_handle_request(world, id, by);
         break;
     case BUS_UPDATE:
-        update_heard(world, id, head);
+        process_update_message(world, id, head);
         break;
     case BUS_PUBLISH: /* Handled above. */
     case BUS_END:

@@ -13,13 +13,14 @@
 void manual_end(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
-    bool held = cluster->manual.replica != 0;
+    bool was_paused = cluster->manual.replica != 0;
     cluster->manual = (struct cluster_manual){.offset = UINT64_MAX};
-    if (held)
+    if (was_paused)
         loop_release(world, id);
 }
 
-bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct text *why)
+bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
+                  struct text *why)
 {
     struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *self = node_self(world, cluster);
@@ -32,16 +33,16 @@ bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct 
         text_add(why, "ERR I'm a replica but my master is unknown to me");
         return false;
     }
-    if (way == MANUAL_AGREED && (node_is(master, NODE_FAIL) || master->link == 0)) {
+    if (mode == MANUAL_AGREED && (node_is(master, NODE_FAIL) || master->link == 0)) {
         text_add(why, "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         return false;
     }
     manual_end(world, id);
     cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
-    switch (way) {
+    switch (mode) {
     case MANUAL_AGREED:
         component_log(world, id, "Manual failover user request accepted.");
-        bus_say(world, id, self->of, BUS_MFSTART);
+        bus_send(world, id, self->of, BUS_MFSTART);
         break;
     case MANUAL_FORCE:
         component_log(world, id, "Forced failover user request accepted.");
@@ -57,7 +58,7 @@ bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct 
     return true;
 }
 
-void manual_asked(struct world *world, uint32_t id, uint32_t by)
+void manual_handle_request(struct world *world, uint32_t id, uint32_t by)
 {
     struct cluster *cluster = cluster_of(world, id);
     if (node_at(world, cluster, by)->of != 1)

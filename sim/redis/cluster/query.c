@@ -7,8 +7,8 @@
 
 #define RANGE_BYTES 150u /* Two slot numbers and an entry for each of the range's nodes. */
 
-enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
-                               bool read_only, uint32_t *to)
+enum resp_type cluster_check_slot(const struct world *world, uint32_t id, uint32_t slot, bool reads,
+                                  bool read_only, uint32_t *to)
 {
     const struct cluster *cluster = cluster_of(world, id);
     uint32_t owner = cluster->owner[slot];
@@ -30,7 +30,7 @@ struct ranges {
     uint32_t count;
 };
 
-static void range_take(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void append_slot_range(void *user, uint32_t first, uint32_t last, uint32_t row)
 {
     struct ranges *ranges = user;
     if (ranges->at != NULL)
@@ -46,23 +46,23 @@ static void replica_ranges_add(void *user, uint32_t first, uint32_t last, uint32
     for (uint32_t row = 1; row <= ranges->cluster->nodes.count; row++) {
         const struct cluster_node *node = node_at(ranges->world, ranges->cluster, row);
         if (node->of == master && (node->flags & (NODE_REPLICA | NODE_FAIL)) == NODE_REPLICA)
-            range_take(user, first, last, row);
+            append_slot_range(user, first, last, row);
     }
 }
 
-struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas)
+struct message cluster_slots_reply(struct world *world, uint32_t id, bool of_replicas)
 {
-    struct message answer = {.type = RESP_SLOTS, .bytes = 4};
+    struct message reply = {.type = RESP_SLOTS, .bytes = 4};
     struct ranges ranges = {NULL, world, cluster_of(world, id), 0};
     if (ranges.cluster == NULL)
         return (struct message){.type = RESP_ERROR, .bytes = 51};
-    slots_each(ranges.cluster, of_replicas ? replica_ranges_add : range_take, &ranges);
+    slots_each(ranges.cluster, of_replicas ? replica_ranges_add : append_slot_range, &ranges);
     if (ranges.count == 0)
-        return answer;
-    answer.bytes += ranges.count * RANGE_BYTES;
-    ranges.at = payload_write(world, &answer, ranges.count * (uint32_t)sizeof *ranges.at);
+        return reply;
+    reply.bytes += ranges.count * RANGE_BYTES;
+    ranges.at = payload_write(world, &reply, ranges.count * (uint32_t)sizeof *ranges.at);
     ranges.count = 0;
     if (ranges.at != NULL)
-        slots_each(ranges.cluster, of_replicas ? replica_ranges_add : range_take, &ranges);
-    return answer;
+        slots_each(ranges.cluster, of_replicas ? replica_ranges_add : append_slot_range, &ranges);
+    return reply;
 }

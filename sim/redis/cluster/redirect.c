@@ -6,20 +6,20 @@
 
 uint32_t cluster_query_slot(const struct query *query)
 {
-    uint32_t slot = SLOT_OF_NO_KEY, place = 0;
+    uint32_t slot = SLOT_OF_NO_KEY, index = 0;
     if (query->row->run == redis_exec)
         return query->visitor->multi == MULTI_NO ? SLOT_OF_NO_KEY : query->visitor->queued_slot;
-    while (command_key_next(query->row, query->words, query->count, &place)) {
-        uint32_t other = slot_of(query->words[place].at, query->words[place].bytes);
+    while (command_key_next(query->row, query->words, query->count, &index)) {
+        uint32_t other = slot_of(query->words[index].at, query->words[index].bytes);
         if (slot != SLOT_OF_NO_KEY && other != slot)
-            return SLOTS_OF_KEYS;
+            return SLOT_CROSSSLOT;
         slot = other;
     }
     return slot;
 }
 
 /* Replies with an error such as "MOVED 12182 10.0.0.3:6379". */
-static void moved(struct query *query, uint32_t slot, uint32_t to)
+static void reply_moved_error(struct query *query, uint32_t slot, uint32_t to)
 {
     char words[80];
     struct text text = TEXT(words);
@@ -32,7 +32,8 @@ static void moved(struct query *query, uint32_t slot, uint32_t to)
 
 /* A shard's replicas also serve its channels, and the channels keep working while the cluster is
  * down (cluster-allow-pubsubshard-when-down). */
-static enum resp_type channel_refused(const struct query *query, uint32_t slot, uint32_t *to)
+static enum resp_type check_shard_channel_slot(const struct query *query, uint32_t slot,
+                                               uint32_t *to)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
     uint32_t owner = cluster->owner[slot];
@@ -42,23 +43,23 @@ static enum resp_type channel_refused(const struct query *query, uint32_t slot, 
     return owner == 1 || owner == node_self(query->world, cluster)->of ? RESP_OK : RESP_MOVED;
 }
 
-bool cluster_query_elsewhere(struct query *query)
+bool cluster_redirect_query(struct query *query)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
     bool reads = (transaction_flags(query) & COMMAND_WRITES) == 0;
     uint32_t slot = cluster_query_slot(query), to = 0;
     if (slot == SLOT_OF_NO_KEY)
         return false;
-    if (slot == SLOTS_OF_KEYS) {
+    if (slot == SLOT_CROSSSLOT) {
         reply_error(query->reply, "CROSSSLOT Keys in request don't hash to the same slot");
         return true;
     }
     bool read_only = cluster->read_only != 0 || query->visitor->reads_only != 0;
     bool channel = query->row->run == redis_ssubscribe || query->row->run == redis_spublish;
-    switch (channel ? channel_refused(query, slot, &to)
-                    : cluster_refuses(query->world, query->id, slot, reads, read_only, &to)) {
+    switch (channel ? check_shard_channel_slot(query, slot, &to)
+                    : cluster_check_slot(query->world, query->id, slot, reads, read_only, &to)) {
     case RESP_MOVED:
-        moved(query, slot, to);
+        reply_moved_error(query, slot, to);
         return true;
     case RESP_UNSERVED:
         reply_error(query->reply, "CLUSTERDOWN Hash slot not served");

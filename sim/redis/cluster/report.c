@@ -5,7 +5,7 @@
 #include "sim/engine/text_table.h"
 #include "sim/redis/store_state.h"
 
-static void figure_add(struct text *text, uint64_t number, enum unit unit)
+static void append_cluster_value(struct text *text, uint64_t number, enum unit unit)
 {
     const struct value value = {.unit = unit, .number = (int64_t)number};
     value_add_screen(text, &value);
@@ -36,15 +36,15 @@ static void slots_add(struct text *text, const struct cluster *cluster)
 }
 
 /* Appends the used memory and maxmemory, or the machine's RAM if maxmemory is not set. */
-static void memory_add(struct text *text, const struct world *world, uint32_t id)
+static void append_node_memory(struct text *text, const struct world *world, uint32_t id)
 {
-    uint64_t most = parameter_get(world, id, STORE_MAXMEMORY);
+    uint64_t limit = parameter_get(world, id, STORE_MAXMEMORY);
     uint32_t machine = component_at(world, id)->machine;
-    if (most == 0)
-        most = parameter_get(world, machine, MACHINE_RAM);
-    figure_add(text, used_memory(world, id), UNIT_SIZE);
+    if (limit == 0)
+        limit = parameter_get(world, machine, MACHINE_RAM);
+    append_cluster_value(text, used_memory(world, id), UNIT_SIZE);
     text_add(text, " / ");
-    figure_add(text, most, UNIT_SIZE);
+    append_cluster_value(text, limit, UNIT_SIZE);
 }
 
 static void append_node(struct text_table *table, const struct world *world, uint32_t id)
@@ -67,9 +67,9 @@ static void append_node(struct text_table *table, const struct world *world, uin
     slots_add(text_table_cell(table), cluster);
     text_add_grouped(text_table_cell(table), store_at(world, id)->keys.keys);
     text_add_grouped(text_table_cell(table), cluster->per_second);
-    memory_add(text_table_cell(table), world, id);
-    figure_add(text_table_cell(table), machine_cpu(world, component_at(world, id)->machine),
-               UNIT_PERCENT);
+    append_node_memory(text_table_cell(table), world, id);
+    append_cluster_value(text_table_cell(table),
+                         machine_cpu(world, component_at(world, id)->machine), UNIT_PERCENT);
     if (store_core_is_full(world, id))
         text_add(table->text, tr(language, "  single thread saturated", "  싱글 스레드 포화"));
     text_table_end_row(table);
@@ -94,7 +94,8 @@ static void append_failed_peers(struct text_table *table, const struct world *wo
     text_table_end_row(table);
 }
 
-static void table_add(const struct world *world, struct text *text, enum language language)
+static void append_cluster_report(const struct world *world, struct text *text,
+                                  enum language language)
 {
     struct text_table table = text_table_begin(text, language);
     bool any = false;
@@ -136,6 +137,6 @@ const struct kind_report cluster_table = {
     "cluster",
     "slots and load of each cluster node, and its view of the others",
     "클러스터 노드별 슬롯과 부하, 각 노드가 인식하는 다른 노드의 상태",
-    table_add,
+    append_cluster_report,
     metrics,
     NULL};

@@ -1,26 +1,26 @@
 /* Implements CLUSTER SLOTS and CLUSTER SHARDS (cluster.c of Redis 7.0.15). */
 #include "sim/redis/commands/query.h"
 
-struct telling {
+struct slots_context {
     struct query *query;
     const struct cluster *cluster;
     uint32_t master; /* The master's row, or 0 for any master. */
     uint32_t count;
 };
 
-static void count_one(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void count_slot_range(void *user, uint32_t first, uint32_t last, uint32_t row)
 {
-    struct telling *telling = user;
+    struct slots_context *slots_context = user;
     (void)first;
     (void)last;
-    telling->count += telling->master == 0 || telling->master == row;
+    slots_context->count += slots_context->master == 0 || slots_context->master == row;
 }
 
-static uint32_t replicas_of(const struct telling *telling, uint32_t master)
+static uint32_t replicas_of(const struct slots_context *slots_context, uint32_t master)
 {
     uint32_t count = 0;
-    for (uint32_t row = 1; row <= telling->cluster->nodes.count; row++)
-        count += node_at(telling->query->world, telling->cluster, row)->of == master;
+    for (uint32_t row = 1; row <= slots_context->cluster->nodes.count; row++)
+        count += node_at(slots_context->query->world, slots_context->cluster, row)->of == master;
     return count;
 }
 
@@ -32,15 +32,15 @@ static void reply_name(struct reply *reply, const struct cluster_node *node)
 }
 
 /* Calls `reply_member` for the master and then for its replicas. */
-static void each_member(const struct telling *telling, uint32_t master,
+static void each_member(const struct slots_context *slots_context, uint32_t master,
                         void (*reply_member)(struct query *query, const struct cluster_node *node,
                                              uint32_t row))
 {
-    const struct world *world = telling->query->world;
-    reply_member(telling->query, node_at(world, telling->cluster, master), master);
-    for (uint32_t row = 1; row <= telling->cluster->nodes.count; row++)
-        if (node_at(world, telling->cluster, row)->of == master)
-            reply_member(telling->query, node_at(world, telling->cluster, row), row);
+    const struct world *world = slots_context->query->world;
+    reply_member(slots_context->query, node_at(world, slots_context->cluster, master), master);
+    for (uint32_t row = 1; row <= slots_context->cluster->nodes.count; row++)
+        if (node_at(world, slots_context->cluster, row)->of == master)
+            reply_member(slots_context->query, node_at(world, slots_context->cluster, row), row);
 }
 
 /* --- SLOTS ------------------------------------------------------------------------------------ */
@@ -60,32 +60,33 @@ static void reply_node(struct query *query, const struct cluster_node *node, uin
 
 static void reply_range(void *user, uint32_t first, uint32_t last, uint32_t row)
 {
-    const struct telling *telling = user;
-    reply_array(telling->query->reply, 3 + replicas_of(telling, row));
-    reply_integer(telling->query->reply, first);
-    reply_integer(telling->query->reply, last);
-    each_member(telling, row, reply_node);
+    const struct slots_context *slots_context = user;
+    reply_array(slots_context->query->reply, 3 + replicas_of(slots_context, row));
+    reply_integer(slots_context->query->reply, first);
+    reply_integer(slots_context->query->reply, last);
+    each_member(slots_context, row, reply_node);
 }
 
 void redis_cluster_slots(struct query *query)
 {
-    struct telling telling = {.query = query, .cluster = cluster_asked(query)};
-    if (telling.cluster == NULL)
+    struct slots_context slots_context = {.query = query,
+                                          .cluster = cluster_require_enabled(query)};
+    if (slots_context.cluster == NULL)
         return;
-    slots_each(telling.cluster, count_one, &telling);
-    reply_array(query->reply, telling.count);
-    slots_each(telling.cluster, reply_range, &telling);
+    slots_each(slots_context.cluster, count_slot_range, &slots_context);
+    reply_array(query->reply, slots_context.count);
+    slots_each(slots_context.cluster, reply_range, &slots_context);
 }
 
 /* --- SHARDS ----------------------------------------------------------------------------------- */
 
 static void reply_owned(void *user, uint32_t first, uint32_t last, uint32_t row)
 {
-    const struct telling *telling = user;
-    if (row != telling->master)
+    const struct slots_context *slots_context = user;
+    if (row != slots_context->master)
         return;
-    reply_integer(telling->query->reply, first);
-    reply_integer(telling->query->reply, last);
+    reply_integer(slots_context->query->reply, first);
+    reply_integer(slots_context->query->reply, last);
 }
 
 static void reply_member(struct query *query, const struct cluster_node *node, uint32_t row)
@@ -114,20 +115,20 @@ static void reply_member(struct query *query, const struct cluster_node *node, u
 
 static void reply_shard(struct query *query, const struct cluster *cluster, uint32_t master)
 {
-    struct telling telling = {.query = query, .cluster = cluster, .master = master};
-    slots_each(cluster, count_one, &telling);
+    struct slots_context slots_context = {.query = query, .cluster = cluster, .master = master};
+    slots_each(cluster, count_slot_range, &slots_context);
     reply_map(query->reply, 2);
     reply_words(query->reply, "slots");
-    reply_array(query->reply, 2 * telling.count);
-    slots_each(cluster, reply_owned, &telling);
+    reply_array(query->reply, 2 * slots_context.count);
+    slots_each(cluster, reply_owned, &slots_context);
     reply_words(query->reply, "nodes");
-    reply_array(query->reply, 1 + replicas_of(&telling, master));
-    each_member(&telling, master, reply_member);
+    reply_array(query->reply, 1 + replicas_of(&slots_context, master));
+    each_member(&slots_context, master, reply_member);
 }
 
 void redis_cluster_shards(struct query *query)
 {
-    const struct cluster *cluster = cluster_asked(query);
+    const struct cluster *cluster = cluster_require_enabled(query);
     uint32_t masters = 0;
     if (cluster == NULL)
         return;

@@ -4,10 +4,10 @@
  */
 #include "sim/redis/store_state.h"
 
-#define REJOIN_LEAST 500u
-#define REJOIN_MOST  5000u
+#define REJOIN_DELAY_MIN_MS 500u
+#define REJOIN_DELAY_MAX_MS 5000u
 /* A starting master waits this long for configuration updates before it serves. */
-#define WRITABLE 2000u
+#define WRITABLE_DELAY_MS 2000u
 
 void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLOT_WORDS])
 {
@@ -17,7 +17,7 @@ void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLO
             slots[slot / 64] |= 1ull << slot % 64;
 }
 
-void slot_give(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row)
+void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row)
 {
     uint32_t before = cluster->owner[slot];
     if (before == row)
@@ -49,8 +49,8 @@ const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster)
 
 /* A bitmap that has matched once keeps matching until the table changes. The result is cached
  * because most messages bring no change. */
-bool slots_fit(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
-               const uint64_t *slots)
+bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
+                       const uint64_t *slots)
 {
     struct cluster_node *node = node_at(world, cluster, row);
     if (node->claim == claim && node->claim_version == cluster->version)
@@ -80,7 +80,7 @@ void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch
             (owner != 0 && node_at(world, cluster, owner)->config_epoch >= epoch))
             continue;
         taken = taken || (owner != 0 && owner == master);
-        slot_give(world, cluster, slot, by);
+        slot_assign(world, cluster, slot, by);
         cluster->todo |= TODO_STATE;
     }
     uint32_t grandmaster = self->of != 0 ? node_at(world, cluster, self->of)->of : 0;
@@ -117,9 +117,9 @@ static bool all_covered(const struct world *world, const struct cluster *cluster
     return slots.ok + slots.pfail == SLOTS;
 }
 
-static uint64_t between(uint64_t least, uint64_t number, uint64_t most)
+static uint64_t clamp_rejoin_delay(uint64_t min, uint64_t number, uint64_t max)
 {
-    return number < least ? least : number > most ? most : number;
+    return number < min ? min : number > max ? max : number;
 }
 
 void cluster_update_state(struct world *world, uint32_t id)
@@ -130,7 +130,7 @@ void cluster_update_state(struct world *world, uint32_t id)
     cluster->todo &= ~(uint32_t)TODO_STATE;
     if (cluster->first == 0)
         cluster->first = now;
-    if (master && cluster->ok == 0 && now - cluster->first < WRITABLE)
+    if (master && cluster->ok == 0 && now - cluster->first < WRITABLE_DELAY_MS)
         return;
     bool ok = parameter_get(world, id, STORE_CLUSTER_REQUIRE_FULL_COVERAGE) == 0 ||
               all_covered(world, cluster);
@@ -151,7 +151,9 @@ void cluster_update_state(struct world *world, uint32_t id)
         return;
     /* After a minority partition, a master waits before it serves again. */
     if (ok && master &&
-        now - cluster->minority < between(REJOIN_LEAST, cluster_timeout(world, id), REJOIN_MOST))
+        now - cluster->minority < clamp_rejoin_delay(REJOIN_DELAY_MIN_MS,
+                                                     cluster_timeout(world, id),
+                                                     REJOIN_DELAY_MAX_MS))
         return;
     cluster->ok = ok;
     component_log(world, id, ok ? "Cluster state changed: ok" : "Cluster state changed: fail");

@@ -6,11 +6,11 @@
 
 /* Redis allows 512 MB. The limit is lower here because every replica and every copy of the world
  * holds the value again. */
-#define BITMAP_BYTES_MOST (32u << 20)
-#define BYTES_A_NS        4u /* The bytes that Redis counts or combines per nanosecond. */
+#define BITMAP_BYTES_MAX    (32u << 20)
+#define BITMAP_BYTES_PER_NS 4u /* The bytes that Redis counts or combines per nanosecond. */
 
 /* Replies with `error` and returns false, unless `error` is NULL. */
-static bool passes(struct query *query, const char *error)
+static bool check_bitmap_error(struct query *query, const char *error)
 {
     if (error != NULL)
         reply_error(query->reply, error);
@@ -19,9 +19,10 @@ static bool passes(struct query *query, const char *error)
 
 static bool may_grow(struct query *query, struct string value, uint32_t bytes)
 {
-    return bytes <= value.bytes || bytes <= BITMAP_BYTES_MOST ||
-           passes(query, "ERR bit offset is past what this lab holds: a bitmap grows to 32 MB, "
-                         "offsets below 268435456");
+    return bytes <= value.bytes || bytes <= BITMAP_BYTES_MAX ||
+           check_bitmap_error(
+               query, "ERR bit offset is past what this lab holds: a bitmap grows to 32 MB, "
+                      "offsets below 268435456");
 }
 
 static uint8_t byte_at(struct string value, uint64_t i)
@@ -38,9 +39,9 @@ void redis_getbit(struct query *query)
 {
     struct string value;
     uint32_t offset;
-    bool there;
-    if (passes(query, bit_offset_read(query->words[2], 0, &offset)) &&
-        query_string(query, 1, &value, &there))
+    bool exists;
+    if (check_bitmap_error(query, bit_offset_read(query->words[2], 0, &offset)) &&
+        query_string(query, 1, &value, &exists))
         reply_integer(query->reply, bit_at(value, offset));
 }
 
@@ -48,12 +49,12 @@ void redis_setbit(struct query *query)
 {
     struct string value;
     uint32_t offset;
-    bool there, on = query_is(query, 3, "1");
-    if (!passes(query, bit_offset_read(query->words[2], 0, &offset)) ||
-        !passes(query, on || query_is(query, 3, "0")
-                           ? NULL
-                           : "ERR bit is not an integer or out of range") ||
-        !query_string(query, 1, &value, &there) || !may_grow(query, value, offset / 8 + 1))
+    bool exists, on = query_is(query, 3, "1");
+    if (!check_bitmap_error(query, bit_offset_read(query->words[2], 0, &offset)) ||
+        !check_bitmap_error(query, on || query_is(query, 3, "0")
+                                       ? NULL
+                                       : "ERR bit is not an integer or out of range") ||
+        !query_string(query, 1, &value, &exists) || !may_grow(query, value, offset / 8 + 1))
         return;
     int was = bit_at(value, offset);
     if (was != on || offset / 8 >= value.bytes)
@@ -68,7 +69,7 @@ static bool unit_read(struct query *query, uint32_t i, int64_t *unit)
 {
     *unit = query_is(query, i, "BIT") ? 1 : 8;
     return i >= query->count || *unit == 1 || query_is(query, i, "BYTE") ||
-           passes(query, syntax_error);
+           check_bitmap_error(query, syntax_error);
 }
 
 /* Converts a GETRANGE-style range to its first bit and the bit after its last. */
@@ -95,14 +96,14 @@ void redis_bitcount(struct query *query)
 {
     struct string value;
     int64_t start = 0, end = -1, unit, ones = 0;
-    bool there;
-    if (!query_string(query, 1, &value, &there))
+    bool exists;
+    if (!query_string(query, 1, &value, &exists))
         return;
-    if (there && query->count > 2 &&
-        (!passes(query, query->count == 4 || query->count == 5 ? NULL : syntax_error) ||
+    if (exists && query->count > 2 &&
+        (!check_bitmap_error(query, query->count == 4 || query->count == 5 ? NULL : syntax_error) ||
          !query_number(query, 2, &start) || !query_number(query, 3, &end)))
         return;
-    if (!there || (start < 0 && start > end)) {
+    if (!exists || (start < 0 && start > end)) {
         reply_integer(query->reply, 0);
         return;
     }
@@ -115,7 +116,7 @@ void redis_bitcount(struct query *query)
         ones += whole ? __builtin_popcountll(block) : bit_at(value, (uint64_t)bit);
         bit += whole ? 64 : 1;
     }
-    query->cost_ns += end > start ? (uint64_t)(end - start) / 8 / BYTES_A_NS : 0;
+    query->cost_ns += end > start ? (uint64_t)(end - start) / 8 / BITMAP_BYTES_PER_NS : 0;
     reply_integer(query->reply, ones);
 }
 
@@ -124,17 +125,17 @@ void redis_bitpos(struct query *query)
 {
     struct string value;
     int64_t wanted, start = 0, end = -1, unit;
-    bool there;
+    bool exists;
     if (!query_number(query, 2, &wanted) ||
-        !passes(query,
-                wanted == 0 || wanted == 1 ? NULL : "ERR The bit argument must be 1 or 0.") ||
-        !query_string(query, 1, &value, &there))
+        !check_bitmap_error(
+            query, wanted == 0 || wanted == 1 ? NULL : "ERR The bit argument must be 1 or 0.") ||
+        !query_string(query, 1, &value, &exists))
         return;
-    if (!there) {
+    if (!exists) {
         reply_integer(query->reply, -wanted);
         return;
     }
-    if (!passes(query, query->count > 6 ? syntax_error : NULL) ||
+    if (!check_bitmap_error(query, query->count > 6 ? syntax_error : NULL) ||
         (query->count > 3 && !query_number(query, 3, &start)) || !unit_read(query, 5, &unit) ||
         (query->count > 4 && !query_number(query, 4, &end)))
         return;
@@ -144,7 +145,7 @@ void redis_bitpos(struct query *query)
         uint64_t block;
         bit += block_at(value, bit, end, &block) && block == (wanted ? 0 : UINT64_MAX) ? 64 : 1;
     }
-    query->cost_ns += (uint64_t)(bit - start) / 8 / BYTES_A_NS;
+    query->cost_ns += (uint64_t)(bit - start) / 8 / BITMAP_BYTES_PER_NS;
     bool found = bit < end || (start < end && wanted == 0 && query->count <= 4);
     reply_integer(query->reply, found ? bit : -1);
 }
@@ -175,7 +176,7 @@ static void bitop_store(struct query *query, enum bitop op, const struct string 
     for (uint32_t i = 0; i < query->count - 3; i++) {
         combine(op == BITOP_AND && i == 0 ? BITOP_OR : op, result, values[i]);
         shortest = values[i].bytes < shortest ? values[i].bytes : shortest;
-        query->cost_ns += values[i].bytes / BYTES_A_NS;
+        query->cost_ns += values[i].bytes / BITMAP_BYTES_PER_NS;
     }
     if (op == BITOP_AND)
         memset(result + shortest, 0, bytes - shortest);
@@ -187,7 +188,7 @@ void redis_bitop(struct query *query)
     static const char *const names[BITOPS] = {"AND", "OR", "XOR", "NOT"};
     struct message scratch = {0};
     uint32_t op = 0, longest = 0;
-    bool there;
+    bool exists;
     while (op < BITOPS && !query_is(query, 1, names[op]))
         op++;
     if (op == BITOPS || (op == BITOP_NOT && query->count != 4)) {
@@ -199,14 +200,14 @@ void redis_bitop(struct query *query)
     struct string *values =
         payload_write(query->world, &scratch, query->count * (uint32_t)sizeof *values);
     for (uint32_t i = 0; values != NULL && i < query->count - 3; i++) {
-        if (!query_string(query, i + 3, &values[i], &there))
+        if (!query_string(query, i + 3, &values[i], &exists))
             return;
         longest = values[i].bytes > longest ? values[i].bytes : longest;
     }
-    there = query_row(query, query->words[2], NULL) != NULL;
+    exists = query_row(query, query->words[2], NULL) != NULL;
     if (longest != 0)
         bitop_store(query, (enum bitop)op, values, longest);
-    else if (there)
+    else if (exists)
         query_delete(query, query->words[2], 0);
     reply_integer(query->reply, longest);
 }
@@ -216,29 +217,29 @@ void redis_bitop(struct query *query)
 /* Runs one operation and writes its reply. The value is only changed by a single edit after all
  * operations, so `written` holds the changed bytes by offset until then. Returns true if the
  * operation counts as a change. */
-static bool field_answer(struct query *query, const struct bitfield *field, struct string value,
-                         struct dict *written, bool grows)
+static bool run_bitfield_operation(struct query *query, const struct bitfield *field,
+                                   struct string value, struct dict *written, bool grows)
 {
     struct region *region = &query->world->region;
     uint8_t before[BITFIELD_BYTES], window[BITFIELD_BYTES];
-    uint32_t place;
-    const struct string name = {(const char *)&place, sizeof place};
-    int64_t answer;
-    bool changed = false, made;
+    uint32_t byte_offset;
+    const struct string name = {(const char *)&byte_offset, sizeof byte_offset};
+    int64_t result_value;
+    bool changed = false, created;
     for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
-        place = field->offset / 8 + i;
+        byte_offset = field->offset / 8 + i;
         const struct dict_row *row = dict_find(region, written, name);
-        before[i] = window[i] = row != NULL ? (uint8_t)row->value : byte_at(value, place);
+        before[i] = window[i] = row != NULL ? (uint8_t)row->value : byte_at(value, byte_offset);
     }
-    if (!bitfield_run(field, window, &answer)) {
+    if (!bitfield_run(field, window, &result_value)) {
         reply_nil(query->reply);
         return false;
     }
-    reply_integer(query->reply, answer);
+    reply_integer(query->reply, result_value);
     for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
-        place = field->offset / 8 + i;
+        byte_offset = field->offset / 8 + i;
         struct dict_row *row =
-            window[i] == before[i] ? NULL : dict_put(region, written, name, &made);
+            window[i] == before[i] ? NULL : dict_put(region, written, name, &created);
         if (row != NULL)
             row->value = window[i];
         changed |= row != NULL;
@@ -252,12 +253,12 @@ void redis_bitfield(struct query *query)
     struct bitfield field = {0};
     struct dict written = {0};
     struct string value;
-    uint32_t answers = 0, end = 0, changes = 0;
-    bool there;
+    uint32_t reply_count = 0, end = 0, changes = 0;
+    bool exists;
     for (uint32_t i = 2; i < query->count; i += field.words) {
-        if (!passes(query, bitfield_read(query->words + i, query->count - i, &field)))
+        if (!check_bitmap_error(query, bitfield_read(query->words + i, query->count - i, &field)))
             return;
-        answers += field.verb != BITFIELD_OVERFLOW;
+        reply_count += field.verb != BITFIELD_OVERFLOW;
         if (bitfield_writes(&field) && bitfield_end(&field) > end)
             end = bitfield_end(&field);
     }
@@ -265,14 +266,14 @@ void redis_bitfield(struct query *query)
         reply_error(query->reply, "ERR BITFIELD_RO only supports the GET subcommand");
         return;
     }
-    if (!query_string(query, 1, &value, &there) || !may_grow(query, value, end))
+    if (!query_string(query, 1, &value, &exists) || !may_grow(query, value, end))
         return;
-    reply_array(query->reply, answers);
+    reply_array(query->reply, reply_count);
     field = (struct bitfield){0};
     for (uint32_t i = 2; i < query->count; i += field.words) {
         bitfield_read(query->words + i, query->count - i, &field);
         if (field.verb != BITFIELD_OVERFLOW)
-            changes += field_answer(query, &field, value, &written, end > value.bytes);
+            changes += run_bitfield_operation(query, &field, value, &written, end > value.bytes);
     }
     dict_clear(&query->world->region, &written);
     if (changes == 0 && end <= value.bytes)

@@ -24,7 +24,7 @@ static ref row_at(const struct world *world, uint32_t id, uint32_t i)
 }
 
 /* Removes and returns the first number of a vector. */
-static uint32_t first_take(struct world *world, struct vector *numbers)
+static uint32_t pop_first_number(struct world *world, struct vector *numbers)
 {
     uint32_t *at = vector_at(&world->region, numbers, 0), first = *at;
     numbers->count--;
@@ -125,7 +125,7 @@ bool query_wait_replicas(struct query *query, uint64_t timeout_ms)
     return true;
 }
 
-bool query_lines_up(struct query *query)
+bool query_queue_if_blocked(struct query *query)
 {
     if (query->visitor->waits == 0)
         return false;
@@ -180,8 +180,8 @@ void waiting_forget(struct world *world, uint32_t id, uint32_t connection)
         vector_clear(&world->region, &visitors->released);
 }
 
-static void told_log(struct world *world, uint32_t id, const struct waiting *waiting,
-                     const struct reply *reply)
+static void log_tell_reply(struct world *world, uint32_t id, const struct waiting *waiting,
+                           const struct reply *reply)
 {
     char line[150];
     struct text text = TEXT_CLEARED(line);
@@ -204,11 +204,11 @@ static void told_log(struct world *world, uint32_t id, const struct waiting *wai
 
 /* Sends the reply and releases the connection. Its later commands run only after all other
  * blocked clients have been served. */
-static void waiting_answer(struct world *world, uint32_t id, ref at, struct reply *reply)
+static void reply_to_blocked_command(struct world *world, uint32_t id, ref at, struct reply *reply)
 {
     const struct waiting waiting = *waiting_at(world, at);
     if (waiting.connection == 0)
-        told_log(world, id, &waiting, reply);
+        log_tell_reply(world, id, &waiting, reply);
     waiting_remove(world, id, at);
     struct redis_client_state *visitor = redis_client_state_of(world, id, waiting.connection);
     if (waiting.connection == 0 || visitor == NULL)
@@ -229,8 +229,8 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     const struct waiting waiting = *waiting_at(world, at);
     struct store *store = store_at(world, id);
     struct message scratch = {0};
-    struct redis_client_state told = {.protocol = 2, .database = waiting.database},
-                              *visitor = &told;
+    struct redis_client_state tell_client = {.protocol = 2, .database = waiting.database},
+                              *visitor = &tell_client;
     const char *packed = arena_at(&world->region, waiting.words);
     uint32_t count = strings_unpack(packed, waiting.bytes, NULL, 0);
     struct string *words = payload_write(world, &scratch, count * (uint32_t)sizeof *words);
@@ -258,7 +258,7 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     }
     bool answered = !query.waits && store_is_up(world, id);
     if (answered)
-        waiting_answer(world, id, at, &reply);
+        reply_to_blocked_command(world, id, at, &reply);
     store->asked = (struct asked){0};
     reply_release(&reply);
     return answered;
@@ -273,14 +273,15 @@ static void waiting_end(struct world *world, uint32_t id, ref at, const char *er
         reply_nil_array(&reply);
     else
         reply_error(&reply, error);
-    waiting_answer(world, id, at, &reply);
+    reply_to_blocked_command(world, id, at, &reply);
     reply_release(&reply);
 }
 
 /* --- Serving blocked clients ------------------------------------------------------------------ */
 
 /* Returns the index of the blocked command's argument that names this key. */
-static uint32_t word_of_key(const struct world *world, const struct waiting *waiting, uint32_t key)
+static uint32_t key_argument_index(const struct world *world, const struct waiting *waiting,
+                                   uint32_t key)
 {
     const uint32_t *keys = arena_at(&world->region, waiting->keys);
     uint32_t i = 0;
@@ -290,7 +291,7 @@ static uint32_t word_of_key(const struct world *world, const struct waiting *wai
 }
 
 /* Serves the clients that are blocked on a key, longest waiting first, while the key has data. */
-static void key_serve(struct world *world, uint32_t id, uint32_t key)
+static void serve_clients_blocked_on_key(struct world *world, uint32_t id, uint32_t key)
 {
     const struct vector *line;
     for (uint32_t i = 0; (line = awaited_by(world, id, key)) != NULL && i < line->count;) {
@@ -303,7 +304,7 @@ static void key_serve(struct world *world, uint32_t id, uint32_t key)
         if (waiting->type != type && waiting->needs_key != 0)
             waiting_end(world, id, at, "UNBLOCKED the stream key no longer exists");
         else if (waiting->type != type ||
-                 !waiting_run(world, id, at, word_of_key(world, waiting, key)))
+                 !waiting_run(world, id, at, key_argument_index(world, waiting, key)))
             i++;
         if (!store_is_up(world, id))
             return;
@@ -311,7 +312,7 @@ static void key_serve(struct world *world, uint32_t id, uint32_t key)
 }
 
 /* Runs the commands that arrived on a connection behind a blocked one, and then resumes reading. */
-static void connection_go_on(struct world *world, uint32_t id, uint32_t connection)
+static void resume_unblocked_connection(struct world *world, uint32_t id, uint32_t connection)
 {
     const struct vector *rows = &visitors_of(world, id)->waiting;
     const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
@@ -336,16 +337,16 @@ void waiting_serve(struct world *world, uint32_t id)
     struct visitors *visitors = visitors_of(world, id);
     while (store_is_up(world, id)) {
         if (visitors->came.count != 0 && store_at(world, id)->tools.stuck == STUCK_NO)
-            key_serve(world, id, first_take(world, &visitors->came));
+            serve_clients_blocked_on_key(world, id, pop_first_number(world, &visitors->came));
         else if (visitors->released.count != 0)
-            connection_go_on(world, id, first_take(world, &visitors->released));
+            resume_unblocked_connection(world, id, pop_first_number(world, &visitors->released));
         else
             return;
     }
 }
 
 /* Runs every command that is blocked for this reason once, oldest first. */
-static void all_run(struct world *world, uint32_t id, enum waits why)
+static void rerun_blocked_commands(struct world *world, uint32_t id, enum waits why)
 {
     const struct vector *rows = &visitors_of(world, id)->waiting;
     for (uint32_t left = rows->count, i = 0; left > 0 && i < rows->count; left--) {
@@ -358,9 +359,9 @@ static void all_run(struct world *world, uint32_t id, enum waits why)
     waiting_serve(world, id);
 }
 
-void waiting_go_on(struct world *world, uint32_t id)
+void waiting_resume_paused(struct world *world, uint32_t id)
 {
-    all_run(world, id, WAITS_PAUSE);
+    rerun_blocked_commands(world, id, WAITS_PAUSE);
 }
 
 void waiting_replicas(struct world *world, uint32_t id)
@@ -368,7 +369,7 @@ void waiting_replicas(struct world *world, uint32_t id)
     if (visitors_of(world, id)->for_replicas == 0)
         return;
     visitors_of(world, id)->for_replicas = 0;
-    all_run(world, id, WAITS_REPLICAS);
+    rerun_blocked_commands(world, id, WAITS_REPLICAS);
 }
 
 void waiting_check(struct world *world, uint32_t id)
@@ -416,7 +417,7 @@ void waiting_script_over(struct world *world, uint32_t id, struct reply *reply)
 {
     for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count; i++) {
         if (waiting_at(world, row_at(world, id, i))->why == WAITS_SCRIPT) {
-            waiting_answer(world, id, row_at(world, id, i), reply);
+            reply_to_blocked_command(world, id, row_at(world, id, i), reply);
             return;
         }
     }

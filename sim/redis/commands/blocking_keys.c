@@ -12,7 +12,7 @@ static struct visitors *visitors_of(const struct world *world, uint32_t id)
 }
 
 /* Returns a key number as a string, for use as a dictionary key. */
-static struct string word_of(const uint32_t *key)
+static struct string key_number_as_string(const uint32_t *key)
 {
     return (struct string){(const char *)key, sizeof *key};
 }
@@ -21,25 +21,27 @@ struct vector *awaited_by(const struct world *world, uint32_t id, uint32_t key)
 {
     const struct dict *awaited = &visitors_of(world, id)->awaited;
     const struct dict_row *row =
-        awaited->rows.count == 0 ? NULL : dict_find(&world->region, awaited, word_of(&key));
+        awaited->rows.count == 0 ? NULL
+                                 : dict_find(&world->region, awaited, key_number_as_string(&key));
     return row == NULL ? NULL : arena_at(&world->region, (ref)row->value);
 }
 
 void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting)
 {
-    bool made;
-    struct dict_row *row =
-        dict_put(&world->region, &visitors_of(world, id)->awaited, word_of(&key), &made);
+    bool created;
+    struct dict_row *row = dict_put(&world->region, &visitors_of(world, id)->awaited,
+                                    key_number_as_string(&key), &created);
     if (row == NULL)
         return;
-    if (made)
+    if (created)
         row->value = arena_take(&world->region, sizeof(struct vector));
     if (row->value == 0)
         return;
-    struct vector *line = arena_at(&world->region, (ref)row->value);
-    if (line->count != 0 && *(ref *)vector_at(&world->region, line, line->count - 1) == waiting)
+    struct vector *wait_queue = arena_at(&world->region, (ref)row->value);
+    if (wait_queue->count != 0 &&
+        *(ref *)vector_at(&world->region, wait_queue, wait_queue->count - 1) == waiting)
         return; /* The key was listed twice, as in BLPOP a a. */
-    ref *at = vector_push(&world->region, line, sizeof *at);
+    ref *at = vector_push(&world->region, wait_queue, sizeof *at);
     if (at != NULL)
         *at = waiting;
 }
@@ -47,23 +49,23 @@ void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting)
 void awaited_remove(struct world *world, uint32_t id, uint32_t key, ref waiting)
 {
     struct dict *awaited = &visitors_of(world, id)->awaited;
-    struct vector *line = awaited_by(world, id, key);
-    if (line == NULL)
+    struct vector *wait_queue = awaited_by(world, id, key);
+    if (wait_queue == NULL)
         return;
-    ref *rows = vector_at(&world->region, line, 0);
+    ref *rows = vector_at(&world->region, wait_queue, 0);
     uint32_t i = 0;
-    while (i < line->count && rows[i] != waiting)
+    while (i < wait_queue->count && rows[i] != waiting)
         i++;
-    if (i == line->count)
+    if (i == wait_queue->count)
         return;
-    line->count--;
-    memmove(rows + i, rows + i + 1, (line->count - i) * sizeof *rows);
-    rows[line->count] = 0;
-    if (line->count != 0)
+    wait_queue->count--;
+    memmove(rows + i, rows + i + 1, (wait_queue->count - i) * sizeof *rows);
+    rows[wait_queue->count] = 0;
+    if (wait_queue->count != 0)
         return;
-    const struct dict_row *row = dict_find(&world->region, awaited, word_of(&key));
-    vector_clear(&world->region, line);
-    arena_give(&world->region, (ref)row->value, sizeof *line);
+    const struct dict_row *row = dict_find(&world->region, awaited, key_number_as_string(&key));
+    vector_clear(&world->region, wait_queue);
+    arena_give(&world->region, (ref)row->value, sizeof *wait_queue);
     dict_remove(&world->region, awaited, row);
     if (awaited->rows.count == 0)
         dict_clear(&world->region, awaited);

@@ -9,7 +9,7 @@ static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*"
 
 void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
-    store_at(world, id)->visitors.listeners -= redis_client_listens(visitor);
+    store_at(world, id)->visitors.listeners -= redis_client_is_subscribed(visitor);
     store_at(world, id)->visitors.shard_listeners -= visitor->shards.channels.count != 0;
     listening_end(&world->region, &visitor->listening);
     listening_end(&world->region, &visitor->shards);
@@ -19,18 +19,18 @@ void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_
 void redis_subscribe(struct query *query)
 {
     struct redis_client_state *visitor = query->visitor;
-    bool listened = redis_client_listens(visitor);
+    bool was_subscribed = redis_client_is_subscribed(visitor);
     listening_change(query->reply, &visitor->listening, query->words, query->count);
     query->pushes = true;
     store_at(query->world, query->id)->visitors.listeners +=
-        (uint32_t)redis_client_listens(visitor) - (uint32_t)listened;
+        (uint32_t)redis_client_is_subscribed(visitor) - (uint32_t)was_subscribed;
 }
 
 /* --- Delivering messages ---------------------------------------------------------------------- */
 
 /* Sends the message to one client, once for each of its matching subscriptions. */
-static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connection,
-                             struct string channel, struct string words)
+static uint32_t deliver_to_subscriber(struct world *world, uint32_t id, uint32_t connection,
+                                      struct string channel, struct string words)
 {
     const struct redis_client_state *visitor;
     uint32_t count = 0;
@@ -38,7 +38,7 @@ static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connecti
                           by <= visitor->listening.patterns.count;
          by++) {
         struct reply reply = {.world = world, .protocol = visitor->protocol};
-        if (!listening_hears(&reply, &visitor->listening, by, channel, words))
+        if (!listening_build_message(&reply, &visitor->listening, by, channel, words))
             continue;
         store_at(world, id)->extra_ns += DELIVERY_NS;
         query_push(world, id, connection, &reply);
@@ -48,14 +48,15 @@ static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connecti
     return count;
 }
 
-uint32_t channels_hear(struct world *world, uint32_t id, struct string channel, struct string words)
+uint32_t pubsub_deliver_to_apps(struct world *world, uint32_t id, struct string channel,
+                                struct string words)
 {
     const struct store *store = store_at(world, id);
     uint32_t count = 0;
     for (uint32_t i = store->visitors.listeners == 0 ? 0 : store->clients.count; i-- > 0;) {
         const struct store_client *client = vector_at(&world->region, &store->clients, i);
         if (client->visitor != 0)
-            count += visitor_hear(world, id, client->connection, channel, words);
+            count += deliver_to_subscriber(world, id, client->connection, channel, words);
     }
     return count;
 }
@@ -65,8 +66,8 @@ void redis_publish(struct query *query)
     struct string channel = query->words[1];
     uint32_t sentinels =
         string_equals(channel, hello) ? store_at(query->world, query->id)->subscribers.count : 0;
-    reply_integer(query->reply,
-                  sentinels + pubsub_tell(query->world, query->id, channel, query->words[2]));
+    reply_integer(query->reply, sentinels + pubsub_publish_from_app(query->world, query->id,
+                                                                    channel, query->words[2]));
 }
 
 /* --- PUBSUB -------------------------------------------------------------------------------------
@@ -94,7 +95,8 @@ void redis_pubsub_help(struct query *query)
 }
 
 /* Returns the channels or patterns of client `i`, or NULL if that client is not an app. */
-static const struct vector *list_at(const struct query *query, uint32_t i, bool patterns)
+static const struct vector *client_subscriptions_at(const struct query *query, uint32_t i,
+                                                    bool patterns)
 {
     const struct store_client *client =
         vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
@@ -111,7 +113,7 @@ static uint32_t listeners_of(const struct query *query, struct string name, uint
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < end; i++) {
-        const struct vector *list = list_at(query, i, patterns);
+        const struct vector *list = client_subscriptions_at(query, i, patterns);
         count += list != NULL && subscription_find(&query->world->region, list, name) != UINT32_MAX;
     }
     return count;
@@ -119,12 +121,13 @@ static uint32_t listeners_of(const struct query *query, struct string name, uint
 
 /* Counts the distinct channels or patterns. If `match` is given, counts only the matching names
  * and adds them to the reply. */
-static uint32_t names_count(const struct query *query, bool patterns, const struct string *match)
+static uint32_t count_subscription_names(const struct query *query, bool patterns,
+                                         const struct string *match)
 {
     const struct store *store = store_at(query->world, query->id);
     uint32_t count = 0, apps = store->visitors.listeners == 0 ? 0 : store->clients.count;
     for (uint32_t i = 0; i < apps; i++) {
-        const struct vector *list = list_at(query, i, patterns);
+        const struct vector *list = client_subscriptions_at(query, i, patterns);
         for (uint32_t n = 0; list != NULL && n < list->count; n++) {
             struct string name = subscription_name(&query->world->region, list, n);
             if ((match != NULL && !string_matches(*match, name)) ||
@@ -150,7 +153,7 @@ void redis_pubsub_channels(struct query *query)
         return;
     }
     uint32_t begun = reply_array_begin(query->reply);
-    uint32_t count = names_count(query, false, &match);
+    uint32_t count = count_subscription_names(query, false, &match);
     if (store->subscribers.count != 0 && string_matches(match, hello) &&
         listeners_of(query, hello, store->clients.count, false) == 0) {
         reply_word(query->reply, hello);
@@ -164,7 +167,7 @@ void redis_pubsub_numpat(struct query *query)
     const struct store *store = store_at(query->world, query->id);
     bool servers = store->pubsub.subscribers.count != 0 &&
                    listeners_of(query, rooms, store->clients.count, true) == 0;
-    reply_integer(query->reply, names_count(query, true, NULL) + servers);
+    reply_integer(query->reply, count_subscription_names(query, true, NULL) + servers);
 }
 
 void redis_pubsub_numsub(struct query *query)

@@ -32,7 +32,7 @@ static enum client_type type_of(const struct query *query, const struct store_cl
            : repl_replica_of(world, id, connection) != NULL ? TYPE_REPLICA
            : pubsub_is_subscriber(world, id, connection) ||
                    watched_is_subscriber(world, id, connection) ||
-                   (visitor != NULL && redis_client_listens(visitor))
+                   (visitor != NULL && redis_client_is_subscribed(visitor))
                ? TYPE_PUBSUB
                : TYPE_NORMAL;
 }
@@ -74,9 +74,9 @@ static void peer_add(const struct query *query, uint32_t connection, struct text
 
 /* Returns the name of a simulated client's last command. Sentinel sends SLAVEOF in a
  * transaction, so it shows as exec. */
-static const char *message_named(uint32_t type)
+static const char *last_command_name(uint32_t type)
 {
-    return type == RESP_SLAVEOF ? "exec" : calls_heard_name(type);
+    return type == RESP_SLAVEOF ? "exec" : calls_simulated_name(type);
 }
 
 /* Appends the flags, as catClientInfoString does. */
@@ -103,11 +103,11 @@ static void flags_add(const struct query *query, const struct store_client *clie
 }
 
 /* File descriptors are not simulated, so they are numbered in the order of the connections. */
-static void local_add(const struct query *query, uint32_t place, struct text *line)
+static void local_add(const struct query *query, uint32_t index, struct text *line)
 {
     text_add(line, " laddr=");
     query_address_add(line, query, query->id);
-    field_add(line, "fd", FIRST_DESCRIPTOR + place);
+    field_add(line, "fd", FIRST_DESCRIPTOR + index);
 }
 
 /* Only the output buffer is simulated. The other values are those of a real client that sends
@@ -124,15 +124,16 @@ static void buffers_add(struct text *line, int64_t idle_s, uint64_t output)
     text_add(line, output != 0 ? " events=rw" : " events=r");
 }
 
-static void client_add(const struct query *query, const struct store_client *client,
-                       struct text *line)
+static void append_client_line(const struct query *query, const struct store_client *client,
+                               struct text *line)
 {
     const struct world *world = query->world;
     const struct redis_client_state *visitor = visitor_at(query, client);
     uint32_t peer = tcp_peer(world, client->connection, query->id),
              now_s = (uint32_t)clock_s(world);
-    bool room = pubsub_is_subscriber(world, query->id, client->connection);
-    bool hears = !room && watched_is_subscriber(world, query->id, client->connection);
+    bool subscribes_to_rooms = pubsub_is_subscriber(world, query->id, client->connection);
+    bool is_sentinel =
+        !subscribes_to_rooms && watched_is_subscriber(world, query->id, client->connection);
     text_clear(line);
     text_printf(line, "id=%u addr=", client->number);
     peer_add(query, client->connection, line);
@@ -146,15 +147,16 @@ static void client_add(const struct query *query, const struct store_client *cli
     field_add(line, "idle", now_s - client->heard_s);
     flags_add(query, client, line);
     field_add(line, "db", visitor != NULL ? visitor->database : 0);
-    field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : hears);
-    field_add(line, "psub", visitor != NULL ? visitor->listening.patterns.count : room);
+    field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : is_sentinel);
+    field_add(line, "psub",
+              visitor != NULL ? visitor->listening.patterns.count : subscribes_to_rooms);
     field_add(line, "ssub", visitor != NULL ? visitor->shards.channels.count : 0);
     field_add(line, "multi",
               visitor != NULL && visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
     buffers_add(line, now_s - client->heard_s, client->output);
     text_add(line, " cmd=");
     const struct redis_command *last = visitor == NULL ? NULL : command_numbered(visitor->last);
-    text_add_lower(line, last != NULL ? last->name : message_named(client->last));
+    text_add_lower(line, last != NULL ? last->name : last_command_name(client->last));
     text_add(line, " user=default");
     const struct tracker *tracker = tracker_of(world, visitor);
     field_add(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
@@ -164,7 +166,7 @@ static void client_add(const struct query *query, const struct store_client *cli
 }
 
 /* A replica opens the connection to its master itself, but lists it like a client. */
-static void master_add(const struct query *query, struct text *line)
+static void append_master_client_line(const struct query *query, struct text *line)
 {
     const struct world *world = query->world;
     const struct store *store = store_at(world, query->id);
@@ -185,7 +187,7 @@ static void master_add(const struct query *query, struct text *line)
 }
 
 /* `tell` has no connection, so it is listed as a redis-cli on the server's own machine. */
-static void asker_add(const struct query *query, struct text *line)
+static void append_tell_client_line(const struct query *query, struct text *line)
 {
     const struct store *store = store_at(query->world, query->id);
     text_clear(line);
@@ -200,7 +202,7 @@ static void asker_add(const struct query *query, struct text *line)
 /* --- LIST, INFO --------------------------------------------------------------------------------
  */
 
-static bool is_asked(const struct query *query, const struct store_client *client)
+static bool client_id_is_requested(const struct query *query, const struct store_client *client)
 {
     int64_t number;
     for (uint32_t i = 3; i < query->count; i++)
@@ -236,20 +238,20 @@ void redis_client_list(struct query *query)
         return;
     uint32_t begun = query->reply->used;
     if (!by_id && (type == TYPE_ALL || type == TYPE_MASTER)) {
-        master_add(query, &line);
+        append_master_client_line(query, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
     }
     for (uint32_t i = 0; i < store_at(query->world, query->id)->clients.count; i++) {
         const struct store_client *client = client_at(query, i);
-        if ((by_id && !is_asked(query, client)) ||
+        if ((by_id && !client_id_is_requested(query, client)) ||
             (type != TYPE_ALL && type_of(query, client) != type))
             continue;
-        client_add(query, client, &line);
+        append_client_line(query, client, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
     }
     if (!by_id && (type == TYPE_ALL || type == TYPE_NORMAL) &&
         client_find(query->world, query->id, query->visitor->connection) == NULL) {
-        asker_add(query, &line);
+        append_tell_client_line(query, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
     }
     reply_verbatim_end(query->reply, begun);
@@ -262,40 +264,41 @@ void redis_client_info(struct query *query)
     const struct store_client *client =
         client_find(query->world, query->id, query->visitor->connection);
     if (client != NULL)
-        client_add(query, client, &line);
+        append_client_line(query, client, &line);
     reply_verbatim(query->reply, (struct string){buffer, (uint32_t)line.used});
 }
 
 /* --- KILL --------------------------------------------------------------------------------------
  */
 
-struct victims {
+struct kill_filter {
     int64_t number; /* The client ID, or 0 for any. */
     enum client_type type;
     const struct string *address; /* NULL matches any. */
     const struct string *to;      /* The server's own address (LADDR), or NULL for any. */
-    bool itself;                  /* Whether the calling client may be killed too. */
+    bool includes_caller;         /* Whether the calling client may be killed too. */
 };
 
-static bool victims_read(struct query *query, struct victims *victims)
+static bool parse_kill_filter(struct query *query, struct kill_filter *kill_filter)
 {
     if (query->count == 3) {
-        victims->address = &query->words[2];
-        victims->itself = true;
+        kill_filter->address = &query->words[2];
+        kill_filter->includes_caller = true;
         return true;
     }
     for (uint32_t i = 2; i < query->count; i += 2) {
         bool more = i + 1 < query->count, yes = query_is(query, i + 1, "yes");
         if (more && query_is(query, i, "ID")) {
-            if (!string_number(query->words[i + 1], &victims->number) || victims->number < 1)
+            if (!string_number(query->words[i + 1], &kill_filter->number) ||
+                kill_filter->number < 1)
                 return query_refuse(query, "ERR client-id should be greater than 0");
         } else if (more && query_is(query, i, "TYPE")) {
-            if (!type_read(query, i + 1, &victims->type))
+            if (!type_read(query, i + 1, &kill_filter->type))
                 return false;
         } else if (more && query_is(query, i, "ADDR")) {
-            victims->address = &query->words[i + 1];
+            kill_filter->address = &query->words[i + 1];
         } else if (more && query_is(query, i, "LADDR")) {
-            victims->to = &query->words[i + 1];
+            kill_filter->to = &query->words[i + 1];
         } else if (more && query_is(query, i, "USER")) {
             if (!string_equals(query->words[i + 1], string_of("default"))) {
                 reply_error_of(query->reply, "ERR No such user '{0}'", query->words[i + 1],
@@ -303,7 +306,7 @@ static bool victims_read(struct query *query, struct victims *victims)
                 return false;
             }
         } else if (more && query_is(query, i, "SKIPME") && (yes || query_is(query, i + 1, "no"))) {
-            victims->itself = !yes;
+            kill_filter->includes_caller = !yes;
         } else {
             return query_refuse(query, syntax_error);
         }
@@ -311,25 +314,28 @@ static bool victims_read(struct query *query, struct victims *victims)
     return true;
 }
 
-static bool is_victim(const struct query *query, const struct store_client *client,
-                      const struct victims *victims)
+static bool matches_kill_filter(const struct query *query, const struct store_client *client,
+                                const struct kill_filter *kill_filter)
 {
     char address[32] = "", own[32];
     peer_add(query, client->connection, &TEXT(address));
     query_address_add(&TEXT(own), query, query->id);
-    return (victims->number == 0 || client->number == victims->number) &&
-           (victims->type == TYPE_ALL || type_of(query, client) == victims->type) &&
-           (victims->address == NULL || string_equals(*victims->address, string_of(address))) &&
-           (victims->to == NULL || string_equals(*victims->to, string_of(own))) &&
-           (victims->itself || client->connection != query->visitor->connection);
+    return (kill_filter->number == 0 || client->number == kill_filter->number) &&
+           (kill_filter->type == TYPE_ALL || type_of(query, client) == kill_filter->type) &&
+           (kill_filter->address == NULL ||
+            string_equals(*kill_filter->address, string_of(address))) &&
+           (kill_filter->to == NULL || string_equals(*kill_filter->to, string_of(own))) &&
+           (kill_filter->includes_caller || client->connection != query->visitor->connection);
 }
 
-static bool master_killed(const struct query *query, const struct victims *victims)
+static bool kill_master_link_if_matching(const struct query *query,
+                                         const struct kill_filter *kill_filter)
 {
     const struct repl *repl = &store_at(query->world, query->id)->repl;
-    bool its = repl->link != 0 && victims->number == 0 && victims->address == NULL &&
-               victims->to == NULL && (victims->type == TYPE_MASTER || victims->type == TYPE_ALL);
-    if (!its)
+    bool matches = repl->link != 0 && kill_filter->number == 0 && kill_filter->address == NULL &&
+                   kill_filter->to == NULL &&
+                   (kill_filter->type == TYPE_MASTER || kill_filter->type == TYPE_ALL);
+    if (!matches)
         return false;
     repl_link_close(query->world, query->id);
     /* Reconnect immediately, as replicationHandleMasterDisconnection does. */
@@ -339,14 +345,14 @@ static bool master_killed(const struct query *query, const struct victims *victi
 
 void redis_client_kill(struct query *query)
 {
-    struct victims victims = {0};
+    struct kill_filter kill_filter = {0};
     int64_t killed = 0;
-    if (!victims_read(query, &victims))
+    if (!parse_kill_filter(query, &kill_filter))
         return;
     for (uint32_t i = store_at(query->world, query->id)->clients.count; i-- > 0;) {
         const struct store_client *client = client_at(query, i);
         uint32_t connection = client->connection;
-        if (!is_victim(query, client, &victims))
+        if (!matches_kill_filter(query, client, &kill_filter))
             continue;
         killed++;
         if (connection == query->visitor->connection) { /* The caller gets its reply first. */
@@ -356,7 +362,7 @@ void redis_client_kill(struct query *query)
         loop_closed(query->world, query->id, connection);
         tcp_close(query->world, connection, query->id);
     }
-    killed += master_killed(query, &victims);
+    killed += kill_master_link_if_matching(query, &kill_filter);
     if (query->count != 3)
         reply_integer(query->reply, killed);
     else if (killed == 0)

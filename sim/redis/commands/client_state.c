@@ -9,7 +9,8 @@ struct redis_client_state *redis_client_state_of(const struct world *world, uint
                                                   : arena_at(&world->region, client->visitor);
 }
 
-struct redis_client_state *redis_client_need(struct world *world, uint32_t id, uint32_t connection)
+struct redis_client_state *redis_client_ensure(struct world *world, uint32_t id,
+                                               uint32_t connection)
 {
     struct store_client *client = client_find(world, id, connection);
     if (client == NULL)
@@ -26,7 +27,7 @@ struct redis_client_state *redis_client_need(struct world *world, uint32_t id, u
     return arena_at(&world->region, client->visitor);
 }
 
-static void redis_client_forget(struct world *world, uint32_t id, ref at)
+static void free_redis_client_state(struct world *world, uint32_t id, ref at)
 {
     struct redis_client_state *visitor = arena_at(&world->region, at);
     transaction_forget(world, id, visitor);
@@ -44,17 +45,17 @@ void redis_client_close(struct world *world, uint32_t id, uint32_t connection)
     waiting_forget(world, id, connection);
     if (client == NULL || client->visitor == 0)
         return;
-    redis_client_forget(world, id, client->visitor);
+    free_redis_client_state(world, id, client->visitor);
     client->visitor = 0;
 }
 
-void visitors_clear(struct world *world, uint32_t id)
+void redis_clients_free_state(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     for (uint32_t i = 0; i < store->clients.count; i++) {
         struct store_client *client = vector_at(&world->region, &store->clients, i);
         if (client->visitor != 0)
-            redis_client_forget(world, id, client->visitor);
+            free_redis_client_state(world, id, client->visitor);
         client->visitor = 0;
     }
     waiting_forget(world, id, UINT32_MAX);

@@ -14,7 +14,7 @@
 /* Which replies are suppressed: none, all, the next command's, or the current command's. */
 enum redis_client_mute { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
 
-enum multi_state { MULTI_NO, MULTI_QUEUES, MULTI_RUNS /* EXEC is running. */ };
+enum multi_state { MULTI_NO, MULTI_QUEUING, MULTI_EXECUTING /* EXEC is running. */ };
 
 struct redis_client_state {
     uint32_t connection; /* 0 for `tell`, whose state lasts for one command. */
@@ -107,9 +107,11 @@ struct journal_entry;
  * redis_client_ensure creates the state if necessary, and returns NULL if the region is full. */
 struct redis_client_state *redis_client_state_of(const struct world *world, uint32_t id,
                                                  uint32_t connection);
-struct redis_client_state *redis_client_need(struct world *world, uint32_t id, uint32_t connection);
+struct redis_client_state *redis_client_ensure(struct world *world, uint32_t id,
+                                               uint32_t connection);
 void redis_client_close(struct world *world, uint32_t id, uint32_t connection);
-void visitors_clear(struct world *world, uint32_t id); /* Called when the process has exited. */
+void redis_clients_free_state(struct world *world,
+                              uint32_t id); /* Called when the process has exited. */
 /* Notifies the client that sent SHUTDOWN that the server keeps running. */
 void shutdown_failed(struct world *world, uint32_t id);
 
@@ -123,15 +125,16 @@ void transaction_forget(struct world *world, uint32_t id, struct redis_client_st
  */
 void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 /* Delivers a message to apps, and returns the number of matching subscriptions. */
-uint32_t channels_hear(struct world *world, uint32_t id, struct string channel,
-                       struct string words);
-static inline bool redis_client_listens(const struct redis_client_state *visitor)
+uint32_t pubsub_deliver_to_apps(struct world *world, uint32_t id, struct string channel,
+                                struct string words);
+static inline bool redis_client_is_subscribed(const struct redis_client_state *visitor)
 {
     return listening_count(&visitor->listening) + listening_count(&visitor->shards) != 0;
 }
 
 /* --- shard_channels.c ------------------------------------------------------------------------- */
-uint32_t shards_hear(struct world *world, uint32_t id, struct string channel, struct string words);
+uint32_t shards_deliver(struct world *world, uint32_t id, struct string channel,
+                        struct string words);
 /* Records that the node no longer serves the slot. Its subscribers get `sunsubscribe` at the
  * next shards_leave. */
 void shards_slot_left(struct world *world, uint32_t id, uint32_t slot);
@@ -152,7 +155,7 @@ void events_after(struct world *world, uint32_t id, enum object_type before,
 /* --- monitor.c ---------------------------------------------------------------------------------
  */
 /* Reports a simulated client's command after it has run. */
-void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request);
+void monitor_feed_message(struct world *world, uint32_t id, uint32_t connection,
+                          const struct message *request);
 
 #endif

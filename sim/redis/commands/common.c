@@ -4,46 +4,47 @@
  */
 #include "sim/redis/commands/query.h"
 
-#define TABLE_MOST (512ull << 20) /* proto-max-bulk-len */
-#define TABLE_ROOM (64ull << 20)  /* The maximum that the simulator allocates for the table. */
-#define CELL_NS    1u
+#define LCS_REDIS_LIMIT_BYTES (512ull << 20) /* proto-max-bulk-len */
+#define LCS_TABLE_MAX_BYTES                                                                        \
+    (64ull << 20) /* The maximum that the simulator allocates for the table. */
+#define CELL_NS 1u
 
-struct common {
+struct lcs {
     struct string a, b;
     /* Row i, column j has the LCS length of the first i bytes of `a` and the first j bytes of
      * `b`. */
     const uint32_t *lengths;
-    int64_t least; /* MINMATCHLEN. Shorter matches are not reported. */
-    bool length, places, with_lengths;
+    int64_t min_match_length; /* MINMATCHLEN. Shorter matches are not reported. */
+    bool length, with_indexes, with_lengths;
 };
 
-static bool options_read(struct query *query, struct common *common)
+static bool options_read(struct query *query, struct lcs *lcs)
 {
     for (uint32_t i = 3; i < query->count; i++) {
         if (query_is(query, i, "IDX")) {
-            common->places = true;
+            lcs->with_indexes = true;
         } else if (query_is(query, i, "LEN")) {
-            common->length = true;
+            lcs->length = true;
         } else if (query_is(query, i, "WITHMATCHLEN")) {
-            common->with_lengths = true;
+            lcs->with_lengths = true;
         } else if (query_is(query, i, "MINMATCHLEN") && i + 1 < query->count) {
-            if (!query_number(query, ++i, &common->least))
+            if (!query_number(query, ++i, &lcs->min_match_length))
                 return false;
         } else {
             return query_refuse(query, syntax_error);
         }
     }
-    if (!common->length || !common->places)
+    if (!lcs->length || !lcs->with_indexes)
         return true;
     return query_refuse(query, "ERR If you want both the length and indexes, please just use IDX.");
 }
 
-static uint32_t length_at(const struct common *common, uint32_t i, uint32_t j)
+static uint32_t length_at(const struct lcs *lcs, uint32_t i, uint32_t j)
 {
-    return common->lengths[(uint64_t)i * (common->b.bytes + 1) + j];
+    return lcs->lengths[(uint64_t)i * (lcs->b.bytes + 1) + j];
 }
 
-static void table_fill(uint32_t *lengths, struct string a, struct string b)
+static void fill_lcs_table(uint32_t *lengths, struct string a, struct string b)
 {
     uint64_t row = (uint64_t)b.bytes + 1;
     for (uint32_t i = 1; i <= a.bytes; i++)
@@ -54,43 +55,43 @@ static void table_fill(uint32_t *lengths, struct string a, struct string b)
         }
 }
 
-static void match_reply(struct reply *reply, const struct common *common, uint32_t i, uint32_t j,
+static void match_reply(struct reply *reply, const struct lcs *lcs, uint32_t i, uint32_t j,
                         uint32_t bytes)
 {
-    reply_array(reply, common->with_lengths ? 3 : 2);
+    reply_array(reply, lcs->with_lengths ? 3 : 2);
     reply_array(reply, 2);
     reply_integer(reply, i);
     reply_integer(reply, (int64_t)i + bytes - 1);
     reply_array(reply, 2);
     reply_integer(reply, j);
     reply_integer(reply, (int64_t)j + bytes - 1);
-    if (common->with_lengths)
+    if (lcs->with_lengths)
         reply_integer(reply, bytes);
 }
 
 /* Walks the table backward and writes the common bytes to `to`. With IDX, also replies with the
  * matches and returns their number. */
-static uint32_t matches_find(struct reply *reply, const struct common *common, char *to)
+static uint32_t matches_find(struct reply *reply, const struct lcs *lcs, char *to)
 {
-    uint32_t i = common->a.bytes, j = common->b.bytes, bytes = 0, count = 0;
-    uint32_t left = length_at(common, i, j);
+    uint32_t i = lcs->a.bytes, j = lcs->b.bytes, bytes = 0, count = 0;
+    uint32_t left = length_at(lcs, i, j);
     while (i > 0 && j > 0) {
-        bool same = common->a.at[i - 1] == common->b.at[j - 1];
+        bool same = lcs->a.at[i - 1] == lcs->b.at[j - 1];
         uint32_t from_i = i, from_j = j;
         if (same) {
-            to[--left] = common->a.at[i - 1];
+            to[--left] = lcs->a.at[i - 1];
             bytes++;
             from_i = --i;
             from_j = --j;
-        } else if (length_at(common, i - 1, j) > length_at(common, i, j - 1)) {
+        } else if (length_at(lcs, i - 1, j) > length_at(lcs, i, j - 1)) {
             i--;
         } else {
             j--;
         }
         if (bytes == 0 || (same && i > 0 && j > 0))
             continue;
-        if (common->places && bytes >= common->least) {
-            match_reply(reply, common, from_i, from_j, bytes);
+        if (lcs->with_indexes && bytes >= lcs->min_match_length) {
+            match_reply(reply, lcs, from_i, from_j, bytes);
             count++;
         }
         bytes = 0;
@@ -98,23 +99,23 @@ static uint32_t matches_find(struct reply *reply, const struct common *common, c
     return count;
 }
 
-static void common_reply(struct query *query, const struct common *common)
+static void reply_lcs_result(struct query *query, const struct lcs *lcs)
 {
     struct message scratch = {0};
-    uint32_t bytes = length_at(common, common->a.bytes, common->b.bytes);
+    uint32_t bytes = length_at(lcs, lcs->a.bytes, lcs->b.bytes);
     char *found = payload_write(query->world, &scratch, bytes + 1);
     if (found == NULL)
         return;
-    if (common->length) {
+    if (lcs->length) {
         reply_integer(query->reply, bytes);
-    } else if (!common->places) {
-        matches_find(query->reply, common, found);
+    } else if (!lcs->with_indexes) {
+        matches_find(query->reply, lcs, found);
         reply_word(query->reply, (struct string){found, bytes});
     } else {
         reply_map(query->reply, 2);
         reply_words(query->reply, "matches");
         uint32_t begun = reply_array_begin(query->reply);
-        reply_array_end(query->reply, begun, matches_find(query->reply, common, found));
+        reply_array_end(query->reply, begun, matches_find(query->reply, lcs, found));
         reply_words(query->reply, "len");
         reply_integer(query->reply, bytes);
     }
@@ -135,14 +136,14 @@ static bool string_read(struct query *query, uint32_t i, struct string *value)
 void redis_lcs(struct query *query)
 {
     struct region *region = &query->world->region;
-    struct common common = {0};
-    if (!string_read(query, 1, &common.a) || !string_read(query, 2, &common.b) ||
-        !options_read(query, &common))
+    struct lcs lcs = {0};
+    if (!string_read(query, 1, &lcs.a) || !string_read(query, 2, &lcs.b) ||
+        !options_read(query, &lcs))
         return;
-    uint64_t cells = ((uint64_t)common.a.bytes + 1) * ((uint64_t)common.b.bytes + 1);
-    if (cells > TABLE_ROOM / sizeof(uint32_t)) {
+    uint64_t cells = ((uint64_t)lcs.a.bytes + 1) * ((uint64_t)lcs.b.bytes + 1);
+    if (cells > LCS_TABLE_MAX_BYTES / sizeof(uint32_t)) {
         reply_error(query->reply,
-                    cells > TABLE_MOST / sizeof(uint32_t)
+                    cells > LCS_REDIS_LIMIT_BYTES / sizeof(uint32_t)
                         ? "ERR Insufficient memory, transient memory for LCS exceeds "
                           "proto-max-bulk-len"
                         : "ERR Insufficient memory, failed allocating transient memory for LCS");
@@ -151,9 +152,9 @@ void redis_lcs(struct query *query)
     ref table = arena_take(region, cells * sizeof(uint32_t));
     if (table == 0)
         return;
-    table_fill(arena_at(region, table), common.a, common.b);
-    common.lengths = arena_at(region, table);
-    common_reply(query, &common);
+    fill_lcs_table(arena_at(region, table), lcs.a, lcs.b);
+    lcs.lengths = arena_at(region, table);
+    reply_lcs_result(query, &lcs);
     arena_give(region, table, cells * sizeof(uint32_t));
     query->cost_ns += cells * CELL_NS;
 }

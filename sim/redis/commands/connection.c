@@ -9,7 +9,7 @@ void redis_ping(struct query *query)
 {
     if (query->count > 2) {
         reply_error(query->reply, "ERR wrong number of arguments for 'ping' command");
-    } else if (redis_client_listens(query->visitor) && query->visitor->protocol == 2) {
+    } else if (redis_client_is_subscribed(query->visitor) && query->visitor->protocol == 2) {
         reply_array(query->reply, 2);
         reply_words(query->reply, "pong");
         reply_word(query->reply, query_word(query, 1));
@@ -70,7 +70,7 @@ void redis_quit(struct query *query)
 
 /* --- Client names ----------------------------------------------------------------------------- */
 
-static void name_put(struct query *query, struct string name)
+static void store_client_name(struct query *query, struct string name)
 {
     struct region *region = &query->world->region;
     struct redis_client_state *visitor = query->visitor;
@@ -87,7 +87,7 @@ static void name_put(struct query *query, struct string name)
 }
 
 /* Like validateClientAttr, allows only characters that keep CLIENT LIST parsable. */
-static bool is_readable(struct string word)
+static bool is_valid_client_attribute(struct string word)
 {
     for (uint32_t i = 0; i < word.bytes; i++)
         if (word.at[i] < '!' || word.at[i] > '~')
@@ -95,18 +95,18 @@ static bool is_readable(struct string word)
     return true;
 }
 
-static bool name_take(struct query *query, struct string name)
+static bool validate_and_set_client_name(struct query *query, struct string name)
 {
-    if (!is_readable(name))
+    if (!is_valid_client_attribute(name))
         return query_refuse(
             query, "ERR Client names cannot contain spaces, newlines or special characters.");
-    name_put(query, name);
+    store_client_name(query, name);
     return true;
 }
 
 void redis_client_setname(struct query *query)
 {
-    if (name_take(query, query->words[2]))
+    if (validate_and_set_client_name(query, query->words[2]))
         reply_status(query->reply, "OK");
 }
 
@@ -128,7 +128,7 @@ void redis_client_setinfo(struct query *query)
     if (!name && !query_is(query, 2, "LIB-VER"))
         reply_error_of(query->reply, "ERR Unrecognized option '{0}'", query->words[2],
                        query->words[2]);
-    else if (!is_readable(query->words[3]))
+    else if (!is_valid_client_attribute(query->words[3]))
         reply_error_of(query->reply,
                        "ERR {0} cannot contain spaces, newlines or special characters.",
                        string_of(name ? "lib-name" : "lib-ver"), query->words[3]);
@@ -143,7 +143,7 @@ void redis_client_id(struct query *query)
 
 /* --- Authentication, where the user `default` has no password --------------------------------- */
 
-static bool user_good(struct query *query, struct string user)
+static bool check_default_user(struct query *query, struct string user)
 {
     static const struct string name = {"default", 7};
     if (string_equals(user, name))
@@ -159,7 +159,7 @@ void redis_auth(struct query *query)
         reply_error(query->reply,
                     "ERR AUTH <password> called without any password configured for the default "
                     "user. Are you sure your configuration is correct?");
-    else if (user_good(query, query->words[1]))
+    else if (check_default_user(query, query->words[1]))
         reply_status(query->reply, "OK");
 }
 
@@ -171,11 +171,11 @@ static bool hello_options(struct query *query)
     for (uint32_t i = 2; i < query->count; i++) {
         uint32_t more = query->count - 1 - i;
         if (more >= 2 && query_is(query, i, "AUTH")) {
-            if (!user_good(query, query->words[i + 1]))
+            if (!check_default_user(query, query->words[i + 1]))
                 return false;
             i += 2;
         } else if (more >= 1 && query_is(query, i, "SETNAME")) {
-            if (!name_take(query, query->words[++i]))
+            if (!validate_and_set_client_name(query, query->words[++i]))
                 return false;
         } else {
             reply_error_of(query->reply, "ERR Syntax error in HELLO option '{0}'", query->words[i],
@@ -224,7 +224,7 @@ void redis_reset(struct query *query)
     store_at(query->world, query->id)->visitors.monitors -= visitor->monitors;
     visitor->monitors = visitor->reads_only = visitor->mute = visitor->database = 0;
     visitor->protocol = query->reply->protocol = 2;
-    name_put(query, string_of(""));
+    store_client_name(query, string_of(""));
     reply_status(query->reply, "RESET");
 }
 
@@ -248,8 +248,8 @@ void redis_client_reply(struct query *query)
 /* This has no effect, because maxmemory-clients is 0 and so no client is ever evicted. */
 void redis_client_no_evict(struct query *query)
 {
-    bool good = query_is(query, 2, "ON") || query_is(query, 2, "OFF");
-    if (good)
+    bool is_valid = query_is(query, 2, "ON") || query_is(query, 2, "OFF");
+    if (is_valid)
         reply_status(query->reply, "OK");
     else
         reply_error(query->reply, syntax_error);
@@ -260,11 +260,11 @@ void redis_client_no_evict(struct query *query)
 
 void redis_client_pause(struct query *query)
 {
-    const int64_t most = 1000000000000; /* The limit keeps the clock from overflowing. */
+    const int64_t max_ms = 1000000000000; /* The limit keeps the clock from overflowing. */
     bool write = query_is(query, 3, "WRITE");
     int64_t ms;
     if (query->count > 4) {
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
     } else if (query->count == 4 && !write && !query_is(query, 3, "ALL")) {
         reply_error(query->reply, "ERR CLIENT PAUSE mode must be WRITE or ALL");
     } else if (!string_number(query->words[2], &ms)) {
@@ -272,7 +272,7 @@ void redis_client_pause(struct query *query)
     } else if (ms < 0) {
         reply_error(query->reply, "ERR timeout is negative");
     } else {
-        pause_begin(query->world, query->id, (uint64_t)(ms < most ? ms : most), !write);
+        pause_begin(query->world, query->id, (uint64_t)(ms < max_ms ? ms : max_ms), !write);
         reply_status(query->reply, "OK");
     }
 }

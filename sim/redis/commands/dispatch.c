@@ -10,7 +10,8 @@
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
 
-#define WORDS_AT_HAND 32u /* Commands with more arguments use the arena instead of the stack. */
+#define STACK_ARGUMENTS_MAX                                                                        \
+    32u /* Commands with more arguments use the arena instead of the stack. */
 
 enum { DEBUG_LOCAL = 1, DEBUG_NO = 2 }; /* The values of enable-debug-command. */
 
@@ -21,12 +22,13 @@ static const char debug_refused[] =
 
 /* --- Reasons to reject a command -------------------------------------------------------------- */
 
-static const char *refused_by_disk(struct query *query, unsigned flags, char *words, size_t room)
+static const char *refused_by_disk(struct query *query, unsigned flags, char *words,
+                                   size_t capacity)
 {
     struct world *world = query->world;
-    struct text text = {.at = words, .bytes = room};
-    bool asks = (flags & COMMAND_WRITES) != 0 || query->row->run == redis_ping;
-    if (!asks || store_denies(world, query->id) == RESP_OK)
+    struct text text = {.at = words, .bytes = capacity};
+    bool needs_disk = (flags & COMMAND_WRITES) != 0 || query->row->run == redis_ping;
+    if (!needs_disk || store_denies(world, query->id) == RESP_OK)
         return NULL;
     if (store_at(world, query->id)->bgsave_failed != 0 && save_rules_on(world, query->id))
         return misconf_rdb;
@@ -52,7 +54,7 @@ static bool may_debug(const struct query *query)
     return debug != DEBUG_NO && (debug != DEBUG_LOCAL || query->visitor->connection == 0);
 }
 
-static const char *refusal(struct query *query, char *words, size_t room)
+static const char *refusal(struct query *query, char *words, size_t capacity)
 {
     unsigned flags = transaction_flags(query);
     bool queued = query->visitor->multi != 0 && (flags & COMMAND_AT_ONCE) == 0;
@@ -67,19 +69,19 @@ static const char *refusal(struct query *query, char *words, size_t room)
     query->no_room = !evict_for_room(query->world, query->id);
     if (query->no_room && ((flags & COMMAND_GROWS) != 0 || queued))
         return "OOM command not allowed when used memory > 'maxmemory'.";
-    const char *why = refused_by_disk(query, flags, words, room);
+    const char *why = refused_by_disk(query, flags, words, capacity);
     return why != NULL ? why : refused_by_role(query, flags);
 }
 
 /* A subscribed RESP2 client could not distinguish a reply from a message, so most commands are
  * rejected. A MONITOR client counts as a replica. */
-static const char *refused_to_listener(const struct query *query, char *words, size_t room)
+static const char *refused_for_subscriber(const struct query *query, char *words, size_t capacity)
 {
     const struct redis_client_state *visitor = query->visitor;
-    struct text text = {.at = words, .bytes = room};
+    struct text text = {.at = words, .bytes = capacity};
     if (visitor->monitors != 0 && (query->row->flags & (COMMAND_WRITES | COMMAND_READS)) != 0)
         return "ERR Replica can't interact with the keyspace";
-    if (!redis_client_listens(visitor) || visitor->protocol != 2 ||
+    if (!redis_client_is_subscribed(visitor) || visitor->protocol != 2 ||
         (query->row->flags & COMMAND_LISTENER) != 0)
         return NULL;
     text_clear(&text);
@@ -93,16 +95,16 @@ static const char *refused_to_listener(const struct query *query, char *words, s
 
 /* In a cluster, returns true and replies with an error if this node cannot serve the command's
  * keys. */
-static bool is_elsewhere(struct query *query)
+static bool is_redirected_in_cluster(struct query *query)
 {
-    return store_at(query->world, query->id)->cluster != 0 && cluster_query_elsewhere(query);
+    return store_at(query->world, query->id)->cluster != 0 && cluster_redirect_query(query);
 }
 
 static bool has_to_wait(struct query *query)
 {
-    bool spreads = (transaction_flags(query) & (COMMAND_WRITES | COMMAND_PUSHES)) != 0;
+    bool propagates = (transaction_flags(query) & (COMMAND_WRITES | COMMAND_PUSHES)) != 0;
     return pause_all(query->world, query->id) ||
-           (spreads && loop_holds_writes(query->world, query->id));
+           (propagates && loop_holds_writes(query->world, query->id));
 }
 
 /* Rejects the command. Inside a transaction, this makes the whole transaction fail. */
@@ -117,7 +119,7 @@ static void refuse(struct query *query, const char *why)
 }
 
 /* Rejects the command with "wrong number of arguments for 'get' command". */
-static void refuse_count(struct query *query)
+static void refuse_wrong_arity(struct query *query)
 {
     char words[80];
     struct text text = TEXT(words);
@@ -131,11 +133,11 @@ static void refuse_count(struct query *query)
 
 /* Charges the command's time, and records it for SLOWLOG and LATENCY. For `tell`, only a stall
  * of the main thread is recorded. */
-static uint64_t note_time(struct query *query)
+static uint64_t record_command_time(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     bool app = query->visitor->connection != 0;
-    uint64_t bytes = app ? query_said_bytes(query) : 0;
+    uint64_t bytes = app ? query_logged_bytes(query) : 0;
     uint64_t own_ns = TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000 + query->cost_ns;
     uint64_t all_ns = cpu_time_ns(query->world, query->id, query->held_ns + own_ns);
     uint64_t ns = app ? all_ns : cpu_time_ns(query->world, query->id, query->held_ns);
@@ -168,16 +170,16 @@ void query_call(struct query *query)
     if (writes && repl->offset != offset)
         *(query->visitor->connection == 0 ? &repl->told_offset : &query->visitor->wrote_offset) =
             repl->offset;
-    calls_answered(query, begun, true, note_time(query));
+    calls_record_reply(query, begun, true, record_command_time(query));
     if (store->visitors.monitors != 0 && query->came == 0 &&
         (query->row->flags & COMMAND_SCRIPT) == 0)
-        monitor_heard(query);
+        monitor_feed(query);
 }
 
 static void refuse_unknown(struct query *query)
 {
     query->visitor->aborted |= query->visitor->multi;
-    missing_note(query->world, query->id, query->words, 1);
+    unsupported_command_record(query->world, query->id, query->words, 1);
     reply_unknown(query->reply, query->words, query->count);
 }
 
@@ -196,22 +198,22 @@ static const struct redis_command *row_find(struct query *query)
     const struct redis_command *row = query->row = row_named(query);
     if (row == NULL) {
         refuse_unknown(query);
-    } else if ((row->flags & COMMAND_HAS_PARTS) != 0 && query->count > 1) {
-        const struct redis_command *part = command_part(row, query->words[1]);
-        if (part == NULL) {
+    } else if ((row->flags & COMMAND_HAS_SUBCOMMANDS) != 0 && query->count > 1) {
+        const struct redis_command *subcommand = command_find_subcommand(row, query->words[1]);
+        if (subcommand == NULL) {
             query->visitor->aborted |= query->visitor->multi;
-            missing_note(query->world, query->id, query->words, 2);
+            unsupported_command_record(query->world, query->id, query->words, 2);
             reply_unknown_part(query);
             query->row = NULL; /* The error is not counted under any command. */
             return NULL;
         }
-        query->row = part;
+        query->row = subcommand;
     }
     query->visitor->last = command_number(query->row);
     return query->row;
 }
 
-static bool has_its_words(const struct query *query)
+static bool has_valid_arity(const struct query *query)
 {
     int count = (int)query->count, arity = query->row->arity;
     return arity < 0 ? count >= -arity : count == arity;
@@ -229,15 +231,15 @@ static bool may_run(struct query *query)
     const struct redis_command *row = row_find(query);
     if (row == NULL)
         return false;
-    if (!has_its_words(query)) {
-        refuse_count(query);
+    if (!has_valid_arity(query)) {
+        refuse_wrong_arity(query);
         return false;
     }
     if (query->visitor->multi != 0 && (row->flags & COMMAND_NO_MULTI) != 0) {
         refuse(query, "ERR Command not allowed inside a transaction");
         return false;
     }
-    if (is_elsewhere(query)) {
+    if (is_redirected_in_cluster(query)) {
         if (row->run == redis_exec)
             transaction_forget(query->world, query->id, query->visitor);
         query->visitor->aborted |= query->visitor->multi;
@@ -245,7 +247,7 @@ static bool may_run(struct query *query)
     }
     const char *refused = refusal(query, why, sizeof why);
     if (refused == NULL)
-        refused = refused_to_listener(query, why, sizeof why);
+        refused = refused_for_subscriber(query, why, sizeof why);
     if (refused != NULL) {
         refuse(query, refused);
         return false;
@@ -254,7 +256,7 @@ static bool may_run(struct query *query)
         query_pause(query);
         return false;
     }
-    return !transaction_takes(query);
+    return !transaction_try_queue(query);
 }
 
 void query_dispatch(struct query *query)
@@ -266,7 +268,7 @@ void query_dispatch(struct query *query)
     if (runs)
         query_call(query);
     else
-        calls_answered(query, begun, false, 0);
+        calls_record_reply(query, begun, false, 0);
     if (store_at(query->world, query->id)->tools.stuck == STUCK_NEW)
         stuck_begins(query);
     if (visitor->caching != 0 && visitor->multi == MULTI_NO && !query_is(query, 0, "CLIENT"))
@@ -278,7 +280,7 @@ void query_dispatch(struct query *query)
 
 /* Does the work of beforeSleep after a `tell` command. If a loop iteration is in progress, that
  * iteration does the work instead. */
-static void told_flush(struct world *world, uint32_t id)
+static void flush_after_tell(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     if (!store_is_up(world, id) || store->busy != BUSY_NO)
@@ -299,7 +301,7 @@ static void told_flush(struct world *world, uint32_t id)
 
 /* Returns true if Redis has the command or subcommand but the simulator does not. *here then
  * lists what is available. */
-static bool is_elsewhere_only(const struct string *words, uint32_t count, struct text *here)
+static bool is_real_but_not_simulated(const struct string *words, uint32_t count, struct text *here)
 {
     const struct redis_command *row = command_find(words[0]);
     char name[64];
@@ -310,15 +312,16 @@ static bool is_elsewhere_only(const struct string *words, uint32_t count, struct
         text_add(here, SIMULATED);
         return redis_has_command(name);
     }
-    if ((row->flags & COMMAND_HAS_PARTS) == 0 || count < 2 || command_part(row, words[1]) != NULL)
+    if ((row->flags & COMMAND_HAS_SUBCOMMANDS) == 0 || count < 2 ||
+        command_find_subcommand(row, words[1]) != NULL)
         return false;
     text_printf(&text, "|%s", words[1].at);
     text_add(here, row->name);
-    for (uint32_t i = 0; command_part_at(i) != NULL; i++) {
-        const char *part = strchr(command_part_at(i)->name, '|') + 1;
-        if (command_part(row, string_of(part)) != command_part_at(i))
+    for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++) {
+        const char *subcommand = strchr(command_subcommand_at(i)->name, '|') + 1;
+        if (command_find_subcommand(row, string_of(subcommand)) != command_subcommand_at(i))
             continue;
-        text_printf(here, " %s", part);
+        text_printf(here, " %s", subcommand);
     }
     return redis_has_command(name);
 }
@@ -327,13 +330,13 @@ static bool is_elsewhere_only(const struct string *words, uint32_t count, struct
  * errors. */
 static bool is_plain(const struct query *query)
 {
-    return query->plain ||
-           (query->row != NULL && (query->row->flags & COMMAND_PLAIN) != 0 && has_its_words(query));
+    return query->plain || (query->row != NULL && (query->row->flags & COMMAND_PLAIN) != 0 &&
+                            has_valid_arity(query));
 }
 
 /* Handles redis-cli's -n option, as in `-n 1 GET k`. Returns false after an error reply if the
  * database is invalid. */
-static bool told_select(struct query *query)
+static bool apply_database_option(struct query *query)
 {
     if (query->count < 3 || !query_is(query, 0, "-n"))
         return true;
@@ -346,8 +349,8 @@ static bool told_select(struct query *query)
 }
 
 /* Runs a command for `tell`, and formats the reply as redis-cli does. */
-static void query_tell(struct world *world, uint32_t id, const struct command *words,
-                       struct text *answer)
+static void run_tell_command(struct world *world, uint32_t id, const struct command *words,
+                             struct text *answer)
 {
     struct string list[COMMAND_WORDS];
     char names[300];
@@ -363,8 +366,8 @@ static void query_tell(struct world *world, uint32_t id, const struct command *w
                           .reply = &reply};
     for (uint32_t i = 0; i < words->count; i++)
         list[i] = string_of(command_word(words, i));
-    bool selected = told_select(&query);
-    if (selected && is_elsewhere_only(query.words, query.count, &here)) {
+    bool selected = apply_database_option(&query);
+    if (selected && is_real_but_not_simulated(query.words, query.count, &here)) {
         answer_not_simulated(answer, query.words[command_find(query.words[0]) != NULL].at, names);
         return;
     }
@@ -376,7 +379,7 @@ static void query_tell(struct world *world, uint32_t id, const struct command *w
         reply_show(answer, reply_bytes(&reply), reply.used, is_plain(&query));
     reply_release(&reply);
     subscriptions_forget(world, id, &visitor); /* The client ends with this command. */
-    told_flush(world, id);
+    flush_after_tell(world, id);
 }
 
 bool admin_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
@@ -388,7 +391,7 @@ bool admin_tell(struct world *world, uint32_t id, const struct command *words, s
         return error_set(error, ERROR_NOT_UP, 0, component->name);
     if (component->paused)
         return error_set(error, ERROR_IS_PAUSED, 0, component->name);
-    query_tell(world, id, words, answer);
+    run_tell_command(world, id, words, answer);
     if (answer->used > before)
         text_add_char(answer, '\n');
     return true;
@@ -397,8 +400,8 @@ bool admin_tell(struct world *world, uint32_t id, const struct command *words, s
 /* --- Commands from apps ----------------------------------------------------------------------- */
 
 /* Wraps the reply in a message, together with the writes that it acknowledges. */
-static struct message answer_of(struct world *world, const struct asked *asked,
-                                const struct reply *reply)
+static struct message make_reply_message(struct world *world, const struct asked *asked,
+                                         const struct reply *reply)
 {
     struct message answer = {.bytes = reply->used,
                              .type = RESP_ANSWER,
@@ -407,22 +410,22 @@ static struct message answer_of(struct world *world, const struct asked *asked,
     return answer;
 }
 
-struct message query_heard(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request)
+struct message query_handle_request(struct world *world, uint32_t id, uint32_t connection,
+                                    const struct message *request)
 {
     struct store *store = store_at(world, id);
-    struct redis_client_state *visitor = redis_client_need(world, id, connection);
-    struct string at_hand[WORDS_AT_HAND], *words = at_hand;
+    struct redis_client_state *visitor = redis_client_ensure(world, id, connection);
+    struct string on_stack[STACK_ARGUMENTS_MAX], *words = on_stack;
     struct message answer = {0};
     const char *packed = payload_of(world, request);
-    uint32_t count = strings_unpack(packed, request->payload_bytes, at_hand, WORDS_AT_HAND);
-    ref more = count <= WORDS_AT_HAND ? 0 : arena_take(&world->region, count * sizeof *words);
+    uint32_t count = strings_unpack(packed, request->payload_bytes, on_stack, STACK_ARGUMENTS_MAX);
+    ref more = count <= STACK_ARGUMENTS_MAX ? 0 : arena_take(&world->region, count * sizeof *words);
     if (more != 0) {
         words = arena_at(&world->region, more);
         strings_unpack(packed, request->payload_bytes, words, count);
     }
     if (visitor == NULL || visitor->closes != 0 || count == 0 ||
-        (count > WORDS_AT_HAND && more == 0))
+        (count > STACK_ARGUMENTS_MAX && more == 0))
         return answer;
     struct reply reply = {.world = world, .protocol = visitor->protocol};
     struct query query = {.world = world,
@@ -433,11 +436,11 @@ struct message query_heard(struct world *world, uint32_t id, uint32_t connection
                           .reply = &reply};
     store->asked = (struct asked){.guest = visitor->guest};
     visitor->mute = visitor->mute == MUTE_NEXT ? MUTE_THIS : visitor->mute;
-    if (!query_lines_up(&query))
+    if (!query_queue_if_blocked(&query))
         query_dispatch(&query);
     if (reply.used != 0 &&
         (query.pushes || (visitor->mute != MUTE_THIS && visitor->mute != MUTE_ALL)))
-        answer = answer_of(world, &store->asked, &reply);
+        answer = make_reply_message(world, &store->asked, &reply);
     answer.reply.tag = request->command.tag;
     visitor->mute = visitor->mute == MUTE_THIS ? MUTE_NOTHING : visitor->mute;
     store->asked = (struct asked){0};
@@ -450,13 +453,13 @@ struct message query_heard(struct world *world, uint32_t id, uint32_t connection
 
 void query_send(struct world *world, uint32_t id, uint32_t connection, struct reply *reply)
 {
-    const struct message message = answer_of(world, &store_at(world, id)->asked, reply);
+    const struct message message = make_reply_message(world, &store_at(world, id)->asked, reply);
     loop_say(world, id, connection, &message);
 }
 
 void query_push(struct world *world, uint32_t id, uint32_t connection, const struct reply *reply)
 {
-    struct message message = answer_of(world, &(struct asked){0}, reply);
+    struct message message = make_reply_message(world, &(struct asked){0}, reply);
     message.flags = 1;
     loop_say(world, id, connection, &message);
 }

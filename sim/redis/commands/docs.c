@@ -22,23 +22,24 @@ static void reply_name(struct reply *reply, const struct redis_command *row)
 static const struct redis_command *row_find(struct string name)
 {
     const struct redis_command *row = command_find(name);
-    for (uint32_t i = 0; row == NULL && command_part_at(i) != NULL; i++)
-        if (string_is(name, command_part_at(i)->name))
-            row = command_part_at(i);
+    for (uint32_t i = 0; row == NULL && command_subcommand_at(i) != NULL; i++)
+        if (string_is(name, command_subcommand_at(i)->name))
+            row = command_subcommand_at(i);
     return row;
 }
 
-static bool is_part_of(const struct redis_command *part, const struct redis_command *row)
+static bool is_subcommand_of(const struct redis_command *subcommand,
+                             const struct redis_command *row)
 {
     size_t bytes = strlen(row->name);
-    return strncmp(part->name, row->name, bytes) == 0 && part->name[bytes] == '|';
+    return strncmp(subcommand->name, row->name, bytes) == 0 && subcommand->name[bytes] == '|';
 }
 
-static uint32_t parts_of(const struct redis_command *row)
+static uint32_t count_subcommands(const struct redis_command *row)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; command_part_at(i) != NULL; i++)
-        count += is_part_of(command_part_at(i), row);
+    for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
+        count += is_subcommand_of(command_subcommand_at(i), row);
     return count;
 }
 
@@ -124,10 +125,10 @@ static void reply_row(struct reply *reply, const struct redis_command *row)
         reply_status(reply, writes ? "@write" : "@read");
     reply_array(reply, 0); /* There are no tips. */
     reply_key_specs(reply, row);
-    reply_array(reply, parts_of(row));
-    for (uint32_t i = 0; command_part_at(i) != NULL; i++)
-        if (is_part_of(command_part_at(i), row))
-            reply_row(reply, command_part_at(i));
+    reply_array(reply, count_subcommands(row));
+    for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
+        if (is_subcommand_of(command_subcommand_at(i), row))
+            reply_row(reply, command_subcommand_at(i));
 }
 
 void redis_command_all(struct query *query)
@@ -177,7 +178,7 @@ void redis_command_list(struct query *query)
         const struct redis_command *row = command_at(i);
         char name[LOWER_BYTES] = "";
         if (row == NULL) /* Continue with the subcommands. */
-            row = command_part_at(i - commands_count());
+            row = command_subcommand_at(i - commands_count());
         if (row == NULL)
             break;
         text_add_lower(&TEXT(name), row->name);
@@ -195,12 +196,12 @@ void redis_command_list(struct query *query)
 void redis_command_getkeys(struct query *query)
 {
     const struct redis_command *row = command_find(query->words[2]);
-    const struct redis_command *part =
-        row == NULL || query->count < 4 ? NULL : command_part(row, query->words[3]);
+    const struct redis_command *subcommand =
+        row == NULL || query->count < 4 ? NULL : command_find_subcommand(row, query->words[3]);
     const struct string *words = query->words + 2;
     int count = (int)query->count - 2;
-    uint32_t keys = 0, place = 0, begun = reply_array_begin(query->reply);
-    row = part != NULL ? part : row;
+    uint32_t keys = 0, index = 0, begun = reply_array_begin(query->reply);
+    row = subcommand != NULL ? subcommand : row;
     if (row == NULL) {
         reply_error(query->reply, "ERR Invalid command specified");
     } else if (row->first_key == 0 && command_numkeys(row) == 0 && row->run != redis_xread) {
@@ -208,8 +209,8 @@ void redis_command_getkeys(struct query *query)
     } else if (row->arity < 0 ? count < -row->arity : count != row->arity) {
         reply_error(query->reply, "ERR Invalid number of arguments specified for command");
     } else {
-        for (; command_key_next(row, words, (uint32_t)count, &place); keys++)
-            reply_word(query->reply, words[place]);
+        for (; command_key_next(row, words, (uint32_t)count, &index); keys++)
+            reply_word(query->reply, words[index]);
         reply_array_end(query->reply, begun, keys);
     }
 }
@@ -233,28 +234,28 @@ static bool argument_next(const char **at, struct string *argument)
 }
 
 /* Returns true if `next` repeats the argument, as "[key ...]" does after "key". */
-static bool is_more(struct string argument, struct string next)
+static bool is_repeated_argument(struct string argument, struct string next)
 {
     return next.bytes == argument.bytes + 6 && next.at[0] == '[' &&
            memcmp(next.at + 1, argument.at, argument.bytes) == 0 &&
            memcmp(next.at + 1 + argument.bytes, " ...]", 5) == 0;
 }
 
-static void reply_argument(struct reply *reply, struct string argument, bool more)
+static void reply_argument(struct reply *reply, struct string argument, bool repeats)
 {
     bool optional = argument.at[0] == '[' && argument.at[argument.bytes - 1] == ']';
     if (optional)
         argument = (struct string){argument.at + 1, argument.bytes - 2};
-    reply_map(reply, 2u + (more || optional));
+    reply_map(reply, 2u + (repeats || optional));
     reply_words(reply, "name");
     reply_word(reply, argument);
     reply_words(reply, "type");
     reply_words(reply, string_is(argument, "key") ? "key" : "string");
-    if (!more && !optional)
+    if (!repeats && !optional)
         return;
     reply_words(reply, "flags");
     reply_set(reply, 1);
-    reply_status(reply, more ? "multiple" : "optional");
+    reply_status(reply, repeats ? "multiple" : "optional");
 }
 
 static void reply_arguments(struct reply *reply, const char *notation)
@@ -262,11 +263,11 @@ static void reply_arguments(struct reply *reply, const char *notation)
     struct string argument, next;
     uint32_t count = 0, begun = reply_array_begin(reply);
     while (argument_next(&notation, &argument)) {
-        const char *behind = notation;
-        bool more = argument_next(&behind, &next) && is_more(argument, next);
-        if (more)
-            notation = behind;
-        reply_argument(reply, argument, more);
+        const char *rest = notation;
+        bool repeats = argument_next(&rest, &next) && is_repeated_argument(argument, next);
+        if (repeats)
+            notation = rest;
+        reply_argument(reply, argument, repeats);
         count++;
     }
     reply_array_end(reply, begun, count);
@@ -292,11 +293,11 @@ static void summary_add(struct text *text, const struct redis_command *row)
 static void reply_docs(struct reply *reply, const struct redis_command *row)
 {
     char summary[400];
-    uint32_t parts = parts_of(row);
-    bool arguments = row->arguments[0] != '\0' && parts == 0;
+    uint32_t subcommands = count_subcommands(row);
+    bool arguments = row->arguments[0] != '\0' && subcommands == 0;
     summary_add(&TEXT(summary), row);
     reply_name(reply, row);
-    reply_map(reply, 2u + arguments + (parts > 0));
+    reply_map(reply, 2u + arguments + (subcommands > 0));
     reply_words(reply, "summary");
     reply_words(reply, summary);
     reply_words(reply, "group");
@@ -305,13 +306,13 @@ static void reply_docs(struct reply *reply, const struct redis_command *row)
         reply_words(reply, "arguments");
         reply_arguments(reply, row->arguments);
     }
-    if (parts == 0)
+    if (subcommands == 0)
         return;
     reply_words(reply, "subcommands");
-    reply_map(reply, parts);
-    for (uint32_t i = 0; command_part_at(i) != NULL; i++)
-        if (is_part_of(command_part_at(i), row))
-            reply_docs(reply, command_part_at(i));
+    reply_map(reply, subcommands);
+    for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
+        if (is_subcommand_of(command_subcommand_at(i), row))
+            reply_docs(reply, command_subcommand_at(i));
 }
 
 void redis_command_docs(struct query *query)
@@ -341,22 +342,22 @@ void redis_command_docs(struct query *query)
 void reply_parts(struct query *query)
 {
     const struct redis_command *row = command_find(query->words[0]);
-    reply_array(query->reply, 1 + 2 * parts_of(row));
+    reply_array(query->reply, 1 + 2 * count_subcommands(row));
     char line[400];
     struct text text = TEXT(line);
     text_printf(&text, "%s <subcommand> [<arg> [value] [opt] ...]. Subcommands are:", row->name);
     reply_status(query->reply, line);
-    for (uint32_t i = 0; command_part_at(i) != NULL; i++) {
-        const struct redis_command *part = command_part_at(i);
-        if (!is_part_of(part, row))
+    for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++) {
+        const struct redis_command *subcommand = command_subcommand_at(i);
+        if (!is_subcommand_of(subcommand, row))
             continue;
         text_clear(&text);
-        text_printf(&text, "%s%s%s", strchr(part->name, '|') + 1,
-                    part->arguments[0] != '\0' ? " " : "", part->arguments);
+        text_printf(&text, "%s%s%s", strchr(subcommand->name, '|') + 1,
+                    subcommand->arguments[0] != '\0' ? " " : "", subcommand->arguments);
         reply_status(query->reply, line);
         text_clear(&text);
         text_add(&text, "    ");
-        summary_add(&text, part);
+        summary_add(&text, subcommand);
         reply_status(query->reply, line);
     }
 }

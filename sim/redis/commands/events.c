@@ -7,9 +7,9 @@
 #include "sim/redis/commands/query.h"
 
 /* The letters of notify-keyspace-events. `A` includes all event classes except `n` and `m`. */
-#define CLASSES "g$lshzxetdn"
-#define PLACES  "KEm"
-#define IN_ALL  10u
+#define CLASSES         "g$lshzxetdn"
+#define NON_CLASS_FLAGS "KEm"
+#define CLASSES_IN_ALL  10u
 
 const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES])
 {
@@ -17,22 +17,23 @@ const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES])
     uint32_t seen = 0;
     text_clear(&text);
     for (const char *c = words; *c != '\0'; c++)
-        if (strchr("A" CLASSES PLACES, *c) == NULL)
+        if (strchr("A" CLASSES NON_CLASS_FLAGS, *c) == NULL)
             return "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
-    for (uint32_t i = 0; i < IN_ALL; i++)
+    for (uint32_t i = 0; i < CLASSES_IN_ALL; i++)
         seen += strchr(words, CLASSES[i]) != NULL;
-    bool all = seen == IN_ALL || strchr(words, 'A') != NULL;
+    bool all = seen == CLASSES_IN_ALL || strchr(words, 'A') != NULL;
     if (all)
         text_add_char(&text, 'A');
-    for (const char *c = CLASSES PLACES; *c != '\0'; c++)
-        if (strchr(words, *c) != NULL && (!all || strchr(PLACES, *c) != NULL))
+    for (const char *c = CLASSES NON_CLASS_FLAGS; *c != '\0'; c++)
+        if (strchr(words, *c) != NULL && (!all || strchr(NON_CLASS_FLAGS, *c) != NULL))
             text_add_char(&text, *c);
     return NULL;
 }
 
 /* --- Publishing ------------------------------------------------------------------------------- */
 
-static void event_say(struct world *world, uint32_t id, char class, const char *event, uint32_t key)
+static void publish_keyspace_event(struct world *world, uint32_t id, char class, const char *event,
+                                   uint32_t key)
 {
     const char *flags = parameter_text(world, id, STORE_NOTIFY);
     char numbered[KEY_NAME_BYTES];
@@ -48,8 +49,9 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
         text_add_u64(&text, key_database(world, key));
         text_add(&text, "__:");
         memcpy(channel + text.used, name.at, name.bytes); /* A key name may contain any bytes. */
-        channels_hear(world, id, (struct string){channel, (uint32_t)text.used + name.bytes},
-                      string_of(event));
+        pubsub_deliver_to_apps(world, id,
+                               (struct string){channel, (uint32_t)text.used + name.bytes},
+                               string_of(event));
     }
     if (strchr(flags, 'E') != NULL) {
         text_clear(&text);
@@ -57,7 +59,7 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
         text_add_u64(&text, key_database(world, key));
         text_add(&text, "__:");
         text_add(&text, event);
-        channels_hear(world, id, (struct string){channel, (uint32_t)text.used}, name);
+        pubsub_deliver_to_apps(world, id, (struct string){channel, (uint32_t)text.used}, name);
     }
 }
 
@@ -103,9 +105,9 @@ static bool is_in(const char *list, const char *name)
 
 /* Builds the event name for a change to a value. `command` is NULL if a simulated client or the
  * master made the change. */
-static void value_words(struct text *text, const struct world *world,
-                        const struct redis_command *command, const struct journal_entry *entry,
-                        uint32_t position)
+static void format_value_event_name(struct text *text, const struct world *world,
+                                    const struct redis_command *command,
+                                    const struct journal_entry *entry, uint32_t position)
 {
     bool edits = entry->op == OP_EDIT;
     const char *name = entry->op == OP_INCR ? "incrby" : "set";
@@ -128,15 +130,16 @@ static const char classes[] = {[OBJECT_STRING] = '$', [OBJECT_LIST] = 'l', [OBJE
 enum object_type events_before(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
     const struct store *store = store_at(world, id);
-    bool heard = store->visitors.listeners != 0 && entry->op != OP_FLUSH && entry->op != OP_EXEC &&
-                 parameter_text(world, id, STORE_NOTIFY)[0] != '\0';
-    return heard ? key_type(world, &store->keys, key_row(world, &store->keys, entry->key))
-                 : OBJECT_TYPES;
+    bool is_enabled = store->visitors.listeners != 0 && entry->op != OP_FLUSH &&
+                      entry->op != OP_EXEC && parameter_text(world, id, STORE_NOTIFY)[0] != '\0';
+    return is_enabled ? key_type(world, &store->keys, key_row(world, &store->keys, entry->key))
+                      : OBJECT_TYPES;
 }
 
 /* Builds the event name for a stream edit. Returns false for delivery bookkeeping, which has no
  * event. */
-static bool stream_words(struct text *event, const struct redis_command *command, enum edit_op op)
+static bool format_stream_event_name(struct text *event, const struct redis_command *command,
+                                     enum edit_op op)
 {
     text_clear(event);
     text_add_lower(event, edit_command(op));
@@ -151,16 +154,16 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
     const struct keyspace *keys = &store_at(world, id)->keys;
     char words[32];
     struct text event = TEXT(words);
-    value_words(&event, world, command, entry, position);
+    format_value_event_name(&event, world, command, entry, position);
     char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
     if (strcmp(words, "pfcount") == 0) /* PFCOUNT only cached its count. */
         return;
     if (before == OBJECT_NONE)
-        event_say(world, id, 'n', "new", entry->key);
+        publish_keyspace_event(world, id, 'n', "new", entry->key);
     if (key_type(world, keys, key_row(world, keys, entry->key)) != OBJECT_STREAM ||
-        stream_words(&event, command,
-                     edit_unpack(journal_text(world, position), entry->value_bytes).op))
-        event_say(world, id, class, words, entry->key);
+        format_stream_event_name(&event, command,
+                                 edit_unpack(journal_text(world, position), entry->value_bytes).op))
+        publish_keyspace_event(world, id, class, words, entry->key);
 }
 
 /* A command that removes the last element emits its own event before `del`. */
@@ -175,10 +178,10 @@ static void key_deleted(struct world *world, uint32_t id, enum object_type befor
     if (command != NULL && command->run == redis_flushall)
         return;
     if (command != NULL && !is_in(deletes, command->name)) {
-        value_words(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
-        event_say(world, id, classes[before], words, entry->key);
+        format_value_event_name(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
+        publish_keyspace_event(world, id, classes[before], words, entry->key);
     }
-    event_say(world, id, 'g', "del", entry->key);
+    publish_keyspace_event(world, id, 'g', "del", entry->key);
 }
 
 /* RENAME, MOVE and COPY build the new key from several entries, and emit their events at the
@@ -192,17 +195,17 @@ static bool key_copied(struct world *world, uint32_t id, enum object_type before
         (command->run != redis_rename && command->run != redis_move && command->run != redis_copy))
         return false;
     if (before == OBJECT_NONE)
-        event_say(world, id, 'n', "new", entry->key);
+        publish_keyspace_event(world, id, 'n', "new", entry->key);
     if ((entry->flags & ENTRY_MORE) != 0)
         return true;
     if (command->run == redis_copy) {
-        event_say(world, id, 'g', "copy_to", entry->key);
+        publish_keyspace_event(world, id, 'g', "copy_to", entry->key);
         return true;
     }
     bool moves = command->run == redis_move;
-    event_say(world, id, 'g', moves ? "move_from" : "rename_from", entry->key);
-    event_say(world, id, 'g', moves ? "move_to" : "rename_to",
-              journal_entry(world, position - 1)->key);
+    publish_keyspace_event(world, id, 'g', moves ? "move_from" : "rename_from", entry->key);
+    publish_keyspace_event(world, id, 'g', moves ? "move_to" : "rename_to",
+                           journal_entry(world, position - 1)->key);
     return true;
 }
 
@@ -221,16 +224,16 @@ void events_after(struct world *world, uint32_t id, enum object_type before,
         key_deleted(world, id, before, entry);
         break;
     case OP_EXPIRED:
-        event_say(world, id, 'x', "expired", entry->key);
+        publish_keyspace_event(world, id, 'x', "expired", entry->key);
         break;
     case OP_EVICT:
-        event_say(world, id, 'e', "evicted", entry->key);
+        publish_keyspace_event(world, id, 'e', "evicted", entry->key);
         break;
     case OP_EXPIRE:
-        event_say(world, id, 'g', "expire", entry->key);
+        publish_keyspace_event(world, id, 'g', "expire", entry->key);
         break;
     case OP_PERSIST:
-        event_say(world, id, 'g', "persist", entry->key);
+        publish_keyspace_event(world, id, 'g', "persist", entry->key);
         break;
     case OP_FLUSH:
     case OP_EXEC:

@@ -31,12 +31,12 @@ static bool options_read(struct query *query, unsigned *options)
 }
 
 /* A key without a TTL never expires, so GT never matches and LT always does. */
-static bool options_met(unsigned options, uint64_t has_ms, int64_t when_ms)
+static bool options_met(unsigned options, uint64_t current_ms, int64_t when_ms)
 {
-    bool timed = has_ms != 0;
-    return ((options & ONLY_NX) == 0 || !timed) && ((options & ONLY_XX) == 0 || timed) &&
-           ((options & ONLY_GT) == 0 || (timed && when_ms > (int64_t)has_ms)) &&
-           ((options & ONLY_LT) == 0 || !timed || when_ms < (int64_t)has_ms);
+    bool has_ttl = current_ms != 0;
+    return ((options & ONLY_NX) == 0 || !has_ttl) && ((options & ONLY_XX) == 0 || has_ttl) &&
+           ((options & ONLY_GT) == 0 || (has_ttl && when_ms > (int64_t)current_ms)) &&
+           ((options & ONLY_LT) == 0 || !has_ttl || when_ms < (int64_t)current_ms);
 }
 
 /* The P variants, such as PEXPIRE and PTTL, use milliseconds. EXPIREAT and EXPIRETIME use
@@ -45,7 +45,7 @@ static bool in_ms(const struct query *query)
 {
     return query->row->name[0] == 'P';
 }
-static bool by_clock(const struct query *query)
+static bool uses_absolute_time(const struct query *query)
 {
     return string_is(string_of(query->row->name + in_ms(query)), "EXPIREAT") ||
            string_is(string_of(query->row->name + in_ms(query)), "EXPIRETIME");
@@ -59,9 +59,9 @@ void query_bad_expiry(struct query *query)
                    string_of(""));
 }
 
-static bool moment_read(struct query *query, int64_t *when_ms)
+static bool parse_expiry_time(struct query *query, int64_t *when_ms)
 {
-    int64_t base_ms = by_clock(query) ? 0 : (int64_t)query_clock_ms(query);
+    int64_t base_ms = uses_absolute_time(query) ? 0 : (int64_t)query_clock_ms(query);
     int64_t unit = in_ms(query) ? 1 : 1000;
     if (!query_number(query, 2, when_ms))
         return false;
@@ -80,12 +80,12 @@ void redis_expire(struct query *query)
     unsigned options;
     int64_t when_ms;
     uint32_t key;
-    if (!options_read(query, &options) || !moment_read(query, &when_ms))
+    if (!options_read(query, &options) || !parse_expiry_time(query, &when_ms))
         return;
     const struct key_row *row = query_row(query, query->words[1], &key);
-    uint64_t has_ms = row == NULL ? 0 : key_expire_ms(world, query_keys(query), row);
-    has_ms += has_ms == 0 ? 0 : query_date_ms(query);
-    if (row == NULL || !options_met(options, has_ms, when_ms)) {
+    uint64_t current_ms = row == NULL ? 0 : key_expire_ms(world, query_keys(query), row);
+    current_ms += current_ms == 0 ? 0 : query_date_ms(query);
+    if (row == NULL || !options_met(options, current_ms, when_ms)) {
         reply_integer(query->reply, 0);
         return;
     }
@@ -116,6 +116,6 @@ void redis_ttl(struct query *query)
         reply_integer(query->reply, row == NULL ? -2 : -1);
         return;
     }
-    ms = by_clock(query) ? ms + query_date_ms(query) : ms - query->world->now_ns / MS_NS;
+    ms = uses_absolute_time(query) ? ms + query_date_ms(query) : ms - query->world->now_ns / MS_NS;
     reply_integer(query->reply, (int64_t)(in_ms(query) ? ms : (ms + 500) / 1000));
 }

@@ -81,7 +81,7 @@ bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point
     if (!score_read(query->words[i], &point->longitude) ||
         !score_read(query->words[i + 1], &point->latitude))
         return query_refuse(query, "ERR value is not a valid float");
-    if (geohash_has(*point))
+    if (geohash_is_valid_point(*point))
         return true;
     text_add(&text, "ERR invalid longitude,latitude pair ");
     six_decimals_add(&text, point->longitude);

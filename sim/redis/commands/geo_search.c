@@ -29,10 +29,10 @@ struct search {
     struct object *zset;
     struct geohash_shape shape;
     unsigned options;
-    int64_t most;    /* COUNT, or 0 for no limit. */
+    int64_t max_count; /* COUNT, or 0 for no limit. */
     uint32_t target; /* The index of the destination key argument, or 0 to reply with the result. */
     bool stores_distance;
-    bool modern; /* True for GEOSEARCH and GEOSEARCHSTORE. */
+    bool is_geosearch; /* True for GEOSEARCH and GEOSEARCHSTORE. */
 };
 
 struct hit {
@@ -42,7 +42,7 @@ struct hit {
 
 /* --- Parsing, where a result of false or 0 means that an error has been sent ------------------ */
 
-static bool fails(const struct search *search, const char *error)
+static bool geo_search_error(const struct search *search, const char *error)
 {
     reply_error(search->query->reply, error);
     return false;
@@ -55,7 +55,7 @@ static bool member_read(struct search *search, uint32_t i)
     if (search->zset == NULL)
         return true;
     if (!zset_score(&query->world->region, search->zset, query->words[i], &score))
-        return fails(search, "ERR could not decode requested zset member");
+        return geo_search_error(search, "ERR could not decode requested zset member");
     search->shape.middle = geohash_point_of(score);
     return true;
 }
@@ -65,12 +65,13 @@ static bool size_read(struct search *search, uint32_t i, bool is_box)
     struct geohash_shape *shape = &search->shape;
     shape->is_box = is_box;
     if (!score_read(search->query->words[i], &shape->width))
-        return fails(search, is_box ? "ERR need numeric width" : "ERR need numeric radius");
+        return geo_search_error(search,
+                                is_box ? "ERR need numeric width" : "ERR need numeric radius");
     if (!score_read(search->query->words[i + is_box], &shape->height))
-        return fails(search, "ERR need numeric height");
+        return geo_search_error(search, "ERR need numeric height");
     if (score_rank(shape->width) < 0 || score_rank(shape->height) < 0)
-        return fails(search, is_box ? "ERR height or width cannot be negative"
-                                    : "ERR radius cannot be negative");
+        return geo_search_error(search, is_box ? "ERR height or width cannot be negative"
+                                               : "ERR radius cannot be negative");
     return geo_unit_read(search->query, i + is_box + 1, &shape->unit);
 }
 
@@ -85,7 +86,7 @@ static uint32_t shape_read(struct search *search, uint32_t i)
                 {"BYRADIUS", BY_RADIUS, BY_BOX, 3},
                 {"BYBOX", BY_BOX, BY_RADIUS, 4}};
     struct query *query = search->query;
-    for (unsigned row = 0; search->modern && row < sizeof rows / sizeof *rows; row++) {
+    for (unsigned row = 0; search->is_geosearch && row < sizeof rows / sizeof *rows; row++) {
         unsigned option = rows[row].option;
         if (!query_is(query, i, rows[row].name) || i + rows[row].words > query->count ||
             (search->options & rows[row].not_with) != 0)
@@ -96,7 +97,7 @@ static uint32_t shape_read(struct search *search, uint32_t i)
                                            : size_read(search, i + 1, option == BY_BOX);
         return read ? rows[row].words : 0;
     }
-    return fails(search, syntax_error);
+    return geo_search_error(search, syntax_error);
 }
 
 /* Returns the number of arguments consumed. */
@@ -113,16 +114,16 @@ static uint32_t option_read(struct search *search, uint32_t i)
         return 1;
     }
     if (more && query_is(query, i, "COUNT")) {
-        if (!query_number(query, i + 1, &search->most))
+        if (!query_number(query, i + 1, &search->max_count))
             return 0;
-        return search->most > 0 ? 2 : fails(search, "ERR COUNT must be > 0");
+        return search->max_count > 0 ? 2 : geo_search_error(search, "ERR COUNT must be > 0");
     }
     if ((query->row->flags & COMMAND_WRITES) == 0 ||
-        !(search->modern ? distance : more && (distance || query_is(query, i, "STORE"))))
+        !(search->is_geosearch ? distance : more && (distance || query_is(query, i, "STORE"))))
         return shape_read(search, i);
     search->stores_distance = distance;
-    search->target = search->modern ? 1 : i + 1;
-    return search->modern ? 1 : 2;
+    search->target = search->is_geosearch ? 1 : i + 1;
+    return search->is_geosearch ? 1 : 2;
 }
 
 static bool options_agree(const struct search *search)
@@ -131,12 +132,12 @@ static bool options_agree(const struct search *search)
     const char *why = NULL;
     if (search->target != 0 && (search->options & WITH) != 0) {
         why = "ERR {0} is not compatible with WITHDIST, WITHHASH and WITHCOORD options";
-        name = string_of(search->modern ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS");
-    } else if (search->modern && (search->options & (FROM_MEMBER | FROM_POINT)) == 0) {
+        name = string_of(search->is_geosearch ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS");
+    } else if (search->is_geosearch && (search->options & (FROM_MEMBER | FROM_POINT)) == 0) {
         why = "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for {0}";
-    } else if (search->modern && (search->options & (BY_RADIUS | BY_BOX)) == 0) {
+    } else if (search->is_geosearch && (search->options & (BY_RADIUS | BY_BOX)) == 0) {
         why = "ERR exactly one of BYRADIUS and BYBOX can be specified for {0}";
-    } else if ((search->options & ANY) != 0 && search->most == 0) {
+    } else if ((search->options & ANY) != 0 && search->max_count == 0) {
         why = "ERR the ANY argument requires COUNT argument";
     }
     if (why != NULL)
@@ -152,7 +153,7 @@ static void hits_find(const struct search *search, struct vector *hits)
     const struct object *zset = search->zset;
     struct geohash_range ranges[GEOHASH_CELLS];
     uint32_t cells = zset == NULL ? 0 : geohash_cover(&search->shape, ranges);
-    int64_t enough = (search->options & ANY) != 0 ? search->most : INT64_MAX;
+    int64_t limit = (search->options & ANY) != 0 ? search->max_count : INT64_MAX;
     for (uint32_t cell = 0; cell < cells; cell++) {
         const struct cut low = {.by_score = true, .score = score_of(ranges[cell].low)};
         const struct cut high = {.by_score = true, .score = score_of(ranges[cell].high)};
@@ -160,7 +161,7 @@ static void hits_find(const struct search *search, struct vector *hits)
         if (i >= end)
             continue;
         struct sequence_place place = sequence_find(region, &zset->order, i);
-        for (; i < end && hits->count < enough; i++, zset_step(region, zset, &place, false)) {
+        for (; i < end && hits->count < limit; i++, zset_step(region, zset, &place, false)) {
             struct hit hit = {zset_member(region, zset, place), 0}, *kept;
             search->query->cost_ns += MEASURE_NS;
             if (geohash_within(&search->shape, geohash_point_of(hit.member->score), &hit.meters) &&
@@ -172,7 +173,7 @@ static void hits_find(const struct search *search, struct vector *hits)
 
 /* A stable merge sort, so members at the same distance keep their order. Distances are compared
  * by their bit patterns, which sort in the same order. */
-static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool falls)
+static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool descending)
 {
     for (uint32_t width = 1; width < count; width *= 2) {
         memcpy(spare, hits, count * sizeof *hits);
@@ -181,8 +182,8 @@ static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool 
             for (uint32_t i = first, left = first, right = middle; i < end; i++) {
                 bool from_left =
                     right == end ||
-                    (left < middle && (falls ? spare[left].meters >= spare[right].meters
-                                             : spare[left].meters <= spare[right].meters));
+                    (left < middle && (descending ? spare[left].meters >= spare[right].meters
+                                                  : spare[left].meters <= spare[right].meters));
                 hits[i] = spare[from_left ? left++ : right++];
             }
         }
@@ -249,9 +250,10 @@ static void search_run(struct search *search, uint32_t i)
     if (hits == NULL)
         return;
     if ((search->options & (ASC | DESC)) != 0 ||
-        (search->most != 0 && (search->options & ANY) == 0))
+        (search->max_count != 0 && (search->options & ANY) == 0))
         hits_sort(hits, hits + count, count, (search->options & DESC) != 0);
-    count = search->most != 0 && search->most < count ? (uint32_t)search->most : count;
+    count =
+        search->max_count != 0 && search->max_count < count ? (uint32_t)search->max_count : count;
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
     (search->target != 0 ? hits_store : hits_reply)(search, hits, count);
 }
@@ -260,7 +262,7 @@ static void search_run(struct search *search, uint32_t i)
 void redis_geosearch(struct query *query)
 {
     struct search search = {
-        .query = query, .modern = true, .target = (query->row->flags & COMMAND_WRITES) != 0};
+        .query = query, .is_geosearch = true, .target = (query->row->flags & COMMAND_WRITES) != 0};
     if (query_object(query, search.target + 1, OBJECT_ZSET, &search.zset))
         search_run(&search, search.target + 2);
 }

@@ -13,11 +13,11 @@ static const struct dict_row *field_find(const struct query *query, const struct
 /* HSET and HMSET. */
 void redis_hset(struct query *query)
 {
-    bool many = query->row->name[1] == 'M';
+    bool is_hmset = query->row->name[1] == 'M';
     struct object *hash;
     if (query->count % 2 != 0) {
-        reply_error(query->reply, many ? "ERR wrong number of arguments for 'hmset' command"
-                                       : "ERR wrong number of arguments for 'hset' command");
+        reply_error(query->reply, is_hmset ? "ERR wrong number of arguments for 'hmset' command"
+                                           : "ERR wrong number of arguments for 'hset' command");
         return;
     }
     if (!query_object(query, 1, OBJECT_HASH, &hash))
@@ -25,7 +25,7 @@ void redis_hset(struct query *query)
     uint32_t before = hash == NULL ? 0 : object_count(hash);
     query_edit(query, query->words[1], EDIT_HSET, query->words + 2, query->count - 2, 0);
     query_changed(query, (query->count - 2) / 2);
-    if (many)
+    if (is_hmset)
         reply_status(query->reply, "OK");
     else if (hash != NULL || query_object(query, 1, OBJECT_HASH, &hash))
         reply_integer(query->reply, hash == NULL ? 0 : object_count(hash) - before);
@@ -36,10 +36,10 @@ void redis_hsetnx(struct query *query)
     struct object *hash;
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    bool there = field_find(query, hash, query->words[2]) != NULL;
-    if (!there)
+    bool exists = field_find(query, hash, query->words[2]) != NULL;
+    if (!exists)
         query_edit(query, query->words[1], EDIT_HSET, query->words + 2, 2, 0);
-    reply_integer(query->reply, !there);
+    reply_integer(query->reply, !exists);
 }
 
 void redis_hdel(struct query *query)
@@ -197,5 +197,5 @@ void redis_hscan(struct query *query)
 
 void redis_hrandfield(struct query *query)
 {
-    members_draw(query, OBJECT_HASH, &fields_view, "WITHVALUES");
+    members_random(query, OBJECT_HASH, &fields_view, "WITHVALUES");
 }

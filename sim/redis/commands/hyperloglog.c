@@ -12,10 +12,10 @@ static const char damaged[] = "INVALIDOBJ Corrupted HLL object detected";
 /* *value is empty if the key does not exist. Returns false after an error reply. */
 static bool value_read(struct query *query, uint32_t i, struct string *value)
 {
-    bool there;
-    if (!query_string(query, i, value, &there))
+    bool exists;
+    if (!query_string(query, i, value, &exists))
         return false;
-    if (!there || hll_is(*value))
+    if (!exists || hll_is_valid(*value))
         return true;
     return query_refuse(query, "WRONGTYPE Key is not a valid HyperLogLog string value.");
 }
@@ -23,10 +23,10 @@ static bool value_read(struct query *query, uint32_t i, struct string *value)
 static bool copy_make(struct query *query, struct string value, struct hll *copy)
 {
     struct message scratch = {0};
-    void *room = payload_write(query->world, &scratch, hll_room(value));
-    if (room != NULL)
-        *copy = hll_copy(room, value);
-    return room != NULL;
+    void *buffer = payload_write(query->world, &scratch, hll_buffer_bytes(value));
+    if (buffer != NULL)
+        *copy = hll_copy(buffer, value);
+    return buffer != NULL;
 }
 
 /* Adds the elements to a copy to find out whether anything changes. The journal records the
@@ -35,17 +35,17 @@ void redis_pfadd(struct query *query)
 {
     struct region *region = &query->world->region;
     struct string value;
-    ref room = value_read(query, 1, &value) ? arena_take(region, hll_room(value)) : 0;
-    if (room == 0)
+    ref buffer = value_read(query, 1, &value) ? arena_take(region, hll_buffer_bytes(value)) : 0;
+    if (buffer == 0)
         return;
-    struct hll copy = hll_copy(arena_at(region, room), value);
+    struct hll copy = hll_copy(arena_at(region, buffer), value);
     enum hll_result result = HLL_SAME;
     uint32_t changes = value.bytes == 0;
     for (uint32_t i = 2; i < query->count && result != HLL_DAMAGED; i++) {
         result = hll_add(&copy, query->words[i]);
         changes += result == HLL_CHANGED;
     }
-    arena_give(region, room, hll_room(value));
+    arena_give(region, buffer, hll_buffer_bytes(value));
     if (result == HLL_DAMAGED) {
         reply_error(query->reply, damaged);
         return;
@@ -59,8 +59,8 @@ void redis_pfadd(struct query *query)
 
 /* Merges the registers of all the command's keys. Sets *first to the first key's value, and
  * *dense if any value is dense. */
-static bool all_merge(struct query *query, uint8_t registers[HLL_REGISTERS], struct string *first,
-                      bool *dense)
+static bool merge_all_hll_keys(struct query *query, uint8_t registers[HLL_REGISTERS],
+                               struct string *first, bool *dense)
 {
     *dense = false;
     for (uint32_t i = 1; i < query->count; i++) {
@@ -80,7 +80,7 @@ static bool all_merge(struct query *query, uint8_t registers[HLL_REGISTERS], str
 
 /* The count is cached in the value, so this PFCOUNT is propagated to the AOF and the replicas.
  * It promises the app nothing, so it does not count as one of the app's writes. */
-static void count_keep(struct query *query)
+static void cache_hll_count(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     uint32_t guest = store->asked.guest;
@@ -98,7 +98,7 @@ void redis_pfcount(struct query *query)
     uint64_t count = 0;
     bool dense;
     if (query->count > 2) {
-        if (all_merge(query, registers, &value, &dense))
+        if (merge_all_hll_keys(query, registers, &value, &dense))
             reply_integer(query->reply, (int64_t)hll_count(registers));
         return;
     }
@@ -111,7 +111,7 @@ void redis_pfcount(struct query *query)
         }
         count = hll_count(registers);
         query->cost_ns += REGISTERS_NS;
-        count_keep(query);
+        cache_hll_count(query);
     }
     reply_integer(query->reply, (int64_t)count);
 }
@@ -122,14 +122,14 @@ void redis_pfmerge(struct query *query)
     struct string value = {"", 0};
     struct hll result;
     bool dense;
-    if (!all_merge(query, registers, &value, &dense) || !copy_make(query, value, &result))
+    if (!merge_all_hll_keys(query, registers, &value, &dense) || !copy_make(query, value, &result))
         return;
     if (dense)
         hll_make_dense(&result);
     for (uint32_t i = 0; i < HLL_REGISTERS; i++)
         if (registers[i] != 0)
             hll_raise(&result, i, registers[i]);
-    hll_forget_count(&result);
+    hll_invalidate_count(&result);
     query_set(query, query->words[1], hll_value(&result), ENTRY_SAID | ENTRY_KEEPTTL);
     reply_status(query->reply, "OK");
 }

@@ -55,9 +55,9 @@ void redis_touch(struct query *query)
 /* --- OBJECT --------------------------------------------------------------------------------------
  */
 
-#define SHARED_INTEGERS 10000
-#define SHARED_OBJECT   INT32_MAX /* OBJ_SHARED_REFCOUNT */
-#define EMBSTR_MOST     44u
+#define SHARED_INTEGERS  10000
+#define SHARED_OBJECT    INT32_MAX /* OBJ_SHARED_REFCOUNT */
+#define EMBSTR_MAX_BYTES 44u
 
 static const char *encoding_of(const struct query *query, const struct key_row *row)
 {
@@ -66,7 +66,8 @@ static const char *encoding_of(const struct query *query, const struct key_row *
         return object_kinds[object->type]->encoding(object);
     if ((row->use & KEY_INTEGER) != 0)
         return "int";
-    return key_value_bytes(query->world, query_keys(query), row) <= EMBSTR_MOST ? "embstr" : "raw";
+    return key_value_bytes(query->world, query_keys(query), row) <= EMBSTR_MAX_BYTES ? "embstr"
+                                                                                     : "raw";
 }
 
 /* Keys share the objects of small integers, unless eviction has to track each key's accesses. */
@@ -84,22 +85,22 @@ static int64_t references_of(const struct query *query, const struct key_row *ro
                : 1;
 }
 
-static void object_asked(struct query *query, const struct key_row *row)
+static void reply_object_subcommand(struct query *query, const struct key_row *row)
 {
-    bool counts =
+    bool is_lfu =
         policy_counts_uses(parameter_get(query->world, query->id, STORE_MAXMEMORY_POLICY));
     if (query_is(query, 1, "ENCODING"))
         reply_words(query->reply, encoding_of(query, row));
     else if (query_is(query, 1, "REFCOUNT"))
         reply_integer(query->reply, references_of(query, row));
-    else if (query_is(query, 1, "IDLETIME") && !counts)
+    else if (query_is(query, 1, "IDLETIME") && !is_lfu)
         reply_integer(query->reply, key_idle_s(query->world, row));
     else if (query_is(query, 1, "IDLETIME"))
         reply_error(query->reply,
                     "ERR An LFU maxmemory policy is selected, idle time not tracked. Please note "
                     "that when switching between policies at runtime LRU and LFU data will take "
                     "some time to adjust.");
-    else if (counts)
+    else if (is_lfu)
         reply_integer(query->reply, key_frequency(query->world, query->id, row));
     else
         reply_error(query->reply,
@@ -127,33 +128,33 @@ void redis_object(struct query *query)
         "HELP",
         "    Prints this help.",
         NULL};
-    static const char *const parts[] = {"ENCODING", "FREQ", "IDLETIME", "REFCOUNT", "HELP"};
-    unsigned part = 0, count = sizeof parts / sizeof *parts;
-    while (part < count && !query_is(query, 1, parts[part]))
-        part++;
-    if (part == count) {
+    static const char *const subcommands[] = {"ENCODING", "FREQ", "IDLETIME", "REFCOUNT", "HELP"};
+    unsigned subcommand = 0, count = sizeof subcommands / sizeof *subcommands;
+    while (subcommand < count && !query_is(query, 1, subcommands[subcommand]))
+        subcommand++;
+    if (subcommand == count) {
         reply_unknown_part(query);
-    } else if (query->count != (part == count - 1 ? 2u : 3u)) {
+    } else if (query->count != (subcommand == count - 1 ? 2u : 3u)) {
         char name[16] = "";
-        text_add_lower(&TEXT(name), parts[part]);
+        text_add_lower(&TEXT(name), subcommands[subcommand]);
         reply_error_of(query->reply, "ERR wrong number of arguments for 'object|{0}' command",
                        string_of(name), string_of(""));
-    } else if (part == count - 1) {
+    } else if (subcommand == count - 1) {
         reply_help(query->reply, help);
     } else {
         const struct key_row *row = query_row(query, query->words[2], NULL);
         if (row == NULL)
             reply_nil(query->reply);
         else
-            object_asked(query, row);
+            reply_object_subcommand(query, row);
     }
 }
 
 /* --- MEMORY -------------------------------------------------------------------------------------
  */
 
-#define SAMPLES     5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
-#define ENTRY_ASKED 24u /* sizeof dictEntry */
+#define SAMPLES           5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
+#define DICT_ENTRY_SIZEOF 24u /* sizeof dictEntry */
 
 /* objectComputeSize counts a shared small-integer object for every key that uses it. */
 static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t key,
@@ -163,7 +164,7 @@ static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t
     const struct object *object = key_object(query->world, keys, row);
     int64_t usage = (int64_t)key_usage(query->world, keys, row, key) - 8, number;
     if (object != NULL)
-        return (int64_t)(ENTRY_ASKED + sds_bytes(key_bytes(query->world, key)) +
+        return (int64_t)(DICT_ENTRY_SIZEOF + sds_bytes(key_bytes(query->world, key)) +
                          object_kinds[object->type]->usage(&query->world->region, object, samples));
     bool shared = key_number(query->world, keys, row, &number) && number >= 0 && number < 10000;
     return shared ? usage + 16 : usage;
@@ -171,10 +172,10 @@ static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t
 
 static bool samples_read(struct query *query, int64_t *samples)
 {
-    bool good = query->count == 3 || (query->count == 5 && query_is(query, 3, "SAMPLES"));
-    if (query->count == 5 && good && !query_number(query, 4, samples))
+    bool is_valid = query->count == 3 || (query->count == 5 && query_is(query, 3, "SAMPLES"));
+    if (query->count == 5 && is_valid && !query_number(query, 4, samples))
         return false;
-    if (good && *samples >= 0)
+    if (is_valid && *samples >= 0)
         return true;
     return query_refuse(query, syntax_error);
 }

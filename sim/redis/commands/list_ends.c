@@ -15,15 +15,15 @@ struct string end_element(const struct query *query, const struct object *list, 
 }
 
 void elements_reply(struct query *query, const struct object *list, uint32_t first, uint32_t count,
-                    bool back)
+                    bool reverse)
 {
     const struct region *region = &query->world->region;
     struct sequence_place place =
-        sequence_find(region, &list->order, back ? first + count - 1 : first);
+        sequence_find(region, &list->order, reverse ? first + count - 1 : first);
     reply_array(query->reply, count);
     for (uint32_t i = 0; i < count; i++) {
         reply_word(query->reply, element_at(region, list, place));
-        if (back)
+        if (reverse)
             sequence_previous(region, &list->order, &place);
         else
             sequence_next(region, &list->order, &place);
@@ -88,7 +88,7 @@ static bool pop_first(struct query *query, const struct pop *pop)
 {
     for (uint32_t i = pop->first_key; i < pop->first_key + pop->keys; i++) {
         struct object *list;
-        if (!query_came(query, i))
+        if (!query_key_is_ready(query, i))
             continue;
         if (!query_object(query, i, OBJECT_LIST, &list))
             return true;
@@ -130,16 +130,16 @@ static bool pop_read(struct query *query, uint32_t at, struct pop *pop)
     if (keys >= query->count - at - 1)
         return query_refuse(query, syntax_error);
     pop->keys = (uint32_t)keys;
-    uint32_t behind = at + 1 + pop->keys + 1;
-    if (!end_read(query, behind - 1, &pop->left))
+    uint32_t next_argument = at + 1 + pop->keys + 1;
+    if (!end_read(query, next_argument - 1, &pop->left))
         return false;
-    if (behind == query->count)
+    if (next_argument == query->count)
         return true;
-    if (!query_is(query, behind, "COUNT") || behind + 1 == query->count)
+    if (!query_is(query, next_argument, "COUNT") || next_argument + 1 == query->count)
         return query_refuse(query, syntax_error);
-    if (!string_number(query->words[behind + 1], &pop->count) || pop->count < 1)
+    if (!string_number(query->words[next_argument + 1], &pop->count) || pop->count < 1)
         return query_refuse(query, "ERR count should be greater than 0");
-    if (behind + 2 == query->count)
+    if (next_argument + 2 == query->count)
         return true;
     return query_refuse(query, syntax_error);
 }

@@ -2,16 +2,16 @@
 #include "sim/redis/commands/lists.h"
 
 /* The CPU time to compare an element. LPOS takes 2.1 ms for 100,000 elements. */
-#define LOOK_NS 20u
+#define LIST_COMPARE_NS 20u
 
 /* Converts an index, which counts from the end if negative, to a position. Returns false if it
  * is out of range. */
-static bool place_of(const struct object *list, int64_t index, uint32_t *place)
+static bool resolve_list_index(const struct object *list, int64_t index, uint32_t *position)
 {
     uint32_t length = list->order.count;
     if (index >= length || index < -(int64_t)length)
         return false;
-    *place = (uint32_t)(index < 0 ? index + length : index);
+    *position = (uint32_t)(index < 0 ? index + length : index);
     return true;
 }
 
@@ -48,16 +48,16 @@ void redis_pushx(struct query *query)
 
 /* Finds the first position of an element. Returns false if it is absent. */
 static bool element_find(struct query *query, const struct object *list, struct string word,
-                         uint32_t *place)
+                         uint32_t *position)
 {
     const struct region *region = &query->world->region;
     struct sequence_place at = {0};
-    *place = 0;
+    *position = 0;
     do {
-        query->cost_ns += LOOK_NS;
+        query->cost_ns += LIST_COMPARE_NS;
         if (string_equals(element_at(region, list, at), word))
             return true;
-        ++*place;
+        ++*position;
     } while (sequence_next(region, &list->order, &at));
     return false;
 }
@@ -68,7 +68,7 @@ void redis_linsert(struct query *query)
     struct object *list;
     uint32_t pivot;
     char digits[24];
-    struct text place = TEXT(digits);
+    struct text position = TEXT(digits);
     if (!before && !query_is(query, 2, "AFTER")) {
         reply_error(query->reply, syntax_error);
         return;
@@ -80,9 +80,9 @@ void redis_linsert(struct query *query)
         return;
     }
     reply_integer(query->reply, (int64_t)list->order.count + 1);
-    text_add_i64(&place, before ? pivot : -1 - (int64_t)pivot);
+    text_add_i64(&position, before ? pivot : -1 - (int64_t)pivot);
     const struct string words[3] = {
-        {digits, (uint32_t)place.used}, query->words[4], query->words[3]};
+        {digits, (uint32_t)position.used}, query->words[4], query->words[3]};
     query_edit(query, query->words[1], EDIT_LINSERT, words, 3, 0);
     query_changed(query, 1);
 }
@@ -91,7 +91,7 @@ void redis_lset(struct query *query)
 {
     struct object *list;
     int64_t index;
-    uint32_t place;
+    uint32_t position;
     if (!query_object(query, 1, OBJECT_LIST, &list))
         return;
     if (list == NULL) {
@@ -100,11 +100,11 @@ void redis_lset(struct query *query)
     }
     if (!query_number(query, 2, &index))
         return;
-    if (!place_of(list, index, &place)) {
+    if (!resolve_list_index(list, index, &position)) {
         reply_error(query->reply, "ERR index out of range");
         return;
     }
-    query_edit_number(query, query->words[1], EDIT_LSET, place, &query->words[3], 0);
+    query_edit_number(query, query->words[1], EDIT_LSET, position, &query->words[3], 0);
     query_changed(query, 1);
     reply_status(query->reply, "OK");
 }
@@ -123,7 +123,7 @@ void redis_lindex(struct query *query)
     const struct region *region = &query->world->region;
     struct object *list;
     int64_t index;
-    uint32_t place;
+    uint32_t position;
     if (!query_object(query, 1, OBJECT_LIST, &list))
         return;
     if (list == NULL) {
@@ -132,9 +132,9 @@ void redis_lindex(struct query *query)
     }
     if (!query_number(query, 2, &index))
         return;
-    if (place_of(list, index, &place))
+    if (resolve_list_index(list, index, &position))
         reply_word(query->reply,
-                   element_at(region, list, sequence_find(region, &list->order, place)));
+                   element_at(region, list, sequence_find(region, &list->order, position)));
     else
         reply_nil(query->reply);
 }
@@ -160,7 +160,7 @@ struct search {
     int64_t rank; /* The first match to report, counted from the end if negative. */
     /* The number of matches, 0 for all, or -1 for a single reply that is not an array. */
     int64_t count;
-    int64_t most; /* The maximum number of elements to compare, or 0 for all. */
+    int64_t limit; /* The maximum number of elements to compare, or 0 for all. */
 };
 
 /* Parses an option's nonnegative value, or replies with the error `negative`. */
@@ -188,7 +188,7 @@ static bool search_read(struct query *query, struct search *search)
             if (!option_read(query, i + 1, &search->count, "ERR COUNT can't be negative"))
                 return false;
         } else if (query_is(query, i, "MAXLEN") && !last) {
-            if (!option_read(query, i + 1, &search->most, "ERR MAXLEN can't be negative"))
+            if (!option_read(query, i + 1, &search->limit, "ERR MAXLEN can't be negative"))
                 return false;
         } else {
             return query_refuse(query, syntax_error);
@@ -203,20 +203,21 @@ static uint32_t search_run(struct query *query, const struct object *list,
 {
     const struct region *region = &query->world->region;
     const struct sequence *order = &list->order;
-    bool back = search->rank < 0;
-    uint64_t before = back ? 0 - (uint64_t)search->rank : (uint64_t)search->rank;
+    bool reverse = search->rank < 0;
+    uint64_t before = reverse ? 0 - (uint64_t)search->rank : (uint64_t)search->rank;
     int64_t wanted = search->count < 0 ? 1 : search->count;
     uint32_t length = order->count, found = 0;
-    uint32_t most = search->most == 0 || search->most > length ? length : (uint32_t)search->most;
-    struct sequence_place at = sequence_find(region, order, back ? length - 1 : 0);
-    for (uint32_t i = 0; i < most && (wanted == 0 || found < wanted); i++) {
-        query->cost_ns += LOOK_NS;
+    uint32_t limit =
+        search->limit == 0 || search->limit > length ? length : (uint32_t)search->limit;
+    struct sequence_place at = sequence_find(region, order, reverse ? length - 1 : 0);
+    for (uint32_t i = 0; i < limit && (wanted == 0 || found < wanted); i++) {
+        query->cost_ns += LIST_COMPARE_NS;
         if (string_equals(element_at(region, list, at), query->words[2]) && --before == 0) {
-            reply_integer(query->reply, back ? length - 1 - i : i);
+            reply_integer(query->reply, reverse ? length - 1 - i : i);
             found++;
             before = 1;
         }
-        if (back)
+        if (reverse)
             sequence_previous(region, order, &at);
         else
             sequence_next(region, order, &at);
@@ -283,17 +284,19 @@ void redis_lrem(struct query *query)
     uint32_t equal = 0;
     if (!query_number(query, 2, &wanted) || !query_object(query, 1, OBJECT_LIST, &list))
         return;
-    uint64_t most = wanted == 0 ? UINT64_MAX : wanted < 0 ? 0 - (uint64_t)wanted : (uint64_t)wanted;
+    uint64_t limit = wanted == 0  ? UINT64_MAX
+                     : wanted < 0 ? 0 - (uint64_t)wanted
+                                  : (uint64_t)wanted;
     struct sequence_place at = {0};
     if (list != NULL)
         do
             equal += string_equals(element_at(region, list, at), query->words[3]);
         while (sequence_next(region, &list->order, &at));
-    equal = equal > most ? (uint32_t)most : equal;
+    equal = equal > limit ? (uint32_t)limit : equal;
     reply_integer(query->reply, equal);
     if (list == NULL)
         return;
-    query->cost_ns += list->order.count * (uint64_t)LOOK_NS;
+    query->cost_ns += list->order.count * (uint64_t)LIST_COMPARE_NS;
     if (equal == list->order.count)
         query_delete(query, query->words[1], 0);
     else if (equal != 0)
@@ -317,11 +320,12 @@ void redis_ltrim(struct query *query)
     if (!range_of(start, stop, length, &first, &count)) {
         query_delete(query, query->words[1], 0);
     } else {
-        uint32_t behind = length - first - count;
+        uint32_t tail_count = length - first - count;
         if (first != 0)
-            elements_take(query, query->words[1], list, true, first, behind != 0 ? ENTRY_MORE : 0);
-        if (behind != 0)
-            elements_take(query, query->words[1], list, false, behind, 0);
+            elements_take(query, query->words[1], list, true, first,
+                          tail_count != 0 ? ENTRY_MORE : 0);
+        if (tail_count != 0)
+            elements_take(query, query->words[1], list, false, tail_count, 0);
     }
     query_changed(query, length - count);
 }

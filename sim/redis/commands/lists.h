@@ -9,7 +9,7 @@ struct string end_element(const struct query *query, const struct object *list, 
 /* Replies with an array of `count` elements starting at `first`, in reverse order if `reverse`
  * is set. */
 void elements_reply(struct query *query, const struct object *list, uint32_t first, uint32_t count,
-                    bool back);
+                    bool reverse);
 /* Removes `count` elements from one end, and deletes the key if none remain. */
 void elements_take(struct query *query, struct string name, const struct object *list, bool left,
                    uint32_t count, uint16_t flags);

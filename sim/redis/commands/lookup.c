@@ -44,7 +44,7 @@ struct key_row *query_row(struct query *query, struct string name, uint32_t *key
 }
 
 /* Updates INFO's hit and miss counters, and the key's access time for eviction. */
-static void note_use(struct query *query, struct key_row *row)
+static void record_key_access(struct query *query, struct key_row *row)
 {
     struct store *store = store_at(query->world, query->id);
     if ((query->row->flags & COMMAND_READS) == 0)
@@ -58,21 +58,21 @@ static void note_use(struct query *query, struct key_row *row)
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object)
 {
     struct key_row *row = query_row(query, query_word(query, i), NULL);
-    enum object_type there = key_type(query->world, query_keys(query), row);
-    *object = there == type ? key_object(query->world, query_keys(query), row) : NULL;
-    note_use(query, row);
-    if (there == OBJECT_NONE || there == type)
+    enum object_type found = key_type(query->world, query_keys(query), row);
+    *object = found == type ? key_object(query->world, query_keys(query), row) : NULL;
+    record_key_access(query, row);
+    if (found == OBJECT_NONE || found == type)
         return true;
     return query_refuse(query, wrong_type);
 }
 
-bool query_string(struct query *query, uint32_t i, struct string *value, bool *there)
+bool query_string(struct query *query, uint32_t i, struct string *value, bool *found)
 {
     struct key_row *row = query_row(query, query_word(query, i), NULL);
     enum object_type type = key_type(query->world, query_keys(query), row);
-    note_use(query, row);
-    *there = type == OBJECT_STRING;
-    *value = *there ? key_string(query->world, query_keys(query), row) : (struct string){"", 0};
+    record_key_access(query, row);
+    *found = type == OBJECT_STRING;
+    *value = *found ? key_string(query->world, query_keys(query), row) : (struct string){"", 0};
     if (type == OBJECT_NONE || type == OBJECT_STRING)
         return true;
     return query_refuse(query, wrong_type);
@@ -87,7 +87,7 @@ bool query_number(struct query *query, uint32_t i, int64_t *number)
 
 /* Multiplies by 1000 and rounds up. Like Redis, it uses the 64-bit mantissa of a long double
  * (getTimeoutFromObjectOrReply). Returns UINT64_MAX if the result is too large. */
-static uint64_t thousands_up(struct decimal number)
+static uint64_t seconds_to_ms_ceil(struct decimal number)
 {
     wide product = (wide)number.mantissa * 1000;
     uint32_t spare = product >> 73 != 0 ? 10 : 9;
@@ -108,7 +108,7 @@ bool query_timeout(struct query *query, uint32_t i, uint64_t *until_ns)
     struct decimal seconds;
     if (!decimal_read(query_word(query, i), &seconds))
         return query_refuse(query, "ERR timeout is not a float or out of range");
-    uint64_t ms = thousands_up(seconds);
+    uint64_t ms = seconds_to_ms_ceil(seconds);
     *until_ns =
         ms == 0 || ms > TIME_NEVER / MS_NS / 2 ? TIME_NEVER : query->world->now_ns + ms * MS_NS;
     if (ms == 0 || (!seconds.negative && ms != UINT64_MAX))
@@ -147,7 +147,7 @@ void query_address_add(struct text *text, const struct query *query, uint32_t co
     text_add_u64(text, port);
 }
 
-void reply_wrong_number(struct query *query)
+void reply_wrong_arity(struct query *query)
 {
     char name[32];
     struct text text = TEXT_CLEARED(name);
@@ -179,7 +179,7 @@ void reply_unknown_part(struct query *query)
                    string_of(query->row->name));
 }
 
-void reply_wrong_words(struct query *query)
+void reply_subcommand_syntax_error(struct query *query)
 {
     reply_error_of(query->reply,
                    "ERR unknown subcommand or wrong number of arguments for '{0}'. Try {1} HELP.",
@@ -198,7 +198,7 @@ void reply_help(struct reply *reply, const char *const *lines)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-uint32_t words_said_bytes(const struct string *words, uint32_t count)
+uint32_t arguments_resp_bytes(const struct string *words, uint32_t count)
 {
     uint64_t bytes = 3 + resp_digits(count);
     for (uint32_t i = 0; i < count; i++)
@@ -206,14 +206,15 @@ uint32_t words_said_bytes(const struct string *words, uint32_t count)
     return (uint32_t)bytes;
 }
 
-uint32_t query_said_bytes(const struct query *query)
+uint32_t query_logged_bytes(const struct query *query)
 {
-    return query->log_bytes != 0 ? query->log_bytes : words_said_bytes(query->words, query->count);
+    return query->log_bytes != 0 ? query->log_bytes
+                                 : arguments_resp_bytes(query->words, query->count);
 }
 
 void query_log_as(struct query *query, const struct string *words, uint32_t count)
 {
-    query->log_bytes = words_said_bytes(words, count);
+    query->log_bytes = arguments_resp_bytes(words, count);
 }
 
 void query_set(struct query *query, struct string name, struct string value, uint16_t flags)
@@ -221,7 +222,7 @@ void query_set(struct query *query, struct string name, struct string value, uin
     uint32_t key = query_key(query, name, true);
     if (key != UINT32_MAX)
         change_set_text(query->world, query->id, key, value, flags,
-                        (flags & ENTRY_SAID) != 0 ? query_said_bytes(query) : 0);
+                        (flags & ENTRY_SAID) != 0 ? query_logged_bytes(query) : 0);
 }
 
 void query_edit(struct query *query, struct string name, enum edit_op op,
@@ -233,7 +234,7 @@ void query_edit(struct query *query, struct string name, enum edit_op op,
                                    .count = count,
                                    .flags = flags,
                                    .said_bytes =
-                                       (flags & ENTRY_MORE) != 0 ? 0 : query_said_bytes(query)};
+                                       (flags & ENTRY_MORE) != 0 ? 0 : query_logged_bytes(query)};
     if (edit.key != UINT32_MAX)
         change_edit(query->world, query->id, &edit);
 }
@@ -257,7 +258,7 @@ void query_delete(struct query *query, struct string name, uint16_t flags)
     if ((flags & ENTRY_MORE) != 0 || (query->row->run == redis_del))
         change_delete(query->world, query->id, key, 0, OP_DEL, flags);
     else
-        change_delete_said(query->world, query->id, key, query_said_bytes(query));
+        change_delete_said(query->world, query->id, key, query_logged_bytes(query));
 }
 
 void query_changed(struct query *query, uint64_t changes)

@@ -1,7 +1,8 @@
 /* Implements HDEL, SREM and ZREM (t_hash.c, t_set.c of Redis 7.0). */
 #include "sim/redis/commands/members.h"
 
-static bool has(const struct query *query, const struct object *object, struct string word)
+static bool object_has_member(const struct query *query, const struct object *object,
+                              struct string word)
 {
     const struct region *region = &query->world->region;
     return object->type == OBJECT_SET ? set_has(region, object, word)
@@ -9,12 +10,12 @@ static bool has(const struct query *query, const struct object *object, struct s
 }
 
 /* Returns true if the command names every member. It may name a member twice. */
-static bool names_all(const struct query *query, const struct object *object)
+static bool names_all_members(const struct query *query, const struct object *object)
 {
     struct region *region = &query->world->region;
     struct object named = {.type = OBJECT_SET};
     for (uint32_t i = 2; i < query->count; i++)
-        if (has(query, object, query->words[i]))
+        if (object_has_member(query, object, query->words[i]))
             set_add(region, &named, query->words[i]);
     uint32_t count = object_count(&named);
     set_release(region, &named);
@@ -28,13 +29,13 @@ void members_remove(struct query *query, enum object_type type, enum edit_op op)
     if (!query_object(query, 1, type, &object))
         return;
     for (uint32_t i = 2; object != NULL && i < query->count; i++)
-        named += has(query, object, query->words[i]);
+        named += object_has_member(query, object, query->words[i]);
     if (named == 0) {
         reply_integer(query->reply, 0);
         return;
     }
     uint32_t before = object_count(object), removed = before;
-    if (named >= before && names_all(query, object)) {
+    if (named >= before && names_all_members(query, object)) {
         query_delete(query, query->words[1], 0);
     } else {
         query_edit(query, query->words[1], op, query->words + 2, query->count - 2, 0);

@@ -11,7 +11,7 @@
 void redis_monitor(struct query *query)
 {
     struct redis_client_state *visitor = query->visitor;
-    if (visitor->multi == MULTI_RUNS) {
+    if (visitor->multi == MULTI_EXECUTING) {
         reply_error(query->reply, "ERR MONITOR isn't allowed for DENY BLOCKING client");
         return;
     }
@@ -25,34 +25,34 @@ void redis_monitor(struct query *query)
 
 /* --- Formatting a line ------------------------------------------------------------------------ */
 
-static void words_raw(struct reply *line, const char *words)
+static void append_monitor_text(struct reply *line, const char *words)
 {
     reply_raw(line, words, (uint32_t)strlen(words));
 }
 
 /* Quotes an argument as sdscatrepr does. */
-static void word_add(struct reply *line, struct string word)
+static void append_monitor_argument(struct reply *line, struct string word)
 {
     static const char digits[] = "0123456789abcdef", special[] = "\\\"\n\r\t\a\b",
                       names[] = "\\\"nrtab";
-    words_raw(line, " \"");
+    append_monitor_text(line, " \"");
     for (uint32_t i = 0; i < word.bytes; i++) {
         unsigned char c = (unsigned char)word.at[i];
-        const char *place = c == 0 ? NULL : strchr(special, c);
+        const char *escape = c == 0 ? NULL : strchr(special, c);
         const char hex[] = {'\\', 'x', digits[c >> 4], digits[c & 15]};
-        if (place != NULL)
-            reply_raw(line, (const char[]){'\\', names[place - special]}, 2);
+        if (escape != NULL)
+            reply_raw(line, (const char[]){'\\', names[escape - special]}, 2);
         else if (c < ' ' || c > '~')
             reply_raw(line, hex, 4);
         else
             reply_raw(line, word.at + i, 1);
     }
-    words_raw(line, "\"");
+    append_monitor_text(line, "\"");
 }
 
 /* Appends a prefix such as "+1339518083.107412 [0 127.0.0.1:60866]". Connection 0 is `tell`. */
-static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database,
-                     bool scripted)
+static void append_monitor_prefix(struct reply *line, uint32_t id, uint32_t connection,
+                                  uint32_t database, bool scripted)
 {
     struct world *world = line->world;
     char words[80];
@@ -68,8 +68,8 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint3
     text_add_u64(&text, database);
     text_add_char(&text, ' ');
     if (scripted) {
-        words_raw(line, words);
-        words_raw(line, "lua]");
+        append_monitor_text(line, words);
+        append_monitor_text(line, "lua]");
         return;
     }
     if (peer == 0 || component_at(world, peer)->kind == KIND_GUEST)
@@ -79,15 +79,15 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint3
     text_add_char(&text, ':');
     text_add_u64(&text, peer == 0 ? 0 : tcp_port(world, connection, peer));
     text_add_char(&text, ']');
-    words_raw(line, words);
+    append_monitor_text(line, words);
 }
 
 /* Sends the line to all monitors. */
-static void line_send(struct reply *line, uint32_t id)
+static void send_to_monitors(struct reply *line, uint32_t id)
 {
     struct world *world = line->world;
     const struct store *store = store_at(world, id);
-    words_raw(line, "\r\n");
+    append_monitor_text(line, "\r\n");
     for (uint32_t i = store->clients.count; i-- > 0;) {
         const struct store_client *client = vector_at(&world->region, &store->clients, i);
         const struct redis_client_state *visitor =
@@ -111,20 +111,20 @@ static uint32_t secret_from(const struct query *query)
     return UINT32_MAX;
 }
 
-void monitor_heard(const struct query *query)
+void monitor_feed(const struct query *query)
 {
     struct reply line = {.world = query->world, .protocol = 2};
     uint32_t secret = secret_from(query);
     if (store_at(query->world, query->id)->visitors.monitors == 0 ||
         (query->row->flags & COMMAND_UNSEEN) != 0)
         return;
-    head_add(&line, query->id, query->visitor->connection, query->visitor->database,
-             query->scripted);
+    append_monitor_prefix(&line, query->id, query->visitor->connection, query->visitor->database,
+                          query->scripted);
     for (uint32_t i = 0; i < query->count; i++) {
         bool hidden = i >= secret && (i < secret + 2 || secret == 1);
-        word_add(&line, hidden ? string_of("(redacted)") : query->words[i]);
+        append_monitor_argument(&line, hidden ? string_of("(redacted)") : query->words[i]);
     }
-    line_send(&line, query->id);
+    send_to_monitors(&line, query->id);
 }
 
 /* A simulated client's SET carries no text, so the key's current value is shown. */
@@ -135,8 +135,8 @@ static struct string value_of(struct world *world, uint32_t id, const struct mes
     return row == NULL || row->holds == 0 ? (struct string){"", 0} : key_string(world, keys, row);
 }
 
-void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request)
+void monitor_feed_message(struct world *world, uint32_t id, uint32_t connection,
+                          const struct message *request)
 {
     if (connection == 0 || store_at(world, id)->visitors.monitors == 0)
         return;
@@ -144,7 +144,7 @@ void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection
     char words[100], word[40];
     struct text text = TEXT(words);
     const char *list = words;
-    struct string said[2] = {{"", 0}, {"", 0}};
+    struct string arguments[2] = {{"", 0}, {"", 0}};
     bool shown = request->type == RESP_SET || request->type == RESP_GET ||
                  request->type == RESP_INCR || request->type == RESP_DEL ||
                  request->type == RESP_PING || request->type == RESP_WAIT ||
@@ -154,17 +154,17 @@ void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection
         return;
     text_clear(&text);
     message_words(&text, request);
-    head_add(&line, id, connection, 0, false);
+    append_monitor_prefix(&line, id, connection, 0, false);
     while (text_list_next(&list, word, sizeof word))
-        word_add(&line, string_of(word));
+        append_monitor_argument(&line, string_of(word));
     if (request->type == RESP_SET)
-        word_add(&line, value_of(world, id, request));
+        append_monitor_argument(&line, value_of(world, id, request));
     if (request->type == RESP_WAIT)
-        word_add(&line, string_of("0"));
+        append_monitor_argument(&line, string_of("0"));
     if (request->type == RESP_POST && bus_message_of(request) != 0) {
-        pubsub_room_words(world, bus_message_of(request), said);
-        word_add(&line, said[0]);
-        word_add(&line, said[1]);
+        pubsub_room_arguments(world, bus_message_of(request), arguments);
+        append_monitor_argument(&line, arguments[0]);
+        append_monitor_argument(&line, arguments[1]);
     }
-    line_send(&line, id);
+    send_to_monitors(&line, id);
 }

@@ -6,7 +6,7 @@ static const char not_a_float[] = "ERR value is not a valid float";
 
 /* Adds to the key's integer. With `edit`, the command is propagated exactly as the client sent
  * it. */
-static void add(struct query *query, int64_t more, bool edit)
+static void increment_key_by(struct query *query, int64_t delta, bool edit)
 {
     uint32_t key;
     int64_t number = 0;
@@ -20,39 +20,39 @@ static void add(struct query *query, int64_t more, bool edit)
         reply_error(query->reply, not_an_integer);
         return;
     }
-    if (more < 0 ? number < INT64_MIN - more : number > INT64_MAX - more) {
+    if (delta < 0 ? number < INT64_MIN - delta : number > INT64_MAX - delta) {
         reply_error(query->reply, "ERR increment or decrement would overflow");
         return;
     }
     if (edit)
-        query_edit_number(query, query->words[1], EDIT_INCRBY, more, NULL, 0);
+        query_edit_number(query, query->words[1], EDIT_INCRBY, delta, NULL, 0);
     else
         change_incr(query->world, query->id,
                     row != NULL ? key : query_key(query, query->words[1], true), 0);
-    reply_integer(query->reply, number + more);
+    reply_integer(query->reply, number + delta);
 }
 
 void redis_incr(struct query *query)
 {
-    add(query, 1, false);
+    increment_key_by(query, 1, false);
 }
 
 void redis_decr(struct query *query)
 {
-    add(query, -1, true);
+    increment_key_by(query, -1, true);
 }
 
 /* INCRBY and DECRBY. */
 void redis_incrby(struct query *query)
 {
-    int64_t more;
+    int64_t delta;
     bool down = query->row->name[0] == 'D';
-    if (!query_number(query, 2, &more))
+    if (!query_number(query, 2, &delta))
         return;
-    if (down && more == INT64_MIN)
+    if (down && delta == INT64_MIN)
         reply_error(query->reply, "ERR decrement would overflow");
     else
-        add(query, down ? -more : more, true);
+        increment_key_by(query, down ? -delta : delta, true);
 }
 
 /* The command is propagated as SET, so that replaying it does not depend on floating-point
@@ -61,16 +61,16 @@ void redis_incrbyfloat(struct query *query)
 {
     char digits[DECIMAL_BYTES];
     struct text text = TEXT_CLEARED(digits);
-    struct decimal number = {0}, more;
+    struct decimal number = {0}, delta;
     struct string value;
-    bool there;
-    if (!query_string(query, 1, &value, &there))
+    bool exists;
+    if (!query_string(query, 1, &value, &exists))
         return;
-    if ((there && !decimal_read(value, &number)) || !decimal_read(query->words[2], &more)) {
+    if ((exists && !decimal_read(value, &number)) || !decimal_read(query->words[2], &delta)) {
         reply_error(query->reply, not_a_float);
         return;
     }
-    number = decimal_sum(number, more);
+    number = decimal_sum(number, delta);
     if (number.infinite) {
         reply_error(query->reply, "ERR increment would produce NaN or Infinity");
         return;

@@ -27,8 +27,8 @@ enum command_flag {
     COMMAND_SECRET = 512,     /* Has passwords, so SLOWLOG omits it and MONITOR redacts them. */
     COMMAND_PUSHES = 1024,    /* Paused together with writes, like PUBLISH. */
     COMMAND_SCRIPT = 1 << 20, /* Runs a script, like EVAL. The script determines the other flags. */
-    COMMAND_HAS_PARTS = 2048, /* Has subcommands, like CONFIG. See command_groups.def. */
-    COMMAND_UNSEEN = 4096     /* Not shown by MONITOR. */
+    COMMAND_HAS_SUBCOMMANDS = 2048, /* Has subcommands, like CONFIG. See command_groups.def. */
+    COMMAND_UNSEEN = 4096           /* Not shown by MONITOR. */
 };
 
 struct query;
@@ -50,8 +50,9 @@ const struct redis_command *command_find(struct string name);
 const struct redis_command *command_at(uint32_t i);
 bool command_tool(uint32_t i, struct tool_command *command); /* Does the same for the help. */
 /* Finds a subcommand. Its row has a name such as "CONFIG|GET". */
-const struct redis_command *command_part(const struct redis_command *command, struct string name);
-const struct redis_command *command_part_at(uint32_t i);
+const struct redis_command *command_find_subcommand(const struct redis_command *command,
+                                                    struct string name);
+const struct redis_command *command_subcommand_at(uint32_t i);
 /* Advances *place to the next key argument, starting from 0. Returns false if there are no more.
  * This also handles commands like ZUNION, which have a numkeys argument before their keys. */
 bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
@@ -95,15 +96,15 @@ void query_dispatch(struct query *query);
  * blocked. */
 void query_call(struct query *query);
 /* Runs an app's request and returns the reply, whose type is RESP_NONE if it comes later. */
-struct message query_heard(struct world *world, uint32_t id, uint32_t connection,
-                           const struct message *request);
+struct message query_handle_request(struct world *world, uint32_t id, uint32_t connection,
+                                    const struct message *request);
 /* Sends a deferred reply. */
 void query_send(struct world *world, uint32_t id, uint32_t connection, struct reply *reply);
 /* Sends an unsolicited push message. If the client reads too slowly, the next cron run
  * disconnects it. */
 void query_push(struct world *world, uint32_t id, uint32_t connection, const struct reply *reply);
 /* Looks up a command, or its subcommand if it has any. Returns NULL if there is none. */
-const struct redis_command *command_meant(const struct string *words, uint32_t count);
+const struct redis_command *command_resolve(const struct string *words, uint32_t count);
 
 /* --- transactions.c ----------------------------------------------------------------------------
  */
@@ -111,7 +112,7 @@ const struct redis_command *command_meant(const struct string *words, uint32_t c
 /* Returns the command's flags. For EXEC, these cover all the commands that it will run. */
 unsigned transaction_flags(const struct query *query);
 /* Returns true if the command was queued for EXEC, in which case it has been answered. */
-bool transaction_takes(struct query *query);
+bool transaction_try_queue(struct query *query);
 /* Runs the client's queued commands from index `from`, and ends the transaction. */
 void transaction_run(struct query *exec, uint32_t from);
 /* Rejects EXEC and discards the queued commands. */
@@ -122,7 +123,7 @@ struct message step_run(struct world *world, uint32_t id, uint32_t connection,
                         const struct message *request);
 
 /* --- monitor.c: called after a command has run ------------------------------------------------ */
-void monitor_heard(const struct query *query);
+void monitor_feed(const struct query *query);
 
 /* --- blocking.c ---------------------------------------------------------------------------------
  */
@@ -135,7 +136,7 @@ bool query_wait(struct query *query, uint32_t first, uint32_t count, enum object
                 uint64_t until_ns);
 /* Returns true if the command may use the key at argument `i`. A command that was blocked may
  * only use the key that woke it. */
-static inline bool query_came(const struct query *query, uint32_t i)
+static inline bool query_key_is_ready(const struct query *query, uint32_t i)
 {
     return query->came == 0 || query->came == i;
 }
@@ -149,13 +150,13 @@ void waiting_script_over(struct world *world, uint32_t id, struct reply *reply);
 bool query_wait_replicas(struct query *query, uint64_t timeout_ms);
 /* Queues the command behind a blocked one on the same connection. Returns false if there is
  * none. */
-bool query_lines_up(struct query *query);
+bool query_queue_if_blocked(struct query *query);
 
 /* Serves the clients that are blocked on keys that have changed. Called after every command. */
 void waiting_serve(struct world *world, uint32_t id);
 /* Does the same, and also handles timeouts. */
 void waiting_check(struct world *world, uint32_t id);
-void waiting_go_on(struct world *world, uint32_t id); /* Called when a client pause ends. */
+void waiting_resume_paused(struct world *world, uint32_t id); /* Called when a client pause ends. */
 void waiting_replicas(struct world *world, uint32_t id);
 /* UINT32_MAX selects all connections. */
 void waiting_forget(struct world *world, uint32_t id, uint32_t connection);
@@ -214,7 +215,7 @@ struct key_row *query_row(struct query *query, struct string name, uint32_t *key
  * exist. If the key has another type, replies with an error and returns false. */
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object);
 /* Does the same for a string, and sets *exists. */
-bool query_string(struct query *query, uint32_t i, struct string *value, bool *there);
+bool query_string(struct query *query, uint32_t i, struct string *value, bool *exists);
 
 /* Replies with an error, and returns false for the caller to pass on. */
 static inline bool query_refuse(struct query *query, const char *error)
@@ -240,14 +241,14 @@ void query_address_add(struct text *text, const struct query *query, uint32_t co
 /* Does the same, but appends only the IP address and returns the port. */
 uint16_t query_ip_add(struct text *text, const struct query *query, uint32_t component);
 /* Replies with "wrong number of arguments for 'config|get' command". */
-void reply_wrong_number(struct query *query);
+void reply_wrong_arity(struct query *query);
 /* Replies that a real Redis feature is not simulated, because neither OK nor "unknown" would be
  * true. */
 void reply_not_simulated(struct query *query, const char *what, const char *here);
 /* Replies with "unknown subcommand 'FOO'. Try CONFIG HELP." */
 void reply_unknown_part(struct query *query);
 /* Replies with "unknown subcommand or wrong number of arguments for 'PAUSE'. Try CLIENT HELP." */
-void reply_wrong_words(struct query *query);
+void reply_subcommand_syntax_error(struct query *query);
 /* Implements HELP for a command that has no help text of its own, by listing its simulated
  * subcommands. */
 void reply_parts(struct query *query);
@@ -259,9 +260,9 @@ void reply_help(struct reply *reply, const char *const *lines); /* `lines` ends 
 
 /* Returns the command's size in the AOF. The command is logged as the client sent it, unless
  * query_log_as has rewritten it, for example from SPOP to SREM. */
-uint32_t query_said_bytes(const struct query *query);
+uint32_t query_logged_bytes(const struct query *query);
 void query_log_as(struct query *query, const struct string *words, uint32_t count);
-uint32_t words_said_bytes(const struct string *words, uint32_t count);
+uint32_t arguments_resp_bytes(const struct string *words, uint32_t count);
 
 /* With ENTRY_SAID, the client's own command is logged instead of a SET. */
 void query_set(struct query *query, struct string name, struct string value, uint16_t flags);

@@ -7,7 +7,7 @@
 #include "sim/redis/commands/members.h"
 
 /* The limit for a negative count, because the reply has to fit into the world's memory. */
-#define DRAWS_MOST (1u << 20)
+#define RANDOM_MEMBERS_MAX (1u << 20)
 
 static uint32_t draw_below(struct query *query, uint32_t bound)
 {
@@ -68,33 +68,34 @@ static void members_reply(struct query *query, const struct object *object,
 }
 
 /* Parses the count, and whether values are included. */
-static bool wanted_read(struct query *query, const char *with, int64_t *wanted, bool *is_with)
+static bool parse_random_count(struct query *query, const char *with, int64_t *wanted,
+                               bool *includes_values)
 {
-    *is_with = query->count == 4 && with != NULL && query_is(query, 3, with);
+    *includes_values = query->count == 4 && with != NULL && query_is(query, 3, with);
     if (!query_number(query, 2, wanted))
         return false;
     if (*wanted == INT64_MIN)
         return query_refuse(query, "ERR value is out of range, value must between "
                                    "-9223372036854775807 and 9223372036854775807");
-    if (query->count > 3 && !*is_with)
+    if (query->count > 3 && !*includes_values)
         return query_refuse(query, syntax_error);
-    if ((*is_with && (*wanted > INT64_MAX / 2 || *wanted < -INT64_MAX / 2)) ||
-        *wanted < -(int64_t)DRAWS_MOST)
+    if ((*includes_values && (*wanted > INT64_MAX / 2 || *wanted < -INT64_MAX / 2)) ||
+        *wanted < -(int64_t)RANDOM_MEMBERS_MAX)
         return query_refuse(query, "ERR value is out of range");
     return true;
 }
 
-void members_draw(struct query *query, enum object_type type, const struct member_view *view,
-                  const char *with)
+void members_random(struct query *query, enum object_type type, const struct member_view *view,
+                    const char *with)
 {
     struct object *object;
     int64_t wanted = 0;
-    bool is_with = false;
-    if ((query->count > 2 && !wanted_read(query, with, &wanted, &is_with)) ||
+    bool includes_values = false;
+    if ((query->count > 2 && !parse_random_count(query, with, &wanted, &includes_values)) ||
         !query_object(query, 1, type, &object))
         return;
     if (query->count > 2)
-        members_reply(query, object, view, wanted, is_with);
+        members_reply(query, object, view, wanted, includes_values);
     else if (object == NULL)
         reply_nil(query->reply);
     else
@@ -105,7 +106,8 @@ void members_draw(struct query *query, enum object_type type, const struct membe
  */
 
 /* Replies with the members and removes them. The AOF records their names. */
-static void pop(struct query *query, const struct object *set, uint32_t *draws, uint32_t count)
+static void pop_set_members(struct query *query, const struct object *set, uint32_t *draws,
+                            uint32_t count)
 {
     struct message scratch = {0};
     uint32_t each = sizeof(struct string) + MEMBER_DIGITS;
@@ -157,6 +159,6 @@ void redis_spop(struct query *query)
         one = draw_below(query, all);
     else if ((draws = draw_several(query, all, count)) == NULL)
         return;
-    pop(query, set, draws, count);
+    pop_set_members(query, set, draws, count);
     query_changed(query, count);
 }

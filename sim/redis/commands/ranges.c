@@ -2,43 +2,44 @@
 #include "sim/redis/commands/query.h"
 
 /* proto-max-bulk-len */
-#define STRING_MOST (512ll << 20)
+#define STRING_MAX_BYTES (512ll << 20)
 
-static bool fits(struct query *query, int64_t before, uint32_t more)
+static bool check_string_length(struct query *query, int64_t before, uint32_t suffix)
 {
-    if (before <= STRING_MOST - more)
+    if (before <= STRING_MAX_BYTES - suffix)
         return true;
     return query_refuse(query, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
 }
 
 void redis_append(struct query *query)
 {
-    struct string value, more = query->words[2];
-    bool there;
-    if (!query_string(query, 1, &value, &there) || !fits(query, value.bytes, more.bytes))
+    struct string value, suffix = query->words[2];
+    bool exists;
+    if (!query_string(query, 1, &value, &exists) ||
+        !check_string_length(query, value.bytes, suffix.bytes))
         return;
-    if (there)
-        query_edit(query, query->words[1], EDIT_APPEND, &more, 1, 0);
+    if (exists)
+        query_edit(query, query->words[1], EDIT_APPEND, &suffix, 1, 0);
     else
-        query_set(query, query->words[1], more, ENTRY_SAID);
-    reply_integer(query->reply, (int64_t)value.bytes + more.bytes);
+        query_set(query, query->words[1], suffix, ENTRY_SAID);
+    reply_integer(query->reply, (int64_t)value.bytes + suffix.bytes);
 }
 
 void redis_setrange(struct query *query)
 {
     struct string value, piece = query->words[3];
     int64_t offset;
-    bool there;
+    bool exists;
     if (!query_number(query, 2, &offset))
         return;
     if (offset < 0) {
         reply_error(query->reply, "ERR offset is out of range");
         return;
     }
-    if (!query_string(query, 1, &value, &there))
+    if (!query_string(query, 1, &value, &exists))
         return;
     if (piece.bytes != 0) {
-        if (!fits(query, offset, piece.bytes))
+        if (!check_string_length(query, offset, piece.bytes))
             return;
         query_edit_number(query, query->words[1], EDIT_SETRANGE, offset, &piece, 0);
     }
@@ -52,9 +53,9 @@ void redis_getrange(struct query *query)
 {
     struct string value;
     int64_t start, end;
-    bool there;
+    bool exists;
     if (!query_number(query, 2, &start) || !query_number(query, 3, &end) ||
-        !query_string(query, 1, &value, &there))
+        !query_string(query, 1, &value, &exists))
         return;
     bool backwards = start < 0 && end < 0 && start > end;
     start += start < 0 ? value.bytes : 0;

@@ -10,8 +10,8 @@
 static const char no_such_key[] = "ERR no such key";
 static const char same_objects[] = "ERR source and destination objects are the same";
 
-static void object_give(struct query *query, const struct object *object, struct string to,
-                        uint16_t last)
+static void copy_object_to_key(struct query *query, const struct object *object, struct string to,
+                               uint16_t last)
 {
     const struct object_kind *kind = object_kinds[object->type];
     struct object_piece piece;
@@ -24,22 +24,22 @@ static void object_give(struct query *query, const struct object *object, struct
 }
 
 /* Copies a value together with its TTL. `flags` applies to the last entry. */
-static void value_give(struct query *query, const struct key_row *row, struct string to,
-                       uint16_t flags)
+static void copy_value_to_key(struct query *query, const struct key_row *row, struct string to,
+                              uint16_t flags)
 {
     struct world *world = query->world;
     uint64_t expire_ms = key_expire_ms(world, query_keys(query), row);
     const struct object *object = key_object(world, query_keys(query), row);
     uint16_t last = expire_ms == 0 ? flags : ENTRY_MORE;
     if (object != NULL && object->type == OBJECT_STREAM)
-        xstream_give(query, object, to, last);
+        xstream_copy_to_key(query, object, to, last);
     else if (object != NULL)
-        object_give(query, object, to, last);
+        copy_object_to_key(query, object, to, last);
     else
         query_set(query, to, key_string(world, query_keys(query), row), last | ENTRY_SAID);
     if (expire_ms != 0)
         change_time_said(world, query->id, query_key(query, to, true), expire_ms, flags,
-                         query_said_bytes(query));
+                         query_logged_bytes(query));
 }
 
 /* RENAME and RENAMENX. */
@@ -47,23 +47,23 @@ void redis_rename(struct query *query)
 {
     struct string from = query->words[1], to = query->words[2];
     const struct key_row *row = query_row(query, from, NULL);
-    bool careful = query->row->arity == 3 && query->row->name[6] == 'N', moves;
+    bool is_nx = query->row->arity == 3 && query->row->name[6] == 'N', moves;
     if (row == NULL) {
         reply_error(query->reply, no_such_key);
         return;
     }
     moves = !string_equals(from, to);
     if (moves && query_row(query, to, NULL) != NULL) {
-        moves = !careful;
+        moves = !is_nx;
         if (moves)
             query_delete(query, to, ENTRY_MORE);
     }
     if (moves) {
-        value_give(query, row, to, ENTRY_MORE);
+        copy_value_to_key(query, row, to, ENTRY_MORE);
         query_delete(query, from, 0);
         query_changed(query, 1);
     }
-    if (careful)
+    if (is_nx)
         reply_integer(query->reply, moves);
     else
         reply_status(query->reply, "OK");
@@ -85,19 +85,19 @@ static bool options_read(struct query *query, bool *replace, uint32_t *database)
 }
 
 /* Returns false if the source does not exist, or if `to` exists and must not be replaced. */
-static bool copied(struct query *query, struct string to, uint32_t database, bool replace,
-                   uint16_t flags)
+static bool try_copy_key(struct query *query, struct string to, uint32_t database, bool replace,
+                         uint16_t flags)
 {
-    uint32_t own = query->visitor->database;
+    uint32_t original_database = query->visitor->database;
     const struct key_row *row = query_row(query, query->words[1], NULL);
     query->visitor->database = database;
-    bool there = row != NULL && query_row(query, to, NULL) != NULL;
-    bool copies = row != NULL && (!there || replace);
-    if (copies && there)
+    bool target_exists = row != NULL && query_row(query, to, NULL) != NULL;
+    bool copies = row != NULL && (!target_exists || replace);
+    if (copies && target_exists)
         query_delete(query, to, ENTRY_MORE);
     if (copies)
-        value_give(query, row, to, flags);
-    query->visitor->database = own;
+        copy_value_to_key(query, row, to, flags);
+    query->visitor->database = original_database;
     return copies;
 }
 
@@ -111,7 +111,7 @@ void redis_copy(struct query *query)
         reply_error(query->reply, same_objects);
         return;
     }
-    bool copies = copied(query, query->words[2], database, replace, 0);
+    bool copies = try_copy_key(query, query->words[2], database, replace, 0);
     if (copies)
         query_changed(query, 1);
     reply_integer(query->reply, copies);
@@ -130,7 +130,7 @@ void redis_move(struct query *query)
         reply_error(query->reply, same_objects);
         return;
     }
-    bool moves = copied(query, query->words[1], database, false, ENTRY_MORE);
+    bool moves = try_copy_key(query, query->words[1], database, false, ENTRY_MORE);
     if (moves) {
         query_delete(query, query->words[1], 0);
         query_changed(query, 1);

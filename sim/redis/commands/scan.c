@@ -3,10 +3,11 @@
 #include "sim/redis/commands/members.h"
 
 /* The CPU time to visit a key in a large table, which is not in the CPU cache. */
-#define LOOK_NS 200u
+#define SCAN_VISIT_NS 200u
 /* Limits the empty slots that one SCAN visits in a sparse keyspace. */
-#define LOOKS_MOST (1u << 16)
-#define DRAWS_MOST 100u /* Limits the draws that hit an expired key or another database. */
+#define SCAN_MISSES_MAX (1u << 16)
+#define RANDOMKEY_ATTEMPTS_MAX                                                                     \
+    100u /* Limits the draws that hit an expired key or another database. */
 
 static bool is_selected(const struct query *query, uint32_t key)
 {
@@ -18,7 +19,7 @@ static uint64_t selected_keys(const struct query *query)
     return database_count(query_keys(query), query->visitor->database).keys;
 }
 
-static bool is_there(const struct query *query, const struct key_row *row)
+static bool scanned_key_exists(const struct query *query, const struct key_row *row)
 {
     uint64_t now_ms = query->world->now_ns / MS_NS, expire_ms;
     if (row == NULL || row->holds == 0)
@@ -40,7 +41,7 @@ void redis_keys(struct query *query)
     const struct key_row *row;
     for (uint32_t key = UINT32_MAX;
          (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
-        if (!is_there(query, row) || !is_selected(query, key))
+        if (!scanned_key_exists(query, row) || !is_selected(query, key))
             continue;
         struct string name = key_name(query->world, key, numbered);
         if (!all && !string_matches(pattern, name))
@@ -49,7 +50,7 @@ void redis_keys(struct query *query)
         count++;
     }
     reply_array_end(query->reply, begun, count);
-    query->cost_ns += selected_keys(query) * LOOK_NS + count * (uint64_t)REPLY_ELEMENT_NS;
+    query->cost_ns += selected_keys(query) * SCAN_VISIT_NS + count * (uint64_t)REPLY_ELEMENT_NS;
 }
 
 /* --- SCAN ----------------------------------------------------------------------------------------
@@ -58,7 +59,7 @@ void redis_keys(struct query *query)
 /* Finds the first key from *key onward that may exist, sets *key to its number, and returns its
  * row. Returns NULL if there is none, with *key set to 0, or if the search took too long, with
  * *key set to where it must continue. */
-static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *looks)
+static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *misses)
 {
     struct keyspace *keys = query_keys(query);
     if (query->visitor->database != 0 && *key >> KEY_FAMILY_SHIFT < FAMILY_NAMED)
@@ -72,15 +73,15 @@ static const struct key_row *row_from(const struct query *query, uint32_t *key, 
         if (row != NULL && row->holds != 0 && is_selected(query, *key))
             return row;
         *key = row == NULL ? (*key | (KEY_BLOCK_ROWS - 1)) + 1 : *key + 1;
-        if (++*looks > LOOKS_MOST)
+        if (++*misses > SCAN_MISSES_MAX)
             return NULL;
     }
     *key = 0;
     return NULL;
 }
 
-static bool scan_wants(struct query *query, const struct scan *scan, uint32_t key,
-                       struct string name)
+static bool scan_matches_key(struct query *query, const struct scan *scan, uint32_t key,
+                             struct string name)
 {
     const struct key_row *row;
     if (scan->pattern.at != NULL && !string_matches(scan->pattern, name))
@@ -99,20 +100,20 @@ void redis_scan(struct query *query)
     char numbered[KEY_NAME_BYTES];
     struct scan scan;
     struct reply found = {.world = query->world, .protocol = query->reply->protocol};
-    uint32_t count = 0, looks = 0;
+    uint32_t count = 0, misses = 0;
     if (!scan_cursor(query, 1, &scan) || !scan_options(query, 2, &scan))
         return;
     uint32_t next = scan.cursor > UINT32_MAX ? UINT32_MAX : (uint32_t)scan.cursor;
-    for (; scan.count > 0 && row_from(query, &next, &looks) != NULL; scan.count--) {
+    for (; scan.count > 0 && row_from(query, &next, &misses) != NULL; scan.count--) {
         struct string name = key_name(query->world, next, numbered);
-        query->cost_ns += LOOK_NS;
-        if (scan_wants(query, &scan, next++, name)) {
+        query->cost_ns += SCAN_VISIT_NS;
+        if (scan_matches_key(query, &scan, next++, name)) {
             reply_word(&found, name);
             count++;
         }
     }
     if (scan.count == 0) /* Check whether another key follows. */
-        row_from(query, &next, &looks);
+        row_from(query, &next, &misses);
     reply_array(query->reply, 2);
     reply_number_word(query->reply, next);
     reply_array(query->reply, count);
@@ -126,18 +127,18 @@ void redis_scan(struct query *query)
 
 /* Picks a random key. If few rows hold a key of this database, the random draws may all miss, so
  * it falls back to a linear search. */
-static uint32_t draw(struct query *query)
+static uint32_t pick_random_key(struct query *query)
 {
     struct keyspace *keys = query_keys(query);
     struct stream *stream = &store_at(query->world, query->id)->sampling;
     if (keys->range.count != 0 && query->visitor->database == 0) {
-        const uint64_t place =
+        const uint64_t index =
             stream_below(stream, max_u64(keys->range.count, selected_keys(query)));
-        if (place < keys->range.count) /* The caller draws again if this key was deleted. */
-            return (uint32_t)place;
+        if (index < keys->range.count) /* The caller draws again if this key was deleted. */
+            return (uint32_t)index;
     }
     uint32_t key = key_draw(query->world, keys, stream);
-    for (uint32_t i = 0; i < DRAWS_MOST && key != UINT32_MAX; i++) {
+    for (uint32_t i = 0; i < RANDOMKEY_ATTEMPTS_MAX && key != UINT32_MAX; i++) {
         if (is_selected(query, key))
             return key;
         key = key_draw(query->world, keys, stream);
@@ -154,8 +155,8 @@ static uint32_t draw(struct query *query)
 void redis_randomkey(struct query *query)
 {
     char numbered[KEY_NAME_BYTES];
-    for (uint32_t i = 0; i < DRAWS_MOST && selected_keys(query) != 0; i++) {
-        uint32_t key = draw(query);
+    for (uint32_t i = 0; i < RANDOMKEY_ATTEMPTS_MAX && selected_keys(query) != 0; i++) {
+        uint32_t key = pick_random_key(query);
         if (key != UINT32_MAX && change_lookup(query->world, query->id, key) != NULL) {
             reply_word(query->reply, key_name(query->world, key, numbered));
             return;

@@ -6,23 +6,24 @@
  */
 #include "sim/redis/commands/members.h"
 
-#define COUNT_USUAL 10u
+#define SCAN_DEFAULT_COUNT 10u
 
 /* The cursor is parsed as strtoul would, so -1 is the largest number. */
 bool scan_cursor(struct query *query, uint32_t i, struct scan *scan)
 {
     struct string word = query_word(query, i);
-    bool negative = word.bytes > 0 && word.at[0] == '-', good = word.bytes > negative;
-    *scan = (struct scan){.count = COUNT_USUAL};
-    for (uint32_t c = negative; good && c < word.bytes; c++) {
+    bool negative = word.bytes > 0 && word.at[0] == '-', is_valid = word.bytes > negative;
+    *scan = (struct scan){.count = SCAN_DEFAULT_COUNT};
+    for (uint32_t c = negative; is_valid && c < word.bytes; c++) {
         uint64_t digit = (uint64_t)(word.at[c] - '0');
-        good = word.at[c] >= '0' && word.at[c] <= '9' && scan->cursor <= (UINT64_MAX - digit) / 10;
+        is_valid =
+            word.at[c] >= '0' && word.at[c] <= '9' && scan->cursor <= (UINT64_MAX - digit) / 10;
         scan->cursor = scan->cursor * 10 + digit;
     }
     scan->cursor = negative ? 0 - scan->cursor : scan->cursor;
-    if (!good)
+    if (!is_valid)
         reply_error(query->reply, "ERR invalid cursor");
-    return good;
+    return is_valid;
 }
 
 bool scan_options(struct query *query, uint32_t i, struct scan *scan)

@@ -10,14 +10,14 @@
 #define START_NS       2000u
 #define INSTRUCTION_NS 7u
 /* A script that takes longer stalls the main thread, and its reply is sent after the stall. */
-#define HOLDS_NS (100 * US_NS)
+#define SCRIPT_STALL_THRESHOLD_NS (100 * US_NS)
 /* A script is considered endless when it exceeds either limit: its Lua instructions, or the work
  * of its commands. Work is nanoseconds of CPU time, plus WORK_PER_BYTE for each byte of the
  * commands' arguments and replies. */
-#define INSTRUCTIONS_MOST 100000000u
-#define WORK_MOST         (2 * SECOND_NS)
-#define WORK_OF_BYTE      8u
-#define LOG_NOTICE        2 /* The default loglevel. */
+#define SCRIPT_INSTRUCTIONS_MAX 100000000u
+#define SCRIPT_WORK_MAX         (2 * SECOND_NS)
+#define WORK_PER_BYTE           8u
+#define LOG_NOTICE              2 /* The default loglevel. */
 
 struct run {
     struct query *query;
@@ -34,7 +34,7 @@ struct run {
 /* --- Reasons to reject a command -------------------------------------------------------------- */
 
 /* Returns true if the list contains the command or, for a subcommand, its parent. */
-static bool is_among(const struct redis_command *row, const char *list)
+static bool command_is_listed(const struct redis_command *row, const char *list)
 {
     char name[32] = " ";
     size_t bytes = strcspn(row->name, "|");
@@ -47,17 +47,18 @@ static bool is_forbidden(const struct redis_command *row)
 {
     return strstr(row->name, "|HELP") == NULL &&
            (strcmp(row->name, "CLUSTER|RESET") == 0 ||
-            is_among(row, " ACL AUTH BGREWRITEAOF BGSAVE BLMOVE BLPOP BRPOP BRPOPLPUSH BZPOPMAX"
-                          " BZPOPMIN CLIENT CONFIG DEBUG DISCARD EVAL EVALSHA EVALSHA_RO EVAL_RO"
-                          " EXEC FAILOVER FUNCTION HELLO LATENCY MODULE MONITOR MULTI PSUBSCRIBE"
-                          " PUNSUBSCRIBE QUIT REPLCONF REPLICAOF RESET ROLE SAVE SCRIPT SHUTDOWN"
-                          " SLAVEOF SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH WAIT"
-                          " WATCH "));
+            command_is_listed(
+                row, " ACL AUTH BGREWRITEAOF BGSAVE BLMOVE BLPOP BRPOP BRPOPLPUSH BZPOPMAX"
+                     " BZPOPMIN CLIENT CONFIG DEBUG DISCARD EVAL EVALSHA EVALSHA_RO EVAL_RO"
+                     " EXEC FAILOVER FUNCTION HELLO LATENCY MODULE MONITOR MULTI PSUBSCRIBE"
+                     " PUNSUBSCRIBE QUIT REPLCONF REPLICAOF RESET ROLE SAVE SCRIPT SHUTDOWN"
+                     " SLAVEOF SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH WAIT"
+                     " WATCH "));
 }
 
 /* Once a script has written, its further writes are allowed, because it must not be left half
  * done. */
-static const char *write_refusal(const struct run *run, unsigned flags, struct text *room)
+static const char *write_refusal(const struct run *run, unsigned flags, struct text *buffer)
 {
     struct world *world = run->query->world;
     uint32_t id = run->query->id;
@@ -72,8 +73,8 @@ static const char *write_refusal(const struct run *run, unsigned flags, struct t
     if (store_denies(world, id) != RESP_OK) {
         if (store_at(world, id)->bgsave_failed != 0 && save_rules_on(world, id))
             return misconf_rdb;
-        misconf_aof_add(room, world, id);
-        return room->at;
+        misconf_aof_add(buffer, world, id);
+        return buffer->at;
     }
     if (refuses)
         return "NOREPLICAS Not enough good replicas to write.";
@@ -84,9 +85,9 @@ static const char *write_refusal(const struct run *run, unsigned flags, struct t
 
 static const char *cluster_refusal(struct run *run, struct query *call)
 {
-    if (cluster_query_elsewhere(call)) {
-        const char *said = reply_bytes(call->reply);
-        bool down = call->reply->used > 16 && memcmp(said, "-CLUSTERDOWN The", 16) == 0;
+    if (cluster_redirect_query(call)) {
+        const char *input = reply_bytes(call->reply);
+        bool down = call->reply->used > 16 && memcmp(input, "-CLUSTERDOWN The", 16) == 0;
         reply_release(call->reply);
         if (!down)
             return "ERR Script attempted to access a non local key in a cluster node";
@@ -105,12 +106,12 @@ static const char *cluster_refusal(struct run *run, struct query *call)
                : "ERR Script attempted to access keys that do not hash to the same slot";
 }
 
-static const char *call_refusal(struct run *run, struct query *call, struct text *room)
+static const char *call_refusal(struct run *run, struct query *call, struct text *buffer)
 {
     const struct redis_command *row = call->row;
     int count = (int)call->count;
-    if (row == NULL || ((row->flags & COMMAND_HAS_PARTS) != 0 && count > 1)) {
-        missing_note(call->world, call->id, call->words, row == NULL ? 1 : 2);
+    if (row == NULL || ((row->flags & COMMAND_HAS_SUBCOMMANDS) != 0 && count > 1)) {
+        unsupported_command_record(call->world, call->id, call->words, row == NULL ? 1 : 2);
         call->row = NULL;
         return "ERR Unknown Redis command called from script";
     }
@@ -119,13 +120,14 @@ static const char *call_refusal(struct run *run, struct query *call, struct text
     if (is_forbidden(row))
         return "ERR This Redis command is not allowed from script";
     if (repl_refuses_read(call->world, call->id) && (row->flags & COMMAND_LOADING) == 0 &&
-        !is_among(row, " CLUSTER ECHO READONLY READWRITE "))
+        !command_is_listed(row, " CLUSTER ECHO READONLY READWRITE "))
         return "ERR Can not execute the command on a stale replica";
     if ((run->flags & SCRIPT_NO_WRITES) != 0 &&
-        ((row->flags & (COMMAND_WRITES | COMMAND_PUSHES)) != 0 || is_among(row, " PFCOUNT ")))
+        ((row->flags & (COMMAND_WRITES | COMMAND_PUSHES)) != 0 ||
+         command_is_listed(row, " PFCOUNT ")))
         return "ERR Write commands are not allowed from read-only scripts.";
     if ((row->flags & COMMAND_WRITES) != 0) {
-        const char *why = write_refusal(run, row->flags, room);
+        const char *why = write_refusal(run, row->flags, buffer);
         if (why != NULL)
             return why;
         run->wrote = true;
@@ -137,48 +139,49 @@ static const char *call_refusal(struct run *run, struct query *call, struct text
 
 static void call_run(struct run *run, const struct string *words, uint32_t count)
 {
-    char room[100] = "";
-    struct text text = TEXT(room);
+    char buffer[100] = "";
+    struct text text = TEXT(buffer);
     struct query call = {.world = run->query->world,
                          .id = run->query->id,
                          .count = count,
                          .words = words,
                          .visitor = &run->visitor,
                          .reply = &run->reply,
-                         .row = command_meant(words, count),
+                         .row = command_resolve(words, count),
                          .scripted = true};
     const char *why = call_refusal(run, &call, &text);
     if (why == NULL) {
         query_call(&call);
     } else {
         reply_error(call.reply, why);
-        calls_answered(&call, 0, false, 0);
+        calls_record_reply(&call, 0, false, 0);
     }
     run->ns += TURN_COMMAND_NS + call.cost_ns;
 }
 
-static struct script_bytes host_call(void *user, const struct script_bytes *said, uint32_t count,
+static struct script_bytes host_call(void *user, const struct script_bytes *input, uint32_t count,
                                      int protocol)
 {
     struct run *run = user;
     struct region *region = &run->query->world->region;
     uint64_t bytes = count * sizeof(struct string);
     for (uint32_t i = 0; i < count; i++)
-        bytes += (uint64_t)said[i].bytes + 1;
-    run->work += (bytes - count * sizeof(struct string) + run->reply.used) * WORK_OF_BYTE;
+        bytes += (uint64_t)input[i].bytes + 1;
+    run->work += (bytes - count * sizeof(struct string) + run->reply.used) * WORK_PER_BYTE;
     reply_release(&run->reply);
-    bool may = run->ns + run->work <= WORK_MOST && store_is_up(run->query->world, run->query->id);
-    ref at = may ? arena_take(region, bytes) : 0;
+    bool within_limits =
+        run->ns + run->work <= SCRIPT_WORK_MAX && store_is_up(run->query->world, run->query->id);
+    ref at = within_limits ? arena_take(region, bytes) : 0;
     if (at == 0)
         return (struct script_bytes){NULL, 0};
     struct string *words = arena_at(region, at);
     char *to = (char *)(words + count);
     for (uint32_t i = 0; i < count; i++) { /* Copy each argument with a terminating NUL. */
-        if (said[i].bytes != 0)
-            memcpy(to, said[i].at, said[i].bytes);
-        to[said[i].bytes] = '\0';
-        words[i] = (struct string){to, said[i].bytes};
-        to += said[i].bytes + 1;
+        if (input[i].bytes != 0)
+            memcpy(to, input[i].at, input[i].bytes);
+        to[input[i].bytes] = '\0';
+        words[i] = (struct string){to, input[i].bytes};
+        to += input[i].bytes + 1;
     }
     run->reply.protocol = run->visitor.protocol = (uint32_t)protocol;
     call_run(run, words, count);
@@ -216,7 +219,7 @@ static struct script_job job_of(const struct query *query, const struct script *
 {
     struct script_job job = {.text = {script->text.at, script->text.bytes},
                              .protocol = (int)query->reply->protocol,
-                             .instruction_limit = INSTRUCTIONS_MOST};
+                             .instruction_limit = SCRIPT_INSTRUCTIONS_MAX};
     memcpy(job.sha, script->sha, sizeof job.sha);
     return job;
 }
@@ -260,7 +263,7 @@ static void job_run(struct run *run, struct script_job *job)
     const struct script_host host = host_of(run);
     uint64_t extra_ns = store->extra_ns;
     uint32_t begun = query->reply->used;
-    bool alone = store->asked.open == 0;
+    bool is_outermost = store->asked.open == 0;
     job->random = scripts->random;
     change_multi(query->world, query->id);
     enum script_end end = script_engine()->run(job, &host);
@@ -275,11 +278,11 @@ static void job_run(struct run *run, struct script_job *job)
         memcpy(scripts->stuck.sha, job->sha, sizeof job->sha);
         return;
     }
-    if (alone)
+    if (is_outermost)
         change_exec(query->world, query->id);
     query->counted = passes_error_on(run, begun);
     uint64_t ns = START_NS + run->ns + job->instructions * INSTRUCTION_NS;
-    *(ns < HOLDS_NS ? &query->cost_ns : &query->held_ns) += ns;
+    *(ns < SCRIPT_STALL_THRESHOLD_NS ? &query->cost_ns : &query->held_ns) += ns;
 }
 
 void script_run(struct query *query, const struct script *script, uint32_t keys, bool read_only)
@@ -303,7 +306,7 @@ void script_run(struct query *query, const struct script *script, uint32_t keys,
                       .flags = script->flags | (read_only ? SCRIPT_NO_WRITES : 0u),
                       .repl = SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA,
                       .slot = cluster_query_slot(query)};
-    run.visitor.multi = MULTI_RUNS; /* A script's commands never block. */
+    run.visitor.multi = MULTI_EXECUTING; /* A script's commands never block. */
     struct script_job job = job_of(query, script);
     job.words = words;
     job.keys = keys;

@@ -18,7 +18,7 @@ static struct stuck_script *stuck_of(struct world *world, uint32_t id)
     return &scripts_of(world, id)->stuck;
 }
 
-void stuck_keeps_queue(struct query *exec, uint32_t next)
+void stuck_save_queue(struct query *exec, uint32_t next)
 {
     struct stuck_script *stuck = stuck_of(exec->world, exec->id);
     stuck->visitor.queue = exec->visitor->queue;
@@ -26,7 +26,7 @@ void stuck_keeps_queue(struct query *exec, uint32_t next)
     exec->visitor->queue = (struct vector){0};
 }
 
-static void keep(struct query *query)
+static void save_stuck_script_state(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
     struct stuck_script *stuck = stuck_of(query->world, query->id);
@@ -46,7 +46,7 @@ static void keep(struct query *query)
 
 void stuck_begins(struct query *query)
 {
-    keep(query);
+    save_stuck_script_state(query);
     query_wait_script(query);
 }
 
@@ -69,13 +69,13 @@ bool stuck_spins(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     uint64_t ms = (world->now_ns - stuck_of(world, id)->began_ns) / MS_NS;
-    uint64_t most_ms = scripts_busy_ms(world, id);
+    uint64_t threshold_ms = scripts_busy_ms(world, id);
     if ((store->wants & WANT_EXIT) != 0) {
         store->wants &= ~(uint32_t)WANT_EXIT;
         life_shutdown(world, id, store->exit_how | SHUTDOWN_NOW);
         return false;
     }
-    if (store->tools.stuck == STUCK_SILENT && (most_ms == 0 || ms < most_ms)) {
+    if (store->tools.stuck == STUCK_SILENT && (threshold_ms == 0 || ms < threshold_ms)) {
         store->busy = BUSY_STALL;
         cpu_run(world, id, cpu_cost_ns(world, id, SPIN_NS), EVENT_STALL, NULL);
         return false;
@@ -86,8 +86,8 @@ bool stuck_spins(struct world *world, uint32_t id)
                    " milliseconds. You can try killing the script using the SCRIPT KILL command.",
                    ms);
         store->tools.stuck = STUCK_BUSY;
-        store->busy = BUSY_TURN;  /* The loop iteration sends the replies. */
-        waiting_go_on(world, id); /* Resume the waiting `tell` commands. */
+        store->busy = BUSY_TURN;          /* The loop iteration sends the replies. */
+        waiting_resume_paused(world, id); /* Resume the waiting `tell` commands. */
     }
     store->extra_ns += store->tools.stuck == STUCK_BUSY ? cpu_cost_ns(world, id, SPIN_NS) : 0;
     return true;
@@ -111,7 +111,7 @@ void redis_script_kill(struct query *query)
     }
 }
 
-static struct reply reply_kept(struct world *world, const struct stuck_script *stuck)
+static struct reply saved_partial_reply(struct world *world, const struct stuck_script *stuck)
 {
     return (struct reply){world, stuck->reply, stuck->reply_used, stuck->reply_limit,
                           stuck->visitor.protocol};
@@ -122,7 +122,7 @@ void stuck_ends(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     struct stuck_script stuck = *stuck_of(world, id);
-    struct reply reply = reply_kept(world, &stuck);
+    struct reply reply = saved_partial_reply(world, &stuck);
     struct redis_client_state *caller = redis_client_state_of(world, id, stuck.visitor.connection);
     char line[24];
     *stuck_of(world, id) = (struct stuck_script){0};
@@ -151,7 +151,7 @@ void stuck_ends(struct world *world, uint32_t id)
         change_exec(world, id);
     }
     if (store->tools.stuck == STUCK_NEW)
-        keep(&exec);
+        save_stuck_script_state(&exec);
     else if (store_is_up(world, id))
         waiting_script_over(world, id, &reply);
     store->asked = (struct asked){0};
@@ -162,7 +162,7 @@ void stuck_ends(struct world *world, uint32_t id)
 void stuck_forget(struct world *world, uint32_t id)
 {
     struct stuck_script *stuck = stuck_of(world, id);
-    struct reply reply = reply_kept(world, stuck);
+    struct reply reply = saved_partial_reply(world, stuck);
     reply_release(&reply);
     transaction_forget(world, id, &stuck->visitor);
 }

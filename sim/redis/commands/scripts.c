@@ -19,7 +19,7 @@ struct scripts *scripts_of(struct world *world, uint32_t id)
     return arena_at(&world->region, tools->scripts);
 }
 
-static const struct scripts *scripts_if(const struct world *world, uint32_t id)
+static const struct scripts *existing_scripts(const struct world *world, uint32_t id)
 {
     ref at = store_at(world, id)->tools.scripts;
     return at == 0 ? NULL : arena_at(&world->region, at);
@@ -27,12 +27,12 @@ static const struct scripts *scripts_if(const struct world *world, uint32_t id)
 
 uint32_t scripts_count(const struct world *world, uint32_t id)
 {
-    return scripts_if(world, id) == NULL ? 0 : scripts_if(world, id)->cache.rows.count;
+    return existing_scripts(world, id) == NULL ? 0 : existing_scripts(world, id)->cache.rows.count;
 }
 
 uint64_t scripts_busy_ms(const struct world *world, uint32_t id)
 {
-    return scripts_if(world, id) == NULL ? BUSY_MS : scripts_if(world, id)->busy_ms;
+    return existing_scripts(world, id) == NULL ? BUSY_MS : existing_scripts(world, id)->busy_ms;
 }
 
 static void cache_clear(struct world *world, uint32_t id)
@@ -48,7 +48,7 @@ static void cache_clear(struct world *world, uint32_t id)
 
 void scripts_forget(struct world *world, uint32_t id)
 {
-    if (scripts_if(world, id) == NULL)
+    if (existing_scripts(world, id) == NULL)
         return;
     stuck_forget(world, id);
     cache_clear(world, id);
@@ -58,7 +58,7 @@ void scripts_forget(struct world *world, uint32_t id)
 /* --- The #! line ------------------------------------------------------------------------------ */
 
 /* Removes and returns the part of `rest` before the first of these characters. */
-static struct string piece_take(struct string *rest, const char *ends)
+static struct string split_shebang_token(struct string *rest, const char *ends)
 {
     struct string piece = {rest->at, 0};
     while (piece.bytes < rest->bytes && strchr(ends, piece.at[piece.bytes]) == NULL)
@@ -69,15 +69,15 @@ static struct string piece_take(struct string *rest, const char *ends)
 }
 
 /* Returns false if a flag is unknown, and sets *invalid to it. */
-static bool flags_read(struct string list, unsigned *flags, struct string *wrong)
+static bool flags_read(struct string list, unsigned *flags, struct string *invalid)
 {
     static const char *const names[] = {"no-writes", "allow-oom", "allow-stale", "no-cluster",
                                         "allow-cross-slot-keys"};
     const char *end = list.at + list.bytes;
-    for (bool more = list.bytes != 0; more; more = wrong->at + wrong->bytes < end) {
+    for (bool more = list.bytes != 0; more; more = invalid->at + invalid->bytes < end) {
         unsigned i = 0;
-        *wrong = piece_take(&list, ",");
-        while (i < sizeof names / sizeof *names && !string_equals(*wrong, string_of(names[i])))
+        *invalid = split_shebang_token(&list, ",");
+        while (i < sizeof names / sizeof *names && !string_equals(*invalid, string_of(names[i])))
             i++;
         if (i == sizeof names / sizeof *names)
             return false;
@@ -87,9 +87,9 @@ static bool flags_read(struct string list, unsigned *flags, struct string *wrong
 }
 
 /* Returns NULL, or an error message in which {0} stands for *invalid. */
-static const char *script_read(struct string text, struct script *script, struct string *wrong)
+static const char *script_read(struct string text, struct script *script, struct string *invalid)
 {
-    script->text = *wrong = text;
+    script->text = *invalid = text;
     script->flags = 0;
     if (strncmp(text.at, "#!", 2) != 0)
         return NULL;
@@ -99,16 +99,17 @@ static const char *script_read(struct string text, struct script *script, struct
     struct string line = {text.at, (uint32_t)(end - text.at)};
     script->text = (struct string){end, text.bytes - line.bytes};
     script->flags = SCRIPT_DECLARED;
-    *wrong = piece_take(&line, " \t\r");
-    if (!string_equals(*wrong, string_of("#!lua")))
+    *invalid = split_shebang_token(&line, " \t\r");
+    if (!string_equals(*invalid, string_of("#!lua")))
         return "ERR Unexpected engine in script shebang: {0}";
     while (line.bytes != 0) {
-        *wrong = piece_take(&line, " \t\r");
-        if (wrong->bytes == 0)
+        *invalid = split_shebang_token(&line, " \t\r");
+        if (invalid->bytes == 0)
             continue;
-        if (strncmp(wrong->at, "flags=", 6) != 0)
+        if (strncmp(invalid->at, "flags=", 6) != 0)
             return "ERR Unknown lua shebang option: {0}";
-        if (!flags_read((struct string){wrong->at + 6, wrong->bytes - 6}, &script->flags, wrong))
+        if (!flags_read((struct string){invalid->at + 6, invalid->bytes - 6}, &script->flags,
+                        invalid))
             return "ERR Unexpected flag in script shebang: {0}";
     }
     return NULL;
@@ -119,7 +120,7 @@ static const char *script_read(struct string text, struct script *script, struct
 /* Finds a script by its SHA-1, ignoring case. */
 static bool script_find(const struct query *query, struct string sha, struct script *script)
 {
-    const struct scripts *scripts = scripts_if(query->world, query->id);
+    const struct scripts *scripts = existing_scripts(query->world, query->id);
     const struct region *region = &query->world->region;
     if (scripts == NULL || sha.bytes != SHA1_HEX_BYTES)
         return false;
@@ -137,19 +138,19 @@ static bool script_find(const struct query *query, struct string sha, struct scr
 static bool script_load(struct query *query, struct string text, struct script *script)
 {
     struct region *region = &query->world->region;
-    struct string sha = {script->sha, SHA1_HEX_BYTES}, wrong;
+    struct string sha = {script->sha, SHA1_HEX_BYTES}, invalid;
     sha1_hex(text.at, text.bytes, script->sha);
     if (script_find(query, sha, script))
         return true;
-    const char *why = script_read(text, script, &wrong);
+    const char *why = script_read(text, script, &invalid);
     if (why != NULL)
-        reply_error_of(query->reply, why, wrong, wrong);
+        reply_error_of(query->reply, why, invalid, invalid);
     if (why != NULL || !script_compiles(query, script))
         return false;
-    bool made;
+    bool created;
     struct scripts *scripts = scripts_of(query->world, query->id);
     ref at = scripts == NULL ? 0 : arena_take(region, (uint64_t)text.bytes + 1);
-    struct dict_row *row = at == 0 ? NULL : dict_put(region, &scripts->cache, sha, &made);
+    struct dict_row *row = at == 0 ? NULL : dict_put(region, &scripts->cache, sha, &created);
     if (row == NULL)
         return false;
     memcpy(arena_at(region, at), text.at, (size_t)text.bytes + 1);
@@ -175,10 +176,10 @@ static bool is_read_only(const struct query *query)
 unsigned script_command_flags(const struct query *query)
 {
     struct script script;
-    struct string wrong;
+    struct string invalid;
     unsigned flags = query->row->flags;
     bool known = is_by_sha(query) ? script_find(query, query->words[1], &script)
-                                  : script_read(query->words[1], &script, &wrong) == NULL;
+                                  : script_read(query->words[1], &script, &invalid) == NULL;
     if (!known || script.flags == 0)
         return flags | COMMAND_READS | (is_read_only(query) ? 0u : COMMAND_PUSHES);
     if ((script.flags & (SCRIPT_ALLOW_OOM | SCRIPT_NO_WRITES)) == 0)
@@ -194,7 +195,7 @@ void redis_eval(struct query *query)
     static const char unknown[] = "NOSCRIPT No matching script. Please use EVAL.";
     struct script script;
     int64_t keys;
-    monitor_heard(query); /* MONITOR shows EVAL before the commands that it calls. */
+    monitor_feed(query); /* MONITOR shows EVAL before the commands that it calls. */
     if (is_by_sha(query) && query->words[1].bytes != SHA1_HEX_BYTES) {
         reply_error(query->reply, unknown);
         return;
@@ -234,7 +235,7 @@ void redis_script_flush(struct query *query)
         reply_error(query->reply, "ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         return;
     }
-    if (scripts_if(query->world, query->id) != NULL)
+    if (existing_scripts(query->world, query->id) != NULL)
         cache_clear(query->world, query->id);
     reply_status(query->reply, "OK");
 }

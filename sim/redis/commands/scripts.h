@@ -60,7 +60,7 @@ void script_run(struct query *query, const struct script *script, uint32_t keys,
 /* --- script_stuck.c --------------------------------------------------------------------------- */
 extern const char script_busy[];
 /* In state STUCK_NEW, EXEC saves the rest of its queue, and stuck_begins blocks the command. */
-void stuck_keeps_queue(struct query *exec, uint32_t next);
+void stuck_save_queue(struct query *exec, uint32_t next);
 void stuck_begins(struct query *query);
 bool stuck_allows(const struct query *query);
 /* Keeps the main thread busy with the script. Returns true if a loop iteration may run next. */

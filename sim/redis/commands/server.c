@@ -39,7 +39,7 @@ void redis_bgsave(struct query *query)
         reply_error(query->reply, busy_saving);
         /* A snapshot must not contain half a transaction. */
     } else if ((store->children[0].type == CHILD_AOF && schedule) ||
-               query->visitor->multi == MULTI_RUNS) {
+               query->visitor->multi == MULTI_EXECUTING) {
         store->bgsave_scheduled = 1;
         reply_status(query->reply, "Background saving scheduled");
     } else if (store->children[0].type == CHILD_AOF) {
@@ -58,7 +58,7 @@ void redis_bgrewriteaof(struct query *query)
     struct store *store = store_at(query->world, query->id);
     if (store->children[0].type == CHILD_AOF || (store->wants & WANT_REWRITE) != 0) {
         reply_error(query->reply, "ERR Background append only file rewriting already in progress");
-    } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_RUNS) {
+    } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_EXECUTING) {
         store->rewrite_scheduled = 1;
         reply_status(query->reply, "Background append only file rewriting scheduled");
     } else {
@@ -143,7 +143,7 @@ static void database_flush(struct query *query, uint32_t left)
         if (--left != 0)
             change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE);
         else
-            change_delete_said(query->world, query->id, key, query_said_bytes(query));
+            change_delete_said(query->world, query->id, key, query_logged_bytes(query));
     }
 }
 
@@ -156,12 +156,12 @@ void redis_flushall(struct query *query)
         reply_error(query->reply, syntax_error);
         return;
     }
-    uint32_t here = database_count(query_keys(query), query->visitor->database).keys;
-    if (all || here == query_keys(query)->keys)
+    uint32_t database_keys = database_count(query_keys(query), query->visitor->database).keys;
+    if (all || database_keys == query_keys(query)->keys)
         change_flush(query->world, query->id, query->visitor->database);
     else if (query->visitor->database != 0 ||
              key_range_create_rows(query->world, query_keys(query)))
-        database_flush(query, here);
+        database_flush(query, database_keys);
     else {
         reply_error(
             query->reply,
@@ -209,7 +209,7 @@ static void debug_populate(struct query *query)
     if (query->count > 3 && count <= KEY_NUMBER_MASK)
         key_names_expect(world, (uint32_t)count);
     for (int64_t i = 0; i < count && world->region.full == 0; i++) {
-        struct text text = TEXT(name), words_of_value = TEXT(value);
+        struct text text = TEXT(name), value_text = TEXT(value);
         text_add(&text, query->count > 3 ? query->words[3].at : "key");
         text_add_char(&text, ':');
         text_add_i64(&text, i);
@@ -220,8 +220,8 @@ static void debug_populate(struct query *query)
             change_set(world, query->id, key, (uint32_t)bytes, 0, ENTRY_UNLOGGED);
             continue;
         }
-        text_add(&words_of_value, "value:");
-        text_add_i64(&words_of_value, i);
+        text_add(&value_text, "value:");
+        text_add_i64(&value_text, i);
         change_set_text(world, query->id, key, string_of(value), ENTRY_UNLOGGED, 0);
     }
     reply_status(query->reply, "OK");
@@ -234,7 +234,7 @@ void redis_debug(struct query *query)
     else if (query_is(query, 1, "POPULATE") && query->count >= 3 && query->count <= 5)
         debug_populate(query);
     else
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
 }
 
 /* Functions cannot be loaded, so there is nothing to flush. */

@@ -35,11 +35,11 @@ static uint32_t length_of(const struct object *set)
     return set == NULL ? 0 : object_count(set);
 }
 
-static bool in_all(struct query *query, const struct sources *sources, const struct object *but,
+static bool in_all(struct query *query, const struct sources *sources, const struct object *skipped,
                    struct string word)
 {
     for (uint32_t i = 0; i < sources->count; i++) {
-        if (sources->at[i].set == but)
+        if (sources->at[i].set == skipped)
             continue;
         query->cost_ns += CHECK_NS;
         if (!set_has(&query->world->region, sources->at[i].set, word))
@@ -61,7 +61,7 @@ static bool in_others(struct query *query, const struct sources *sources, struct
 /* --- Set operations --------------------------------------------------------------------------- */
 
 /* Collects up to `limit_count` members of the smallest set that are also in all the others. */
-static void intersect(struct query *query, const struct sources *sources, uint32_t most,
+static void intersect(struct query *query, const struct sources *sources, uint32_t limit_count,
                       struct object *result)
 {
     struct region *region = &query->world->region;
@@ -70,7 +70,7 @@ static void intersect(struct query *query, const struct sources *sources, uint32
     for (uint32_t i = 1; i < sources->count; i++)
         if (length_of(sources->at[i].set) < length_of(smallest))
             smallest = sources->at[i].set;
-    for (uint32_t i = 0; i < length_of(smallest) && object_count(result) < most; i++) {
+    for (uint32_t i = 0; i < length_of(smallest) && object_count(result) < limit_count; i++) {
         struct string word = set_member(region, smallest, i, digits);
         if (in_all(query, sources, smallest, word))
             set_add(region, result, word);
@@ -116,9 +116,9 @@ static void result_store(struct query *query, const struct object *result)
 {
     struct message scratch = {0};
     uint32_t count = object_count(result), each = sizeof(struct string) + MEMBER_DIGITS;
-    bool was = query_row(query, query->words[1], NULL) != NULL;
+    bool existed = query_row(query, query->words[1], NULL) != NULL;
     reply_integer(query->reply, count);
-    if (was)
+    if (existed)
         query_delete(query, query->words[1], count == 0 ? 0 : ENTRY_MORE);
     if (count == 0)
         return;

@@ -41,19 +41,19 @@ void redis_smove(struct query *query)
         return;
     if (from != NULL && !query_object(query, 2, OBJECT_SET, &to))
         return;
-    bool there = is_member(query, from, member);
-    reply_integer(query->reply, there);
-    if (!there || from == to)
+    bool in_source = is_member(query, from, member);
+    reply_integer(query->reply, in_source);
+    if (!in_source || from == to)
         return;
-    bool arrives = !is_member(query, to, member);
-    uint16_t more = arrives ? ENTRY_MORE : 0;
+    bool is_new_in_target = !is_member(query, to, member);
+    uint16_t more = is_new_in_target ? ENTRY_MORE : 0;
     if (object_count(from) == 1)
         query_delete(query, source, more);
     else
         query_edit(query, source, EDIT_SREM, &member, 1, more);
-    if (arrives)
+    if (is_new_in_target)
         query_edit(query, target, EDIT_SADD, &member, 1, 0);
-    query_changed(query, arrives ? 2 : 1);
+    query_changed(query, is_new_in_target ? 2 : 1);
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
@@ -91,5 +91,5 @@ void redis_sscan(struct query *query)
 
 void redis_srandmember(struct query *query)
 {
-    members_draw(query, OBJECT_SET, &members_view, NULL);
+    members_random(query, OBJECT_SET, &members_view, NULL);
 }

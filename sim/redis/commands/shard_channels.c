@@ -12,7 +12,7 @@ static struct redis_client_state *listener_at(const struct world *world, uint32_
     return visitor == NULL || visitor->shards.channels.count == 0 ? NULL : visitor;
 }
 
-static uint32_t clients_to_ask(const struct world *world, uint32_t id)
+static uint32_t shard_clients_to_check(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
     return store->visitors.shard_listeners == 0 ? 0 : store->clients.count;
@@ -22,10 +22,10 @@ static void shards_change(struct reply *reply, uint32_t id, struct redis_client_
                           const struct string *words, uint32_t count)
 {
     struct visitors *visitors = &store_at(reply->world, id)->visitors;
-    visitors->listeners -= redis_client_listens(visitor);
+    visitors->listeners -= redis_client_is_subscribed(visitor);
     visitors->shard_listeners -= visitor->shards.channels.count != 0;
     listening_change(reply, &visitor->shards, words, count);
-    visitors->listeners += redis_client_listens(visitor);
+    visitors->listeners += redis_client_is_subscribed(visitor);
     visitors->shard_listeners += visitor->shards.channels.count != 0;
 }
 
@@ -42,14 +42,15 @@ void redis_ssubscribe(struct query *query)
 
 void redis_spublish(struct query *query)
 {
-    reply_integer(query->reply,
-                  pubsub_tell_shard(query->world, query->id, query->words[1], query->words[2]));
+    reply_integer(query->reply, pubsub_spublish_from_app(query->world, query->id, query->words[1],
+                                                         query->words[2]));
 }
 
-uint32_t shards_hear(struct world *world, uint32_t id, struct string channel, struct string words)
+uint32_t shards_deliver(struct world *world, uint32_t id, struct string channel,
+                        struct string words)
 {
     uint32_t count = 0;
-    for (uint32_t i = clients_to_ask(world, id); i-- > 0;) {
+    for (uint32_t i = shard_clients_to_check(world, id); i-- > 0;) {
         const struct redis_client_state *visitor = listener_at(world, id, i);
         if (visitor == NULL ||
             subscription_find(&world->region, &visitor->shards.channels, channel) == UINT32_MAX)
@@ -81,8 +82,8 @@ void shards_slot_left(struct world *world, uint32_t id, uint32_t slot)
             (uint8_t)(1u << slot % 8);
 }
 
-static void listener_leave(struct world *world, uint32_t id, struct redis_client_state *visitor,
-                           const uint8_t *left)
+static void unsubscribe_from_lost_slots(struct world *world, uint32_t id,
+                                        struct redis_client_state *visitor, const uint8_t *left)
 {
     for (uint32_t i = visitor->shards.channels.count; i-- > 0;) {
         struct string name = subscription_name(&world->region, &visitor->shards.channels, i);
@@ -105,10 +106,10 @@ void shards_leave(struct world *world, uint32_t id)
     struct visitors *visitors = &store_at(world, id)->visitors;
     if (visitors->slots_left == 0)
         return;
-    for (uint32_t i = clients_to_ask(world, id); i-- > 0;)
+    for (uint32_t i = shard_clients_to_check(world, id); i-- > 0;)
         if (listener_at(world, id, i) != NULL && listener_at(world, id, i)->closes == 0)
-            listener_leave(world, id, listener_at(world, id, i),
-                           arena_at(&world->region, visitors->slots_left));
+            unsubscribe_from_lost_slots(world, id, listener_at(world, id, i),
+                                        arena_at(&world->region, visitors->slots_left));
     arena_give(&world->region, visitors->slots_left, SLOTS / 8);
     visitors->slots_left = 0;
 }
@@ -116,18 +117,18 @@ void shards_leave(struct world *world, uint32_t id)
 /* --- PUBSUB ----------------------------------------------------------------------------------- */
 
 /* Maps each channel to its number of subscribers. */
-static struct dict channels_counted(const struct query *query)
+static struct dict count_shard_subscribers(const struct query *query)
 {
     struct region *region = &query->world->region;
     struct dict channels = {0};
-    bool made;
-    for (uint32_t i = 0; i < clients_to_ask(query->world, query->id); i++) {
+    bool created;
+    for (uint32_t i = 0; i < shard_clients_to_check(query->world, query->id); i++) {
         const struct redis_client_state *visitor = listener_at(query->world, query->id, i);
         for (uint32_t n = 0; visitor != NULL && n < visitor->shards.channels.count; n++) {
             struct string name = subscription_name(region, &visitor->shards.channels, n);
-            struct dict_row *row = dict_put(region, &channels, name, &made);
+            struct dict_row *row = dict_put(region, &channels, name, &created);
             if (row != NULL)
-                row->value = made ? 1 : row->value + 1;
+                row->value = created ? 1 : row->value + 1;
         }
     }
     return channels;
@@ -137,10 +138,10 @@ void redis_pubsub_shardchannels(struct query *query)
 {
     struct region *region = &query->world->region;
     if (query->count > 3) {
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
         return;
     }
-    struct dict channels = channels_counted(query);
+    struct dict channels = count_shard_subscribers(query);
     uint32_t begun = reply_array_begin(query->reply), count = 0;
     for (uint32_t i = 0; i < channels.rows.count; i++) {
         struct string name = dict_word(region, dict_at(region, &channels, i));
@@ -155,7 +156,7 @@ void redis_pubsub_shardchannels(struct query *query)
 
 void redis_pubsub_shardnumsub(struct query *query)
 {
-    struct dict channels = channels_counted(query);
+    struct dict channels = count_shard_subscribers(query);
     reply_array(query->reply, 2 * (query->count - 2));
     for (uint32_t i = 2; i < query->count; i++) {
         const struct dict_row *row = dict_find(&query->world->region, &channels, query->words[i]);

@@ -36,7 +36,7 @@ void redis_slowlog_get(struct query *query)
     const struct vector *rows = &store_at(query->world, query->id)->tools.slowlog;
     int64_t wanted = 10;
     if (query->count > 3) {
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
         return;
     }
     if (query->count == 3 && (!string_number(query->words[2], &wanted) || wanted < -1)) {
@@ -165,10 +165,10 @@ void redis_latency_reset(struct query *query)
 {
     int64_t count = 0;
     for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
-        bool its = query->count == 2;
+        bool is_selected = query->count == 2;
         for (uint32_t i = 2; i < query->count; i++)
-            its = its || query_is(query, i, events[event].name);
-        if (!its || series_of(query, event) == NULL)
+            is_selected = is_selected || query_is(query, i, events[event].name);
+        if (!is_selected || series_of(query, event) == NULL)
             continue;
         latency_forget(query->world, query->id, (enum latency_event)event);
         count++;
@@ -179,9 +179,10 @@ void redis_latency_reset(struct query *query)
 /* --- LATENCY DOCTOR ----------------------------------------------------------------------------
  */
 
-static void spikes_add(const struct world *world, const struct latency *series, struct text *answer)
+static void append_latency_spikes(const struct world *world, const struct latency *series,
+                                  struct text *report)
 {
-    uint64_t count = samples_of(series), sum = 0, apart = 0, first_s = UINT64_MAX;
+    uint64_t count = samples_of(series), sum = 0, deviation_sum = 0, first_s = UINT64_MAX;
     for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
         sum += series->samples[i].ms;
         if (series->samples[i].ms != 0 && series->samples[i].time_s < first_s)
@@ -190,15 +191,16 @@ static void spikes_add(const struct world *world, const struct latency *series, 
     uint64_t average = sum / count, period_s = clock_s(world) - first_s;
     for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
         uint64_t ms = series->samples[i].ms;
-        apart += ms == 0 ? 0 : ms > average ? ms - average : average - ms;
+        deviation_sum += ms == 0 ? 0 : ms > average ? ms - average : average - ms;
     }
-    text_printf(answer, "%" PRIu64 " latency spikes (average %" PRIu64 "ms, ", count, average);
-    text_printf(answer, "mean deviation %" PRIu64 "ms, period ", apart / count);
-    text_add_fixed(answer, (int64_t)((period_s == 0 ? 1 : period_s) * 100 / count), 2);
-    text_printf(answer, " sec). Worst all time event %ums.\n", series->most_ms);
+    text_printf(report, "%" PRIu64 " latency spikes (average %" PRIu64 "ms, ", count, average);
+    text_printf(report, "mean deviation %" PRIu64 "ms, period ", deviation_sum / count);
+    text_add_fixed(report, (int64_t)((period_s == 0 ? 1 : period_s) * 100 / count), 2);
+    text_printf(report, " sec). Worst all time event %ums.\n", series->most_ms);
 }
 
-static void advice_add(const struct world *world, uint32_t id, unsigned advice, struct text *answer)
+static void append_latency_advice(const struct world *world, uint32_t id, unsigned advice,
+                                  struct text *report)
 {
     static const struct {
         unsigned advice;
@@ -235,58 +237,58 @@ static void advice_add(const struct world *world, uint32_t id, unsigned advice, 
          "keys migrations (RESTORE command), may create sudden memory pressure forcing the server "
          "to "
          "block trying to evict keys. "}};
-    uint64_t least_us = parameter_get(world, id, STORE_LATENCY_THRESHOLD) * 1000;
+    uint64_t threshold_us = parameter_get(world, id, STORE_LATENCY_THRESHOLD) * 1000;
     if ((advice & ADVICE_SLOWLOG) != 0 &&
-        parameter_get(world, id, STORE_SLOWLOG_SLOWER_THAN) > least_us)
-        text_printf(answer,
+        parameter_get(world, id, STORE_SLOWLOG_SLOWER_THAN) > threshold_us)
+        text_printf(report,
                     "\n- Your current Slow Log configuration only logs events that are slower than "
                     "your configured latency monitor threshold. Please use 'CONFIG SET "
                     "slowlog-log-slower-than %" PRIu64 "'.",
-                    least_us);
+                    threshold_us);
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if ((advice & rows[i].advice) == 0)
             continue;
-        text_printf(answer, "\n%s", rows[i].words);
+        text_printf(report, "\n%s", rows[i].words);
     }
 }
 
 void redis_latency_doctor(struct query *query)
 {
     char words[4096];
-    struct text text = TEXT(words), *answer = &text;
+    struct text text = TEXT(words), *report = &text;
     unsigned count = 0, advice = 0;
-    text_clear(answer);
+    text_clear(report);
     for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
         const struct latency *series = series_of(query, event);
         if (series == NULL)
             continue;
         if (count++ == 0)
-            text_add(answer, "Dave, I have observed latency spikes in this Redis instance. You "
+            text_add(report, "Dave, I have observed latency spikes in this Redis instance. You "
                              "don't mind talking about it, do you Dave?\n\n");
-        text_printf(answer, "%u. %s: ", count, events[event].name);
-        spikes_add(query->world, series, answer);
+        text_printf(report, "%u. %s: ", count, events[event].name);
+        append_latency_spikes(query->world, series, report);
         advice |= events[event].advice;
     }
     if (count == 0 && parameter_get(query->world, query->id, STORE_LATENCY_THRESHOLD) == 0) {
         text_add(
-            answer,
+            report,
             "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis "
             "instance. You may use \"CONFIG SET latency-monitor-threshold <milliseconds>.\" in "
             "order to enable it. If we weren't in a deep space mission I'd suggest to take a "
             "look at https://redis.io/topics/latency-monitor.");
     } else if (count == 0) {
-        text_add(answer, "Dave, no latency spike was observed during the lifetime of this Redis "
+        text_add(report, "Dave, no latency spike was observed during the lifetime of this Redis "
                          "instance, not in the slightest bit. I honestly think you ought to sit "
                          "down calmly, take a stress pill, and think things over.");
     } else if (advice == 0) {
-        text_add(answer,
+        text_add(report,
                  "\nWhile there are latency events logged, I'm not able to suggest any easy "
                  "fix. Please use the Redis community to get some help, providing this "
                  "report in your help request.");
     } else {
-        text_add(answer, "\nI have a few advices for you:\n");
-        advice_add(query->world, query->id, advice, answer);
+        text_add(report, "\nI have a few advices for you:\n");
+        append_latency_advice(query->world, query->id, advice, report);
     }
-    text_add_char(answer, '\n');
+    text_add_char(report, '\n');
     reply_verbatim(query->reply, (struct string){words, (uint32_t)text.used});
 }

@@ -17,7 +17,7 @@ struct sorted {
     struct string element;
     struct string by; /* The sort key for ALPHA. */
     struct decimal weight;
-    bool without; /* The BY pattern names no value for this element. */
+    bool is_missing; /* The BY pattern names no value for this element. */
 };
 
 /* The space per element: its row, a spare row for the merge sort, and its digits. */
@@ -28,8 +28,8 @@ struct sort {
     struct string to;    /* The STORE destination. */
     struct string *gets; /* The GET patterns. */
     uint32_t get_count;
-    bool bys, sorts, falls, alpha, stores;
-    int64_t start, most;
+    bool has_by_pattern, sorts, descending, alpha, stores;
+    int64_t start, limit_count;
     struct sorted *rows;
     uint32_t count;
     char *name; /* A buffer for the key name that a pattern produces. */
@@ -48,7 +48,7 @@ static bool option_read(struct query *query, uint32_t i, struct sort *sort)
     struct string word = query_word(query, i + 1);
     if (query_is(query, i, "BY")) {
         sort->by = word;
-        sort->sorts = sort->bys = has_star(word);
+        sort->sorts = sort->has_by_pattern = has_star(word);
     } else if (query_is(query, i, "GET")) {
         sort->gets[sort->get_count++] = word;
     } else if (query_is(query, i, "STORE") && (query->row->flags & COMMAND_WRITES) != 0) {
@@ -63,17 +63,17 @@ static bool option_read(struct query *query, uint32_t i, struct sort *sort)
 static bool options_read(struct query *query, struct sort *sort)
 {
     for (uint32_t i = 2; i < query->count; i++) {
-        uint32_t behind = query->count - i - 1;
+        uint32_t remaining = query->count - i - 1;
         if (query_is(query, i, "ASC") || query_is(query, i, "DESC")) {
-            sort->falls = query_is(query, i, "DESC");
+            sort->descending = query_is(query, i, "DESC");
         } else if (query_is(query, i, "ALPHA")) {
             sort->alpha = true;
-        } else if (query_is(query, i, "LIMIT") && behind >= 2) {
+        } else if (query_is(query, i, "LIMIT") && remaining >= 2) {
             if (!query_number(query, i + 1, &sort->start) ||
-                !query_number(query, i + 2, &sort->most))
+                !query_number(query, i + 2, &sort->limit_count))
                 return false;
             i += 2;
-        } else if (behind >= 1 && option_read(query, i, sort)) {
+        } else if (remaining >= 1 && option_read(query, i, sort)) {
             i++;
         } else {
             return query_refuse(query, syntax_error);
@@ -111,11 +111,11 @@ static bool value_find(struct query *query, const struct sort *sort, struct stri
         arrow++;
     bool of_hash = arrow + 2 < end;
     uint32_t before = (uint32_t)(star - pattern.at);
-    uint32_t behind = (uint32_t)((of_hash ? arrow : end) - star - 1);
+    uint32_t remaining = (uint32_t)((of_hash ? arrow : end) - star - 1);
     memcpy(sort->name, pattern.at, before);
     memcpy(sort->name + before, element.at, element.bytes);
-    memcpy(sort->name + before + element.bytes, star + 1, behind);
-    struct string name = {sort->name, before + element.bytes + behind};
+    memcpy(sort->name + before + element.bytes, star + 1, remaining);
+    struct string name = {sort->name, before + element.bytes + remaining};
     const struct key_row *row = query_row(query, name, NULL);
     enum object_type type = key_type(query->world, query_keys(query), row);
     if (of_hash)
@@ -132,8 +132,8 @@ static bool value_find(struct query *query, const struct sort *sort, struct stri
 
 /* `digits` has MEMBER_DIGITS bytes per element for a set's integers, which the set does not
  * store as strings. */
-static void elements_take(const struct query *query, const struct object *object, struct sort *sort,
-                          char *digits)
+static void collect_sort_elements(const struct query *query, const struct object *object,
+                                  struct sort *sort, char *digits)
 {
     uint32_t step = object->type == OBJECT_ZSET ? 2 : 1;
     struct object_piece piece;
@@ -150,13 +150,14 @@ static void elements_take(const struct query *query, const struct object *object
 }
 
 /* Looks up each element's weight. Returns false if a weight is not a number. */
-static bool weigh(struct query *query, const struct sort *sort)
+static bool compute_sort_weights(struct query *query, const struct sort *sort)
 {
     for (uint32_t i = 0; i < sort->count; i++) {
         struct sorted *row = &sort->rows[i];
         row->by = row->element;
-        row->without = sort->bys && !value_find(query, sort, sort->by, row->element, &row->by);
-        if (!sort->alpha && !row->without && row->by.bytes != 0 &&
+        row->is_missing =
+            sort->has_by_pattern && !value_find(query, sort, sort->by, row->element, &row->by);
+        if (!sort->alpha && !row->is_missing && row->by.bytes != 0 &&
             !decimal_read(row->by, &row->weight))
             return false;
     }
@@ -169,13 +170,13 @@ static int rows_compare(const struct sort *sort, const struct sorted *one,
     int order;
     if (!sort->alpha)
         order = decimal_compare(one->weight, other->weight);
-    else if (one->without || other->without)
-        order = (int)other->without - (int)one->without;
+    else if (one->is_missing || other->is_missing)
+        order = (int)other->is_missing - (int)one->is_missing;
     else
         order = string_compare(one->by, other->by);
     if (order == 0 && !sort->alpha)
         order = string_compare(one->element, other->element);
-    return sort->falls ? -order : order;
+    return sort->descending ? -order : order;
 }
 
 /* A bottom-up merge sort that alternates between two arrays of rows. */
@@ -201,7 +202,7 @@ static void rows_sort(struct sort *sort, struct sorted *spare)
     sort->rows = from;
 }
 
-static void rows_turn(struct sort *sort)
+static void reverse_sorted_rows(struct sort *sort)
 {
     for (uint32_t i = 0; i < sort->count / 2; i++) {
         struct sorted row = sort->rows[i];
@@ -218,7 +219,8 @@ static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
     int64_t start = sort->start < 0 ? 0 : sort->start;
     int64_t left = start >= sort->count ? 0 : sort->count - start;
     *first = left == 0 ? 0 : (uint32_t)start;
-    *count = (uint32_t)(sort->most >= 0 && sort->most < left ? sort->most : left);
+    *count =
+        (uint32_t)(sort->limit_count >= 0 && sort->limit_count < left ? sort->limit_count : left);
 }
 
 /* Receives the result values one by one. `word` is NULL for a missing value. */
@@ -237,7 +239,7 @@ static void words_each(struct query *query, const struct sort *sort, each_word *
     }
 }
 
-static void say(void *user, const struct string *word)
+static void reply_sorted_value(void *user, const struct string *word)
 {
     if (word == NULL)
         reply_nil(user);
@@ -247,24 +249,25 @@ static void say(void *user, const struct string *word)
 
 /* The STORE destination may be the list that is being sorted, so the results are copied to this
  * buffer first. */
-struct aside {
+struct result_buffer {
     char *at; /* NULL in the first pass, which only measures the size. */
     uint32_t bytes;
 };
 
-static void put_aside(void *user, const struct string *word)
+static void append_to_result_buffer(void *user, const struct string *word)
 {
-    struct aside *aside = user;
+    struct result_buffer *result_buffer = user;
     struct string kept = word == NULL ? (struct string){"", 0} : *word;
-    if (aside->at != NULL)
-        string_pack(aside->at + aside->bytes, kept);
-    aside->bytes += string_packed_bytes(kept.bytes);
+    if (result_buffer->at != NULL)
+        string_pack(result_buffer->at + result_buffer->bytes, kept);
+    result_buffer->bytes += string_packed_bytes(kept.bytes);
 }
 
-static void list_write(struct query *query, struct string name, const struct aside *aside)
+static void list_write(struct query *query, struct string name,
+                       const struct result_buffer *result_buffer)
 {
     struct string words[PIECE_WORDS], word;
-    const char *at = aside->at, *end = at + aside->bytes;
+    const char *at = result_buffer->at, *end = at + result_buffer->bytes;
     for (uint32_t count = 0; at < end;) {
         string_next(&at, end, &word);
         words[count++] = word;
@@ -278,18 +281,18 @@ static void list_write(struct query *query, struct string name, const struct asi
 static void store(struct query *query, const struct sort *sort, uint32_t words)
 {
     struct message scratch = {0};
-    struct aside aside = {0};
-    words_each(query, sort, put_aside, &aside);
-    aside.at = payload_write(query->world, &scratch, aside.bytes + 1);
-    aside.bytes = 0;
-    if (aside.at == NULL)
+    struct result_buffer result_buffer = {0};
+    words_each(query, sort, append_to_result_buffer, &result_buffer);
+    result_buffer.at = payload_write(query->world, &scratch, result_buffer.bytes + 1);
+    result_buffer.bytes = 0;
+    if (result_buffer.at == NULL)
         return;
-    words_each(query, sort, put_aside, &aside);
-    bool there = query_row(query, sort->to, NULL) != NULL;
-    if (there)
+    words_each(query, sort, append_to_result_buffer, &result_buffer);
+    bool existed = query_row(query, sort->to, NULL) != NULL;
+    if (existed)
         query_delete(query, sort->to, words == 0 ? 0 : ENTRY_MORE);
-    list_write(query, sort->to, &aside);
-    query_changed(query, words == 0 ? there : words);
+    list_write(query, sort->to, &result_buffer);
+    query_changed(query, words == 0 ? existed : words);
     reply_integer(query->reply, words);
 }
 
@@ -301,14 +304,14 @@ static void order(struct query *query, struct sort *sort, enum object_type type)
 {
     if (!sort->sorts && type == OBJECT_SET && (sort->stores || query->scripted)) {
         sort->sorts = sort->alpha = true;
-        sort->bys = false;
+        sort->has_by_pattern = false;
     }
     if (!sort->sorts) {
-        if (sort->falls && type != OBJECT_SET)
-            rows_turn(sort);
+        if (sort->descending && type != OBJECT_SET)
+            reverse_sorted_rows(sort);
         return;
     }
-    if (!weigh(query, sort)) {
+    if (!compute_sort_weights(query, sort)) {
         reply_error(query->reply, "ERR One or more scores can't be converted into double");
         return;
     }
@@ -317,7 +320,7 @@ static void order(struct query *query, struct sort *sort, enum object_type type)
         query->cost_ns += (uint64_t)sort->count * COMPARE_NS;
 }
 
-static uint32_t longest(const struct query *query, const struct sort *sort)
+static uint32_t pattern_name_capacity(const struct query *query, const struct sort *sort)
 {
     uint32_t pattern = 0, element = 0;
     for (uint32_t i = 2; i < query->count; i++)
@@ -332,8 +335,9 @@ static void sort_run(struct query *query, struct sort *sort, const struct object
     struct message scratch = {0};
     uint32_t first, count, before = query->reply->used;
     if (object != NULL)
-        elements_take(query, object, sort, (char *)(sort->rows + 2 * (size_t)object_count(object)));
-    sort->name = payload_write(query->world, &scratch, longest(query, sort));
+        collect_sort_elements(query, object, sort,
+                              (char *)(sort->rows + 2 * (size_t)object_count(object)));
+    sort->name = payload_write(query->world, &scratch, pattern_name_capacity(query, sort));
     if (sort->name == NULL)
         return;
     if (object != NULL)
@@ -348,14 +352,14 @@ static void sort_run(struct query *query, struct sort *sort, const struct object
         return;
     }
     reply_array(query->reply, count);
-    words_each(query, sort, say, query->reply);
+    words_each(query, sort, reply_sorted_value, query->reply);
 }
 
 void redis_sort(struct query *query)
 {
     struct region *region = &query->world->region;
     struct message scratch = {0};
-    struct sort sort = {.sorts = true, .most = -1};
+    struct sort sort = {.sorts = true, .limit_count = -1};
     sort.gets = payload_write(query->world, &scratch, query->count * (uint32_t)sizeof *sort.gets);
     if (sort.gets == NULL || !options_read(query, &sort))
         return;

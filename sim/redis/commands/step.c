@@ -52,7 +52,7 @@ static bool takes_fast_path(const struct step_call *call, enum resp_type type)
         parameter_get(call->world, call->id, STORE_SLOWLOG_SLOWER_THAN) < SLOWLOG_FAST_US)
         return false;
     store->commands++;
-    store->tools.calls.heard[calls_place(type)]++;
+    store->tools.calls.heard[calls_type_index(type)]++;
     return true;
 }
 
@@ -233,7 +233,7 @@ struct message step_run(struct world *world, uint32_t id, uint32_t connection,
     if (step.ttl_ms != 0)
         text_add_u64(&TEXT(call.ttl), step.ttl_ms);
     store->caches_rows |= step.is_cached_row;
-    client_heard(world, id, connection, request->flags);
+    client_record_command(world, id, connection, request->flags);
     store->commands--; /* Each of the step's commands counts itself. */
     store->asked = (struct asked){.guest = ASKED_BY_ROUTE, .first_write = request->command.write};
     enum resp_type type = call.key == UINT32_MAX ? RESP_ERROR : run_operation(&call, &result);

@@ -20,9 +20,9 @@ void xlog_end(struct query *query, bool opened)
 void xlog(struct query *query, struct string key, const struct xcommand *command)
 {
     struct string words[3 + XCOMMAND_WORDS] = {string_of("XGROUP")};
-    const char *name = edit_command(command->op), *part = strchr(name, '-');
-    uint32_t count = part != NULL;
-    words[count++] = string_of(part == NULL ? name : part + 1);
+    const char *name = edit_command(command->op), *subcommand = strchr(name, '-');
+    uint32_t count = subcommand != NULL;
+    words[count++] = string_of(subcommand == NULL ? name : subcommand + 1);
     words[count++] = key;
     memcpy(words + count, command->words, command->count * sizeof *words);
     query_log_as(query, words,
@@ -81,7 +81,7 @@ static bool target_find(struct query *query, struct target *target, bool needs_g
         if (query_is(query, 1, "CREATE") && query_is(query, i, "MKSTREAM")) {
             target->makes_key = true;
         } else if (i + 1 == query->count || !query_is(query, i, "ENTRIESREAD")) {
-            reply_wrong_words(query);
+            reply_subcommand_syntax_error(query);
             return false;
         } else if (!query_number(query, ++i, &target->read)) {
             return false;
@@ -111,7 +111,7 @@ void redis_xgroup_set(struct query *query)
     if (!target_find(query, &target, !creates))
         return;
     if (query->count > (creates ? 8u : 7u)) {
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
         return;
     }
     if (query_is(query, 4, "$"))
@@ -218,7 +218,7 @@ static void summary_reply(struct query *query, const struct xgroup *group)
 
 struct span {
     struct xid from, to;
-    int64_t most, idle_ms;
+    int64_t max_count, idle_ms;
     uint32_t consumer; /* The index of the optional consumer argument. */
 };
 
@@ -231,7 +231,8 @@ static bool span_read(struct query *query, struct span *span)
         return false;
     span->consumer = i + 3;
     return (query->count >= i + 3 || query_refuse(query, syntax_error)) &&
-           query_number(query, i + 2, &span->most) && query_xbound(query, i, false, &span->from) &&
+           query_number(query, i + 2, &span->max_count) &&
+           query_xbound(query, i, false, &span->from) &&
            query_xbound(query, i + 1, true, &span->to);
 }
 
@@ -246,8 +247,8 @@ static void span_reply(struct query *query, const struct xgroup *group, const st
     }
     uint32_t begun = reply_array_begin(query->reply), count = 0;
     for (const struct xid *id = index == NULL ? NULL : by_id_from(region, index, span->from);
-         id != NULL && count < span->most && !xid_before(span->to, *id);
-         id = by_id_behind(region, index, *id)) {
+         id != NULL && count < span->max_count && !xid_before(span->to, *id);
+         id = by_id_after(region, index, *id)) {
         const struct xpending *pending = by_id_find(region, &group->pending, *id);
         query->cost_ns += REPLY_ELEMENT_NS;
         if (query_idle_ms(query, pending->time_ms) < span->idle_ms)

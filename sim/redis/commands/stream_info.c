@@ -72,11 +72,12 @@ void redis_xinfo_consumers(struct query *query)
     if (group == NULL)
         return;
     reply_array(query->reply, group->consumers.count);
-    for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL); one != NULL;
-         one = by_name_next(region, &group->consumers, &one->name)) {
-        named_map(query, &one->name, 3);
-        number_field(query, "pending", one->pending.items.count, true);
-        number_field(query, "idle", query_idle_ms(query, one->seen_ms), true);
+    for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
+         consumer_entry != NULL;
+         consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name)) {
+        named_map(query, &consumer_entry->name, 3);
+        number_field(query, "pending", consumer_entry->pending.items.count, true);
+        number_field(query, "idle", query_idle_ms(query, consumer_entry->seen_ms), true);
     }
 }
 
@@ -84,15 +85,16 @@ void redis_xinfo_consumers(struct query *query)
 
 /* `index` is the pending list of the group, or that of a consumer, whose name is then omitted. */
 static void pending_fields(struct query *query, const struct xgroup *group,
-                           const struct by_id *index, int64_t most)
+                           const struct by_id *index, int64_t max_count)
 {
     const struct region *region = &query->world->region;
-    uint32_t count = most == 0 || most > index->items.count ? index->items.count : (uint32_t)most;
+    uint32_t count =
+        max_count == 0 || max_count > index->items.count ? index->items.count : (uint32_t)max_count;
     const struct xid *id = by_id_from(region, index, XID_FIRST);
     number_field(query, "pel-count", index->items.count, true);
     reply_words(query->reply, "pending");
     reply_array(query->reply, count);
-    for (; count > 0; count--, id = by_id_behind(region, index, *id)) {
+    for (; count > 0; count--, id = by_id_after(region, index, *id)) {
         const struct xpending *pending = by_id_find(region, &group->pending, *id);
         reply_array(query->reply, index == &group->pending ? 4 : 3);
         reply_xid(query, *id);
@@ -103,26 +105,27 @@ static void pending_fields(struct query *query, const struct xgroup *group,
     }
 }
 
-static void full_fields(struct query *query, const struct object *object, int64_t most)
+static void full_fields(struct query *query, const struct object *object, int64_t max_count)
 {
     const struct region *region = &query->world->region;
     const struct sequence *groups = &xstream_of(region, object)->groups;
     reply_words(query->reply, "entries");
-    reply_xrange(query, object, XID_FIRST, XID_LAST, (uint64_t)most, false);
+    reply_xrange(query, object, XID_FIRST, XID_LAST, (uint64_t)max_count, false);
     reply_words(query->reply, "groups");
     reply_array(query->reply, groups->count);
     for (const struct xgroup *group = by_name_next(region, groups, NULL); group != NULL;
          group = by_name_next(region, groups, &group->name)) {
         named_map(query, &group->name, 7);
         progress_fields(query, object, group);
-        pending_fields(query, group, &group->pending, most);
+        pending_fields(query, group, &group->pending, max_count);
         reply_words(query->reply, "consumers");
         reply_array(query->reply, group->consumers.count);
-        for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL);
-             one != NULL; one = by_name_next(region, &group->consumers, &one->name)) {
-            named_map(query, &one->name, 4);
-            number_field(query, "seen-time", (int64_t)one->seen_ms, true);
-            pending_fields(query, group, &one->pending, most);
+        for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
+             consumer_entry != NULL;
+             consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name)) {
+            named_map(query, &consumer_entry->name, 4);
+            number_field(query, "seen-time", (int64_t)consumer_entry->seen_ms, true);
+            pending_fields(query, group, &consumer_entry->pending, max_count);
         }
     }
 }
@@ -141,14 +144,14 @@ void redis_xinfo_stream(struct query *query)
     const struct region *region = &query->world->region;
     const struct object *object = stream_find(query);
     bool full = query->count > 3, counted = query->count == 6 && query_is(query, 4, "COUNT");
-    int64_t most = FULL_COUNT;
+    int64_t max_count = FULL_COUNT;
     if (object == NULL)
         return;
     if (full && (!query_is(query, 3, "FULL") || (query->count != 4 && !counted))) {
-        reply_wrong_words(query);
+        reply_subcommand_syntax_error(query);
         return;
     }
-    if (counted && !query_number(query, 5, &most))
+    if (counted && !query_number(query, 5, &max_count))
         return;
     const struct xstream *stream = xstream_of(region, object);
     reply_map(query->reply, full ? 9 : 10);
@@ -160,7 +163,7 @@ void redis_xinfo_stream(struct query *query)
     number_field(query, "entries-added", (int64_t)stream->added, true);
     id_field(query, "recorded-first-entry-id", xstream_first(region, object));
     if (full) {
-        full_fields(query, object, most < 0 ? FULL_COUNT : most);
+        full_fields(query, object, max_count < 0 ? FULL_COUNT : max_count);
         return;
     }
     number_field(query, "groups", stream->groups.count, true);

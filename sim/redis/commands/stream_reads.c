@@ -13,7 +13,7 @@ struct reading {
     uint32_t group; /* The index of the group argument. The consumer's name is next. */
     /* The index of the first key and the number of keys. The IDs follow the keys. */
     uint32_t keys, streams;
-    int64_t most; /* COUNT, or 0 for no limit. */
+    int64_t max_count; /* COUNT, or 0 for no limit. */
     uint64_t until_ns;
 };
 
@@ -49,37 +49,38 @@ static bool group_option(struct query *query, const struct reading *reading, con
 
 static bool options_read(struct query *query, struct reading *reading)
 {
-    bool good = true;
-    for (uint32_t i = 1; good && i < query->count && reading->keys == 0; i++) {
+    bool is_valid = true;
+    for (uint32_t i = 1; is_valid && i < query->count && reading->keys == 0; i++) {
         uint32_t more = query->count - i - 1;
         if (more > 0 && query_is(query, i, "BLOCK") && query->scripted) {
             reply_error_of(query->reply,
                            "ERR {0} command is not allowed with BLOCK option from scripts",
                            query->words[0], query->words[0]);
-            good = false;
+            is_valid = false;
         } else if (more > 0 && query_is(query, i, "BLOCK")) {
-            good = block_read(query, ++i, reading);
+            is_valid = block_read(query, ++i, reading);
         } else if (more > 0 && query_is(query, i, "COUNT")) {
-            good = query_number(query, ++i, &reading->most);
+            is_valid = query_number(query, ++i, &reading->max_count);
         } else if (more > 0 && query_is(query, i, "STREAMS")) {
             reading->keys = i + 1;
             reading->streams = more / 2;
-            good = more % 2 == 0 ||
-                   query_refuse(query, "ERR Unbalanced XREAD list of streams: for each stream key "
-                                       "an ID or '$' must be specified.");
+            is_valid =
+                more % 2 == 0 ||
+                query_refuse(query, "ERR Unbalanced XREAD list of streams: for each stream key "
+                                    "an ID or '$' must be specified.");
         } else if (more > 1 && query_is(query, i, "GROUP")) {
-            good = group_option(query, reading, "GROUP");
+            is_valid = group_option(query, reading, "GROUP");
             reading->group = i + 1;
             i += 2;
         } else if (query_is(query, i, "NOACK")) {
-            good = reading->no_ack = group_option(query, reading, "NOACK");
+            is_valid = reading->no_ack = group_option(query, reading, "NOACK");
         } else {
-            good = query_refuse(query, syntax_error);
+            is_valid = query_refuse(query, syntax_error);
         }
     }
-    if (reading->most <= 0)
-        reading->most = query->came != 0 ? COUNT_AFTER_WAITING : 0;
-    return good && (reading->keys != 0 || query_refuse(query, syntax_error)) &&
+    if (reading->max_count <= 0)
+        reading->max_count = query->came != 0 ? COUNT_AFTER_WAITING : 0;
+    return is_valid && (reading->keys != 0 || query_refuse(query, syntax_error)) &&
            (!reading->grouped || reading->group != 0 ||
             query_refuse(query, "ERR Missing GROUP option for XREADGROUP"));
 }
@@ -166,9 +167,9 @@ static void history_reply(struct query *query, const struct reading *reading,
 {
     const struct region *region = &query->world->region;
     uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (const struct xid *id = by_id_behind(region, &consumer->pending, source->after);
-         id != NULL && (reading->most == 0 || count < reading->most);
-         id = by_id_behind(region, &consumer->pending, *id), count++) {
+    for (const struct xid *id = by_id_after(region, &consumer->pending, source->after);
+         id != NULL && (reading->max_count == 0 || count < reading->max_count);
+         id = by_id_after(region, &consumer->pending, *id), count++) {
         const struct xentry *entry = xentry_find(region, source->object, *id);
         if (entry == NULL) {
             reply_array(query->reply, 2);
@@ -184,8 +185,8 @@ static void history_reply(struct query *query, const struct reading *reading,
     reply_array_end(query->reply, begun, count);
 }
 
-static void news_reply(struct query *query, const struct reading *reading,
-                       const struct source *source, struct string key)
+static void reply_new_entries(struct query *query, const struct reading *reading,
+                              const struct source *source, struct string key)
 {
     const struct region *region = &query->world->region;
     const struct string *names = query->words + reading->group;
@@ -194,7 +195,8 @@ static void news_reply(struct query *query, const struct reading *reading,
     struct xcommand command;
     int64_t read = source->group->read;
     uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (; (reading->most == 0 || count < reading->most) && !xid_equals(pending.id, XID_LAST);
+    for (; (reading->max_count == 0 || count < reading->max_count) &&
+           !xid_equals(pending.id, XID_LAST);
          count++) {
         const struct xentry *entry = xentry_from(region, source->object, xid_after(pending.id));
         if (entry == NULL)
@@ -224,7 +226,7 @@ static uint64_t source_reply(struct query *query, const struct reading *reading,
     reply_word(query->reply, key);
     if (source->group == NULL) {
         reply_xrange(query, source->object, xid_after(source->after), XID_LAST,
-                     (uint64_t)reading->most, false);
+                     (uint64_t)reading->max_count, false);
         return 0;
     }
     uint32_t consumers = source->group->consumers.count;
@@ -233,7 +235,7 @@ static uint64_t source_reply(struct query *query, const struct reading *reading,
     if (source->history && consumer != NULL)
         history_reply(query, reading, source, consumer);
     else
-        news_reply(query, reading, source, key);
+        reply_new_entries(query, reading, source, key);
     return (uint64_t)(query->came == 0) + source->group->consumers.count - consumers;
 }
 
@@ -278,10 +280,10 @@ void redis_xread(struct query *query)
     if (!options_read(query, &reading))
         return;
     for (uint32_t i = reading.keys; i < reading.keys + reading.streams; i++)
-        if (query_came(query, i) && !stream_check(query, &reading, i))
+        if (query_key_is_ready(query, i) && !stream_check(query, &reading, i))
             return;
     for (uint32_t i = reading.keys; i < reading.keys + reading.streams; i++) {
-        if (!query_came(query, i) || !source_find(query, &reading, i, &source))
+        if (!query_key_is_ready(query, i) || !source_find(query, &reading, i, &source))
             continue;
         if (count++ == 0) {
             begun = reply_array_begin(query->reply);

@@ -3,9 +3,9 @@
  */
 #include "sim/redis/commands/streams.h"
 
-#define TRIM_NODES      100u /* The number of nodes that ~ examines without a LIMIT. */
-#define TRIM_LIMIT      10000u
-#define TRIM_LIMIT_MOST 1000000u
+#define TRIM_NODES     100u /* The number of nodes that ~ examines without a LIMIT. */
+#define TRIM_LIMIT     10000u
+#define TRIM_LIMIT_MAX 1000000u
 
 static const char bad_id[] = "ERR Invalid stream ID specified as stream command argument";
 
@@ -32,17 +32,17 @@ bool query_xids(struct query *query, uint32_t first)
 bool query_xbound(struct query *query, uint32_t i, bool is_end, struct xid *id)
 {
     struct string word = query_word(query, i);
-    bool without = word.bytes > 1 && word.at[0] == '(';
+    bool is_exclusive = word.bytes > 1 && word.at[0] == '(';
     *id = query_is(query, i, "+") ? XID_LAST : XID_FIRST;
     if (query_is(query, i, "+") || query_is(query, i, "-"))
         return true;
-    if (!xid_read((struct string){word.at + without, word.bytes - without}, is_end ? UINT64_MAX : 0,
-                  id))
+    if (!xid_read((struct string){word.at + is_exclusive, word.bytes - is_exclusive},
+                  is_end ? UINT64_MAX : 0, id))
         return query_refuse(query, bad_id);
-    if (without && xid_equals(*id, is_end ? XID_FIRST : XID_LAST))
+    if (is_exclusive && xid_equals(*id, is_end ? XID_FIRST : XID_LAST))
         return query_refuse(query, is_end ? "ERR invalid end ID for the interval"
                                           : "ERR invalid start ID for the interval");
-    if (without)
+    if (is_exclusive)
         *id = is_end ? (struct xid){id->ms - (id->seq == 0), id->seq - 1} : xid_after(*id);
     return true;
 }
@@ -65,11 +65,11 @@ void reply_xentry(struct query *query, const struct xentry *entry)
 }
 
 void reply_xrange(struct query *query, const struct object *object, struct xid from, struct xid to,
-                  uint64_t most, bool backwards)
+                  uint64_t max_count, bool backwards)
 {
     const struct region *region = &query->world->region;
     uint32_t begun = reply_array_begin(query->reply), count = 0;
-    while (most == 0 || count < most) {
+    while (max_count == 0 || count < max_count) {
         const struct xentry *entry =
             backwards ? xentry_upto(region, object, to) : xentry_from(region, object, from);
         if (entry == NULL || xid_before(entry->id, from) || xid_before(to, entry->id))
@@ -148,15 +148,15 @@ static bool trim_check(struct query *query, struct trim *trim, bool adds)
     if (trim->nodes_only && !trim->limited) {
         uint64_t limit =
             TRIM_NODES * parameter_get(query->world, query->id, STORE_STREAM_NODE_MAX_ENTRIES);
-        trim->limit = limit == 0                ? TRIM_LIMIT
-                      : limit > TRIM_LIMIT_MOST ? TRIM_LIMIT_MOST
-                                                : (int64_t)limit;
+        trim->limit = limit == 0               ? TRIM_LIMIT
+                      : limit > TRIM_LIMIT_MAX ? TRIM_LIMIT_MAX
+                                               : (int64_t)limit;
     }
     return true;
 }
 
 /* The entry that XADD is about to add. */
-struct coming {
+struct new_entry {
     struct xid id;
     bool joins; /* The entry fits into the last node. */
 };
@@ -178,36 +178,38 @@ static uint32_t node_older(const struct region *region, const struct xnode *node
  * The remaining length is what is propagated, so a replica with different nodes gets the same
  * result. */
 static uint64_t trim_count(const struct region *region, const struct object *object,
-                           const struct trim *trim, const struct coming *coming)
+                           const struct trim *trim, const struct new_entry *new_entry)
 {
     const struct by_id *nodes = object == NULL ? NULL : &xstream_of(region, object)->nodes;
     const struct xnode *node = nodes == NULL ? NULL : by_id_from(region, nodes, XID_FIRST), *next;
-    uint64_t length = (object == NULL ? 0 : object->length) + (uint64_t)(coming != NULL), gone = 0;
-    uint64_t over = length > (uint64_t)trim->length ? length - (uint64_t)trim->length : 0;
+    uint64_t length = (object == NULL ? 0 : object->length) + (uint64_t)(new_entry != NULL),
+             removed = 0;
+    uint64_t excess = length > (uint64_t)trim->length ? length - (uint64_t)trim->length : 0;
     if (trim->by == TRIM_NOT || (trim->by == TRIM_LENGTH && !trim->nodes_only))
-        return trim->by == TRIM_NOT ? 0 : over;
-    for (; gone < length; node = next) {
-        next = node == NULL ? NULL : by_id_behind(region, nodes, node->id);
-        bool gets = coming != NULL && next == NULL && (node == NULL || coming->joins);
-        uint64_t live = (node == NULL ? 0 : node->live) + (uint64_t)gets;
-        struct xid last = gets ? coming->id : XID_FIRST;
-        if (!gets && node != NULL)
+        return trim->by == TRIM_NOT ? 0 : excess;
+    for (; removed < length; node = next) {
+        next = node == NULL ? NULL : by_id_after(region, nodes, node->id);
+        bool gets_new_entry =
+            new_entry != NULL && next == NULL && (node == NULL || new_entry->joins);
+        uint64_t live = (node == NULL ? 0 : node->live) + (uint64_t)gets_new_entry;
+        struct xid last = gets_new_entry ? new_entry->id : XID_FIRST;
+        if (!gets_new_entry && node != NULL)
             last =
                 ((struct xentry *)vector_at(region, &node->entries, node->entries.count - 1))->id;
-        if (trim->limit != 0 && gone + live > (uint64_t)trim->limit)
+        if (trim->limit != 0 && removed + live > (uint64_t)trim->limit)
             break;
-        if (trim->by == TRIM_LENGTH ? gone + live > over : !xid_before(last, trim->least))
-            return gone + (trim->nodes_only ? 0 : node_older(region, node, trim->least));
-        gone += live;
+        if (trim->by == TRIM_LENGTH ? removed + live > excess : !xid_before(last, trim->least))
+            return removed + (trim->nodes_only ? 0 : node_older(region, node, trim->least));
+        removed += live;
     }
-    return gone;
+    return removed;
 }
 
-static void trim_do(struct query *query, const struct object *object, uint64_t gone)
+static void apply_stream_trim(struct query *query, const struct object *object, uint64_t removed)
 {
     char room[XID_BYTES];
     const struct string words[] = {string_of("MAXLEN"),
-                                   xnumber_word((int64_t)(object->length - gone), room)};
+                                   xnumber_word((int64_t)(object->length - removed), room)};
     query_edit(query, query->words[1], EDIT_XTRIM, words, 2, 0);
 }
 
@@ -219,12 +221,12 @@ void redis_xtrim(struct query *query)
     if (!trim_read(query, &i, &trim, false) || !trim_check(query, &trim, false) ||
         !query_object(query, 1, OBJECT_STREAM, &object))
         return;
-    uint64_t gone = object == NULL ? 0 : trim_count(&query->world->region, object, &trim, NULL);
-    if (gone != 0) {
-        trim_do(query, object, gone);
-        query_changed(query, gone);
+    uint64_t removed = object == NULL ? 0 : trim_count(&query->world->region, object, &trim, NULL);
+    if (removed != 0) {
+        apply_stream_trim(query, object, removed);
+        query_changed(query, removed);
     }
-    reply_integer(query->reply, (int64_t)gone);
+    reply_integer(query->reply, (int64_t)removed);
 }
 
 /* --- XADD ------------------------------------------------------------------------------------- */
@@ -272,7 +274,7 @@ static void entry_add(struct query *query, uint32_t i, struct xid id, uint16_t f
     struct string *words = arena_at(region, at);
     memcpy(words, query->words + i, count * sizeof *words);
     words[0] = xid_word(id, room);
-    query->log_bytes = (uint32_t)(words_said_bytes(query->words, query->count) +
+    query->log_bytes = (uint32_t)(arguments_resp_bytes(query->words, query->count) +
                                   xid_resp_bytes(id) - resp_bulk_bytes(query->words[i].bytes));
     query_edit(query, query->words[1], EDIT_XADD, words, count, flags);
     arena_give(region, at, count * sizeof *words);
@@ -282,19 +284,19 @@ void redis_xadd(struct query *query)
 {
     const struct region *region = &query->world->region;
     struct trim trim = {0};
-    struct coming coming = {0};
+    struct new_entry new_entry = {0};
     struct object *object;
     enum given given;
     uint32_t i;
     uint64_t bytes = 0;
-    if (!trim_read(query, &i, &trim, true) || !given_read(query, i, &given, &coming.id) ||
+    if (!trim_read(query, &i, &trim, true) || !given_read(query, i, &given, &new_entry.id) ||
         !trim_check(query, &trim, true))
         return;
     if (i + 3 > query->count || (query->count - i) % 2 == 0) {
-        reply_wrong_number(query);
+        reply_wrong_arity(query);
         return;
     }
-    if (given == GIVEN_ALL && xid_equals(coming.id, XID_FIRST)) {
+    if (given == GIVEN_ALL && xid_equals(new_entry.id, XID_FIRST)) {
         reply_error(query->reply, "ERR The ID specified in XADD must be greater than 0-0");
         return;
     }
@@ -305,20 +307,20 @@ void redis_xadd(struct query *query)
         return;
     }
     if (!id_choose(query, given, object == NULL ? XID_FIRST : xstream_of(region, object)->last,
-                   &coming.id))
+                   &new_entry.id))
         return;
     for (uint32_t k = i + 1; k < query->count; k++)
         bytes += query->words[k].bytes;
     if (object != NULL) {
         object_limit(query->world, query_keys(query), object);
-        coming.joins = xentry_joins(region, object, bytes);
+        new_entry.joins = xentry_fits_last_node(region, object, bytes);
     }
-    uint64_t gone = trim_count(region, object, &trim, &coming);
-    entry_add(query, i, coming.id, gone != 0 ? ENTRY_MORE : 0);
-    if (gone != 0 && query_object(query, 1, OBJECT_STREAM, &object) && object != NULL)
-        trim_do(query, object, gone);
+    uint64_t removed = trim_count(region, object, &trim, &new_entry);
+    entry_add(query, i, new_entry.id, removed != 0 ? ENTRY_MORE : 0);
+    if (removed != 0 && query_object(query, 1, OBJECT_STREAM, &object) && object != NULL)
+        apply_stream_trim(query, object, removed);
     query_changed(query, 1);
-    reply_xid(query, coming.id);
+    reply_xid(query, new_entry.id);
 }
 
 /* --- XDEL and XSETID -------------------------------------------------------------------------- */
@@ -333,13 +335,13 @@ void redis_xdel(struct query *query)
         return;
     for (uint32_t i = 2; object != NULL && i < query->count && !hits; i++)
         hits = query_xid(query, i, &id) && xentry_find(&query->world->region, object, id) != NULL;
-    uint32_t gone = hits ? object->length : 0;
+    uint32_t removed = hits ? object->length : 0;
     if (hits) {
         query_edit(query, query->words[1], EDIT_XDEL, query->words + 2, query->count - 2, 0);
-        gone -= object->length;
-        query_changed(query, gone);
+        removed -= object->length;
+        query_changed(query, removed);
     }
-    reply_integer(query->reply, gone);
+    reply_integer(query->reply, removed);
 }
 
 static bool setid_read(struct query *query, struct xid *last, int64_t *added, struct xid *deleted)
@@ -411,38 +413,38 @@ void redis_xrange(struct query *query)
     bool backwards = query_is(query, 0, "XREVRANGE");
     struct object *object;
     struct xid from, to;
-    int64_t most = INT64_MAX;
+    int64_t max_count = INT64_MAX;
     if (!query_xbound(query, backwards ? 3 : 2, false, &from) ||
         !query_xbound(query, backwards ? 2 : 3, true, &to))
         return;
     for (uint32_t i = 4; i < query->count; i += 2)
         if (!(i + 1 < query->count && query_is(query, i, "COUNT")
-                  ? query_number(query, i + 1, &most)
+                  ? query_number(query, i + 1, &max_count)
                   : query_refuse(query, syntax_error)))
             return;
     if (!query_object(query, 1, OBJECT_STREAM, &object))
         return;
     if (object == NULL)
         reply_array(query->reply, 0);
-    else if (most <= 0)
+    else if (max_count <= 0)
         reply_nil_array(query->reply);
     else
-        reply_xrange(query, object, from, to, (uint64_t)most, backwards);
+        reply_xrange(query, object, from, to, (uint64_t)max_count, backwards);
 }
 
 /* --- RENAME and COPY -------------------------------------------------------------------------- */
 
-struct giving {
+struct stream_copy {
     struct query *query;
     struct string to;
     uint16_t flags;
 };
 
-static void command_give(void *user, const struct xcommand *command)
+static void apply_stream_copy_command(void *user, const struct xcommand *command)
 {
-    const struct giving *giving = user;
+    const struct stream_copy *stream_copy = user;
     const struct xentry *entry = command->entry;
-    struct region *region = &giving->query->world->region;
+    struct region *region = &stream_copy->query->world->region;
     uint32_t count = command->count + (entry == NULL ? 0 : entry->count);
     ref at = arena_take(region, count * sizeof(struct string));
     if (at == 0)
@@ -452,14 +454,14 @@ static void command_give(void *user, const struct xcommand *command)
     if (entry != NULL)
         strings_unpack(arena_at(region, entry->words), entry->bytes, words + command->count,
                        entry->count);
-    query_edit(giving->query, giving->to, command->op, words, count,
-               command->op == EDIT_XSETID ? giving->flags : ENTRY_MORE);
+    query_edit(stream_copy->query, stream_copy->to, command->op, words, count,
+               command->op == EDIT_XSETID ? stream_copy->flags : ENTRY_MORE);
     arena_give(region, at, count * sizeof *words);
 }
 
-void xstream_give(struct query *query, const struct object *object, struct string to,
-                  uint16_t flags)
+void xstream_copy_to_key(struct query *query, const struct object *object, struct string to,
+                         uint16_t flags)
 {
-    xstream_commands(&query->world->region, object, command_give,
-                     &(struct giving){query, to, flags});
+    xstream_commands(&query->world->region, object, apply_stream_copy_command,
+                     &(struct stream_copy){query, to, flags});
 }

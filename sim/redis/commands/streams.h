@@ -18,11 +18,11 @@ void reply_xid(struct query *query, struct xid id);
 void reply_xentry(struct query *query, const struct xentry *entry);
 /* Replies with the entries from one ID to another, up to `max_count` of them unless that is 0. */
 void reply_xrange(struct query *query, const struct object *object, struct xid from, struct xid to,
-                  uint64_t most, bool backwards);
+                  uint64_t max_count, bool backwards);
 
 /* Copies a stream to another key. `flags` applies to the last edit. */
-void xstream_give(struct query *query, const struct object *object, struct string to,
-                  uint16_t flags);
+void xstream_copy_to_key(struct query *query, const struct object *object, struct string to,
+                         uint16_t flags);
 
 /* --- stream_groups.c -------------------------------------------------------------------------- */
 

@@ -8,10 +8,10 @@
 static bool value_reply(struct query *query, uint32_t i)
 {
     struct string value;
-    bool there;
-    if (!query_string(query, i, &value, &there))
+    bool exists;
+    if (!query_string(query, i, &value, &exists))
         return false;
-    if (there)
+    if (exists)
         reply_word(query->reply, value);
     else
         reply_nil(query->reply);
@@ -39,8 +39,8 @@ void redis_mget(struct query *query)
 void redis_strlen(struct query *query)
 {
     struct string value;
-    bool there;
-    if (query_string(query, 1, &value, &there))
+    bool exists;
+    if (query_string(query, 1, &value, &exists))
         reply_integer(query->reply, value.bytes);
 }
 
@@ -59,9 +59,9 @@ enum set_option {
     SET_PERSIST = 256
 };
 
-#define SET_TIMES (SET_EX | SET_PX | SET_EXAT | SET_PXAT)
-#define OF_SET    (SET_NX | SET_XX | SET_GET | SET_KEEPTTL | SET_TIMES)
-#define OF_GETEX  (SET_PERSIST | SET_TIMES)
+#define SET_TIMES        (SET_EX | SET_PX | SET_EXAT | SET_PXAT)
+#define OPTIONS_OF_SET   (SET_NX | SET_XX | SET_GET | SET_KEEPTTL | SET_TIMES)
+#define OPTIONS_OF_GETEX (SET_PERSIST | SET_TIMES)
 
 static const struct {
     const char *name;
@@ -104,7 +104,8 @@ static bool options_read(const struct query *query, uint32_t first, unsigned kno
 }
 
 /* Parses an expiry into a deadline on the server's clock. Returns false after an error reply. */
-static bool until_read(struct query *query, uint32_t time, unsigned options, uint64_t *expire_ms)
+static bool parse_set_expiry(struct query *query, uint32_t time, unsigned options,
+                             uint64_t *expire_ms)
 {
     int64_t number, unit = (options & (SET_EX | SET_EXAT)) != 0 ? 1000 : 1;
     bool from_now = (options & (SET_EX | SET_PX)) != 0;
@@ -119,8 +120,8 @@ static bool until_read(struct query *query, uint32_t time, unsigned options, uin
     return true;
 }
 
-static void set_until(struct query *query, struct string name, struct string value,
-                      uint64_t expire_ms)
+static void set_with_expiry(struct query *query, struct string name, struct string value,
+                            uint64_t expire_ms)
 {
     query_set(query, name, value, ENTRY_MORE | ENTRY_PXAT);
     change_time(query->world, query->id, query_key(query, name, true), OP_EXPIRE, expire_ms);
@@ -133,24 +134,24 @@ void redis_set(struct query *query)
     unsigned options;
     uint32_t time, key;
     uint64_t expire_ms = 0;
-    if (!options_read(query, 3, OF_SET, &options, &time)) {
+    if (!options_read(query, 3, OPTIONS_OF_SET, &options, &time)) {
         reply_error(query->reply, syntax_error);
         return;
     }
-    if (time != 0 && !until_read(query, time, options, &expire_ms))
+    if (time != 0 && !parse_set_expiry(query, time, options, &expire_ms))
         return;
     if ((options & SET_GET) != 0 && !value_reply(query, 1))
         return;
-    bool there = query_row(query, name, &key) != NULL, gets = (options & SET_GET) != 0;
-    if ((options & (there ? SET_NX : SET_XX)) != 0) {
+    bool exists = query_row(query, name, &key) != NULL, gets = (options & SET_GET) != 0;
+    if ((options & (exists ? SET_NX : SET_XX)) != 0) {
         if (!gets)
             reply_nil(query->reply);
         return;
     }
     uint16_t flags = (options & SET_KEEPTTL) != 0 ? ENTRY_KEEPTTL : 0;
     if (time != 0)
-        set_until(query, name, value, expire_ms);
-    else if (there)
+        set_with_expiry(query, name, value, expire_ms);
+    else if (exists)
         change_set_text(query->world, query->id, key, value, flags, 0);
     else
         query_set(query, name, value, flags);
@@ -160,10 +161,10 @@ void redis_set(struct query *query)
 
 void redis_setnx(struct query *query)
 {
-    bool there = query_row(query, query->words[1], NULL) != NULL;
-    if (!there)
+    bool exists = query_row(query, query->words[1], NULL) != NULL;
+    if (!exists)
         query_set(query, query->words[1], query->words[2], ENTRY_SAID);
-    reply_integer(query->reply, !there);
+    reply_integer(query->reply, !exists);
 }
 
 /* Implements SETEX and PSETEX, whose TTL comes before the value. */
@@ -171,9 +172,9 @@ void redis_setex(struct query *query)
 {
     uint64_t expire_ms;
     bool seconds = query->row->name[0] == 'S';
-    if (!until_read(query, 2, seconds ? SET_EX : SET_PX, &expire_ms))
+    if (!parse_set_expiry(query, 2, seconds ? SET_EX : SET_PX, &expire_ms))
         return;
-    set_until(query, query->words[1], query->words[3], expire_ms);
+    set_with_expiry(query, query->words[1], query->words[3], expire_ms);
     reply_status(query->reply, "OK");
 }
 
@@ -200,18 +201,18 @@ void redis_getex(struct query *query)
     uint32_t time, key;
     uint64_t expire_ms = 0;
     struct string value;
-    bool there;
-    if (!options_read(query, 2, OF_GETEX, &options, &time)) {
+    bool exists;
+    if (!options_read(query, 2, OPTIONS_OF_GETEX, &options, &time)) {
         reply_error(query->reply, syntax_error);
         return;
     }
-    if (!query_string(query, 1, &value, &there))
+    if (!query_string(query, 1, &value, &exists))
         return;
-    if (!there) {
+    if (!exists) {
         reply_nil(query->reply);
         return;
     }
-    if (time != 0 && !until_read(query, time, options, &expire_ms))
+    if (time != 0 && !parse_set_expiry(query, time, options, &expire_ms))
         return;
     reply_word(query->reply, value);
     const struct key_row *row = query_row(query, query->words[1], &key);
@@ -247,10 +248,10 @@ void redis_msetnx(struct query *query)
         reply_error(query->reply, "ERR wrong number of arguments for 'msetnx' command");
         return;
     }
-    bool there = false;
-    for (uint32_t i = 1; i < query->count && !there; i += 2)
-        there = query_row(query, query->words[i], NULL) != NULL;
-    if (!there)
+    bool exists = false;
+    for (uint32_t i = 1; i < query->count && !exists; i += 2)
+        exists = query_row(query, query->words[i], NULL) != NULL;
+    if (!exists)
         set_pairs(query, ENTRY_SAID);
-    reply_integer(query->reply, !there);
+    reply_integer(query->reply, !exists);
 }

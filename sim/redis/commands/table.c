@@ -16,7 +16,7 @@
 #define UNSEEN   COMMAND_UNSEEN
 #define PUSHES   COMMAND_PUSHES
 #define SCRIPT   COMMAND_SCRIPT
-#define PARTS    COMMAND_HAS_PARTS
+#define PARTS    COMMAND_HAS_SUBCOMMANDS
 
 /* Values for first_key, last_key and key_step. */
 #define NONE     0, 0, 0
@@ -34,12 +34,15 @@
 static const struct redis_command commands[] = {
 #include "sim/redis/commands/commands.def"
 };
-static const struct redis_command parts[] = {
+static const struct redis_command subcommands[] = {
 #include "sim/redis/commands/command_groups.def"
 };
 #undef COMMAND
 
-enum { COMMANDS = sizeof commands / sizeof *commands, PART_ROWS = sizeof parts / sizeof *parts };
+enum {
+    COMMANDS = sizeof commands / sizeof *commands,
+    SUBCOMMAND_COUNT = sizeof subcommands / sizeof *subcommands
+};
 
 /* Compares in the table's order, which is that of the uppercase names. */
 static int name_compare(struct string word, const char *name)
@@ -86,7 +89,7 @@ uint32_t command_numkeys(const struct redis_command *row)
 }
 
 /* Returns the index of the key after GEORADIUS's last STORE or STOREDIST, or 0. */
-static uint32_t stored_place(const struct string *words, uint32_t count)
+static uint32_t georadius_store_index(const struct string *words, uint32_t count)
 {
     uint32_t place = 0;
     for (uint32_t i = 5; i + 1 < count; i++)
@@ -108,11 +111,11 @@ static bool stream_key_next(const struct string *words, uint32_t count, uint32_t
 bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
                       uint32_t *place)
 {
-    uint32_t counted = command_numkeys(row), before = *place, step = (uint32_t)row->key_step;
+    uint32_t numkeys_index = command_numkeys(row), before = *place, step = (uint32_t)row->key_step;
     int last = row->last_key < 0 ? (int)count + row->last_key : row->last_key;
     int64_t keys;
     if (before == 1 && row->run == redis_georadius && (row->flags & COMMAND_WRITES) != 0) {
-        *place = stored_place(words, count);
+        *place = georadius_store_index(words, count);
         return *place != 0;
     }
     if (row->run == redis_xread)
@@ -121,50 +124,52 @@ bool command_key_next(const struct redis_command *row, const struct string *word
         *place = before == 0 ? (uint32_t)row->first_key : before + step;
         return *place < count;
     }
-    if (counted == 0 || counted >= count || !string_number(words[counted], &keys))
+    if (numkeys_index == 0 || numkeys_index >= count || !string_number(words[numkeys_index], &keys))
         return false;
-    *place = before < counted ? counted + 1 : before + 1;
-    return *place < count && *place - counted <= keys;
+    *place = before < numkeys_index ? numkeys_index + 1 : before + 1;
+    return *place < count && *place - numkeys_index <= keys;
 }
 
 /* --- Subcommands ------------------------------------------------------------------------------ */
 
-const struct redis_command *command_part_at(uint32_t i)
+const struct redis_command *command_subcommand_at(uint32_t i)
 {
-    return i < PART_ROWS ? &parts[i] : NULL;
+    return i < SUBCOMMAND_COUNT ? &subcommands[i] : NULL;
 }
 
-const struct redis_command *command_part(const struct redis_command *command, struct string name)
+const struct redis_command *command_find_subcommand(const struct redis_command *command,
+                                                    struct string name)
 {
     size_t bytes = strlen(command->name);
-    for (uint32_t i = 0; i < PART_ROWS && (command->flags & COMMAND_HAS_PARTS) != 0; i++)
-        if (strncmp(parts[i].name, command->name, bytes) == 0 && parts[i].name[bytes] == '|' &&
-            string_is(name, parts[i].name + bytes + 1))
-            return &parts[i];
+    for (uint32_t i = 0; i < SUBCOMMAND_COUNT && (command->flags & COMMAND_HAS_SUBCOMMANDS) != 0;
+         i++)
+        if (strncmp(subcommands[i].name, command->name, bytes) == 0 &&
+            subcommands[i].name[bytes] == '|' && string_is(name, subcommands[i].name + bytes + 1))
+            return &subcommands[i];
     return NULL;
 }
 
-const struct redis_command *command_meant(const struct string *words, uint32_t count)
+const struct redis_command *command_resolve(const struct string *words, uint32_t count)
 {
     const struct redis_command *row = command_find(words[0]);
-    const struct redis_command *part =
-        row == NULL || count < 2 ? NULL : command_part(row, words[1]);
-    return part == NULL ? row : part;
+    const struct redis_command *subcommand =
+        row == NULL || count < 2 ? NULL : command_find_subcommand(row, words[1]);
+    return subcommand == NULL ? row : subcommand;
 }
 
 uint32_t command_number(const struct redis_command *row)
 {
-    bool is_part = (uintptr_t)row - (uintptr_t)parts < sizeof parts;
-    return row == NULL ? 0
-           : is_part   ? (uint32_t)(row - parts) + COMMANDS + 1
-                       : (uint32_t)(row - commands) + 1;
+    bool is_subcommand = (uintptr_t)row - (uintptr_t)subcommands < sizeof subcommands;
+    return row == NULL     ? 0
+           : is_subcommand ? (uint32_t)(row - subcommands) + COMMANDS + 1
+                           : (uint32_t)(row - commands) + 1;
 }
 
 const struct redis_command *command_numbered(uint32_t number)
 {
     return number == 0          ? NULL
            : number <= COMMANDS ? command_at(number - 1)
-                                : command_part_at(number - COMMANDS - 1);
+                                : command_subcommand_at(number - COMMANDS - 1);
 }
 
 bool command_tool(uint32_t i, struct tool_command *command)

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#define KEYS_MOST 1000000u /* tracking-table-max-keys */
+#define TRACKED_KEYS_MAX 1000000u /* tracking-table-max-keys */
 
 /* The readers of a key or a prefix. */
-struct audience {
+struct reader_set {
     struct dict readers; /* The dictionary keys are struct reader. */
     /* For a prefix, the keys changed in this loop iteration and the connection that wrote each. */
     struct dict changed;
@@ -39,16 +39,16 @@ static struct tracked *tracked_of(const struct world *world, uint32_t id)
 
 /* --- Readers ---------------------------------------------------------------------------------- */
 
-static struct audience *audience_at(const struct region *region, const struct dict_row *row)
+static struct reader_set *reader_set_at(const struct region *region, const struct dict_row *row)
 {
     return arena_at(region, (ref)row->value);
 }
 
-static struct reader reader_at(const struct region *region, const struct audience *audience,
+static struct reader reader_at(const struct region *region, const struct reader_set *reader_set,
                                uint32_t i)
 {
     struct reader reader;
-    memcpy(&reader, dict_word(region, dict_at(region, &audience->readers, i)).at, sizeof reader);
+    memcpy(&reader, dict_word(region, dict_at(region, &reader_set->readers, i)).at, sizeof reader);
     return reader;
 }
 
@@ -65,33 +65,33 @@ static bool reader_add(struct region *region, struct dict *table, struct string 
                        const struct redis_client_state *visitor)
 {
     const struct reader reader = {visitor->connection, visitor->number};
-    bool made = false;
-    struct dict_row *row = dict_put(region, table, name, &made);
+    bool created = false;
+    struct dict_row *row = dict_put(region, table, name, &created);
     if (row == NULL)
         return false;
-    if (made)
-        row->value = arena_take(region, sizeof(struct audience));
+    if (created)
+        row->value = arena_take(region, sizeof(struct reader_set));
     if (row->value == 0) {
         dict_remove(region, table, row);
         return false;
     }
-    return dict_put(region, &audience_at(region, row)->readers,
-                    (struct string){(const char *)&reader, sizeof reader}, &made) != NULL &&
-           made;
+    return dict_put(region, &reader_set_at(region, row)->readers,
+                    (struct string){(const char *)&reader, sizeof reader}, &created) != NULL &&
+           created;
 }
 
-static void audience_drop(struct region *region, struct dict *table, const struct dict_row *row)
+static void reader_set_drop(struct region *region, struct dict *table, const struct dict_row *row)
 {
-    dict_clear(region, &audience_at(region, row)->readers);
-    dict_clear(region, &audience_at(region, row)->changed);
-    arena_give(region, (ref)row->value, sizeof(struct audience));
+    dict_clear(region, &reader_set_at(region, row)->readers);
+    dict_clear(region, &reader_set_at(region, row)->changed);
+    arena_give(region, (ref)row->value, sizeof(struct reader_set));
     dict_remove(region, table, row);
 }
 
 static void table_clear(struct region *region, struct dict *table)
 {
     while (table->rows.count != 0)
-        audience_drop(region, table, dict_at(region, table, table->rows.count - 1));
+        reader_set_drop(region, table, dict_at(region, table, table->rows.count - 1));
     dict_clear(region, table);
 }
 
@@ -106,7 +106,7 @@ static void due_clear(struct region *region, struct tracked *tracked)
         vector_clear(region, &tracked->due);
 }
 
-struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_client_state *visitor)
+struct tracker *tracker_enable(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     struct visitors *visitors = &store_at(world, id)->visitors;
     if (visitors->tracked == 0)
@@ -121,8 +121,8 @@ struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_clie
 void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
                         struct string prefix)
 {
-    bool made;
-    if (dict_put(&world->region, &tracker_of(world, visitor)->prefixes, prefix, &made) != NULL)
+    bool created;
+    if (dict_put(&world->region, &tracker_of(world, visitor)->prefixes, prefix, &created) != NULL)
         reader_add(&world->region, &tracked_of(world, id)->prefixes, prefix, visitor);
 }
 
@@ -132,13 +132,13 @@ static void prefix_leave(struct region *region, struct dict *prefixes, struct st
     const struct dict_row *row = dict_find(region, prefixes, prefix);
     if (row == NULL)
         return;
-    struct dict *readers = &audience_at(region, row)->readers;
+    struct dict *readers = &reader_set_at(region, row)->readers;
     const struct dict_row *own =
         dict_find(region, readers, (struct string){(const char *)&reader, sizeof reader});
     if (own != NULL)
         dict_remove(region, readers, own);
     if (readers->rows.count == 0)
-        audience_drop(region, prefixes, row);
+        reader_set_drop(region, prefixes, row);
 }
 
 /* The client stays among the readers of its keys until they change or the last tracking client
@@ -197,17 +197,17 @@ static void key_invalidate(struct world *world, uint32_t id, const struct dict_r
 {
     struct region *region = &world->region;
     struct tracked *tracked = tracked_of(world, id);
-    const struct audience *audience = audience_at(region, row);
+    const struct reader_set *reader_set = reader_set_at(region, row);
     const struct string name = dict_word(region, row);
-    for (uint32_t i = 0; i < audience->readers.rows.count; i++) {
-        struct reader reader = reader_at(region, audience, i);
+    for (uint32_t i = 0; i < reader_set->readers.rows.count; i++) {
+        struct reader reader = reader_at(region, reader_set, i);
         const struct tracker *tracker = tracker_of(world, reader_find(world, id, reader));
         if (tracker != NULL && (tracker->modes & TRACK_BCAST) == 0 &&
             ((tracker->modes & TRACK_NOLOOP) == 0 || reader.connection != writer))
             due_add(region, tracked, reader, &name);
     }
-    tracked->items -= audience->readers.rows.count;
-    audience_drop(region, &tracked->keys, row);
+    tracked->items -= reader_set->readers.rows.count;
+    reader_set_drop(region, &tracked->keys, row);
 }
 
 void tracking_flushed(struct world *world, uint32_t id)
@@ -233,7 +233,7 @@ void tracking_changed(struct world *world, uint32_t id, const struct journal_ent
     struct tracked *tracked = tracked_of(world, id);
     const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
     char numbered[KEY_NAME_BYTES];
-    bool made;
+    bool created;
     if (entry->op == OP_FLUSH)
         tracking_flushed(world, id);
     if (entry->op == OP_FLUSH || entry->op == OP_EXEC ||
@@ -245,7 +245,8 @@ void tracking_changed(struct world *world, uint32_t id, const struct journal_ent
         struct string prefix = dict_word(region, row);
         if (prefix.bytes > name.bytes || memcmp(prefix.at, name.at, prefix.bytes) != 0)
             continue;
-        struct dict_row *key = dict_put(region, &audience_at(region, row)->changed, name, &made);
+        struct dict_row *key =
+            dict_put(region, &reader_set_at(region, row)->changed, name, &created);
         if (key != NULL)
             key->value = entry->op == OP_EXPIRED || entry->op == OP_EVICT ? 0 : tracked->writer;
         tracked->broadcasts = 1;
@@ -267,10 +268,10 @@ static void keys_remember(const struct query *query)
     if (tracker == NULL || (tracker->modes & TRACK_BCAST) != 0 ||
         (tracker->modes & (visitor->caching != 0 ? TRACK_OPTOUT : TRACK_OPTIN)) != 0)
         return;
-    for (uint32_t place = 0; command_key_next(query->row, query->words, query->count, &place);)
-        tracked->items += reader_add(&world->region, &tracked->keys, query->words[place], visitor);
-    while (tracked->keys.rows.count > KEYS_MOST) {
-        uint64_t drawn = stream_below(&store_at(world, query->id)->choices, KEYS_MOST);
+    for (uint32_t index = 0; command_key_next(query->row, query->words, query->count, &index);)
+        tracked->items += reader_add(&world->region, &tracked->keys, query->words[index], visitor);
+    while (tracked->keys.rows.count > TRACKED_KEYS_MAX) {
+        uint64_t drawn = stream_below(&store_at(world, query->id)->choices, TRACKED_KEYS_MAX);
         key_invalidate(world, query->id, dict_at(&world->region, &tracked->keys, (uint32_t)drawn),
                        0);
     }
@@ -306,7 +307,8 @@ void tracking_run(struct query *query)
 
 /* --- Sending invalidations -------------------------------------------------------------------- */
 
-static void broken_say(struct world *world, uint32_t id, const struct redis_client_state *visitor)
+static void notify_redirect_broken(struct world *world, uint32_t id,
+                                   const struct redis_client_state *visitor)
 {
     struct tracker *tracker = tracker_of(world, visitor);
     struct reply reply = {.world = world, .protocol = visitor->protocol};
@@ -332,10 +334,10 @@ static void invalidation_send(struct world *world, uint32_t id, struct reader re
     if (tracker->redirect.number != 0)
         to = reader_find(world, id, tracker->redirect);
     if (to == NULL) {
-        broken_say(world, id, visitor);
+        notify_redirect_broken(world, id, visitor);
         return;
     }
-    if (to->protocol == 2 && (tracker->redirect.number == 0 || !redis_client_listens(to)))
+    if (to->protocol == 2 && (tracker->redirect.number == 0 || !redis_client_is_subscribed(to)))
         return;
     struct reply reply = {.world = world, .protocol = to->protocol};
     reply_push(&reply, to->protocol == 2 ? 3 : 2);
@@ -376,11 +378,12 @@ static void broadcasts_send(struct world *world, uint32_t id, struct tracked *tr
     struct region *region = &world->region;
     tracked->broadcasts = 0;
     for (uint32_t i = 0; i < tracked->prefixes.rows.count; i++) {
-        struct audience *audience = audience_at(region, dict_at(region, &tracked->prefixes, i));
-        for (uint32_t n = 0; audience->changed.rows.count != 0 && n < audience->readers.rows.count;
-             n++)
-            changed_send(world, id, &audience->changed, reader_at(region, audience, n));
-        dict_clear(region, &audience->changed);
+        struct reader_set *reader_set =
+            reader_set_at(region, dict_at(region, &tracked->prefixes, i));
+        for (uint32_t n = 0;
+             reader_set->changed.rows.count != 0 && n < reader_set->readers.rows.count; n++)
+            changed_send(world, id, &reader_set->changed, reader_at(region, reader_set, n));
+        dict_clear(region, &reader_set->changed);
     }
 }
 

@@ -38,7 +38,8 @@ static inline struct tracker *tracker_of(const struct world *world,
                                                      : arena_at(&world->region, visitor->tracking);
 }
 /* Turns tracking on. Returns NULL if the region is full. */
-struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_client_state *visitor);
+struct tracker *tracker_enable(struct world *world, uint32_t id,
+                               struct redis_client_state *visitor);
 void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
                         struct string prefix);
 void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);

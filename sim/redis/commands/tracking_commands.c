@@ -11,13 +11,13 @@ static const struct {
              {"optout", TRACK_OPTOUT},
              {"noloop", TRACK_NOLOOP},
              {"broken_redirect", TRACK_BROKEN}};
-enum { MODES = sizeof modes / sizeof *modes, PREFIXES_MOST = 1024 };
+enum { MODES = sizeof modes / sizeof *modes, TRACKING_PREFIXES_MAX = 1024 };
 
 struct options {
     uint32_t modes;
     struct reader redirect;
     uint32_t prefix_count;
-    uint32_t prefixes[PREFIXES_MOST]; /* Argument indexes. */
+    uint32_t prefixes[TRACKING_PREFIXES_MAX]; /* Argument indexes. */
 };
 
 static bool redirect_read(struct query *query, uint32_t i, struct reader *redirect)
@@ -50,7 +50,7 @@ static bool options_read(struct query *query, struct options *options)
                 return false;
         } else if (i + 1 == query->count || !query_is(query, i, "PREFIX")) {
             return query_refuse(query, syntax_error);
-        } else if (options->prefix_count == PREFIXES_MOST) {
+        } else if (options->prefix_count == TRACKING_PREFIXES_MAX) {
             return query_refuse(query, "ERR the lab takes at most 1024 prefixes in one command");
         } else {
             options->prefixes[options->prefix_count++] = ++i;
@@ -62,20 +62,20 @@ static bool options_read(struct query *query, struct options *options)
 #define BEFORE_DISABLING                                                                           \
     " before disabling tracking for this client, and then re-enabling it with a different mode."
 
-static bool modes_fit(struct query *query, const struct options *options)
+static bool check_tracking_modes(struct query *query, const struct options *options)
 {
-    const uint32_t both = TRACK_OPTIN | TRACK_OPTOUT, asked = options->modes;
+    const uint32_t both = TRACK_OPTIN | TRACK_OPTOUT, requested = options->modes;
     const struct tracker *tracker = tracker_of(query->world, query->visitor);
-    uint32_t had = tracker == NULL ? asked : tracker->modes;
-    if ((asked & TRACK_BCAST) == 0 && options->prefix_count != 0)
+    uint32_t previous = tracker == NULL ? requested : tracker->modes;
+    if ((requested & TRACK_BCAST) == 0 && options->prefix_count != 0)
         return query_refuse(query, "ERR PREFIX option requires BCAST mode to be enabled");
-    if (((asked ^ had) & TRACK_BCAST) != 0)
+    if (((requested ^ previous) & TRACK_BCAST) != 0)
         return query_refuse(query, "ERR You can't switch BCAST mode on/off" BEFORE_DISABLING);
-    if ((asked & TRACK_BCAST) != 0 && (asked & both) != 0)
+    if ((requested & TRACK_BCAST) != 0 && (requested & both) != 0)
         return query_refuse(query, "ERR OPTIN and OPTOUT are not compatible with BCAST");
-    if ((asked & both) == both)
+    if ((requested & both) == both)
         return query_refuse(query, "ERR You can't specify both OPTIN mode and OPTOUT mode");
-    if (((asked | had) & both) == both)
+    if (((requested | previous) & both) == both)
         return query_refuse(query, "ERR You can't switch OPTIN/OPTOUT mode" BEFORE_DISABLING);
     return true;
 }
@@ -90,7 +90,7 @@ static bool overlaps(struct query *query, struct string one, struct string other
     return true;
 }
 
-static bool prefixes_fit(struct query *query, const struct options *options)
+static bool check_tracking_prefixes(struct query *query, const struct options *options)
 {
     const struct region *region = &query->world->region;
     const struct tracker *tracker = tracker_of(query->world, query->visitor);
@@ -110,7 +110,7 @@ static bool prefixes_fit(struct query *query, const struct options *options)
 
 static void tracking_begin(struct query *query, const struct options *options)
 {
-    struct tracker *tracker = tracker_need(query->world, query->id, query->visitor);
+    struct tracker *tracker = tracker_enable(query->world, query->id, query->visitor);
     if (tracker == NULL)
         return;
     tracker->modes = options->modes;
@@ -132,7 +132,8 @@ void redis_client_tracking(struct query *query)
     } else if (!query_is(query, 2, "ON")) {
         reply_error(query->reply, syntax_error);
         return;
-    } else if (!modes_fit(query, &options) || !prefixes_fit(query, &options)) {
+    } else if (!check_tracking_modes(query, &options) ||
+               !check_tracking_prefixes(query, &options)) {
         return;
         /* The client state of `tell` ends with this command. */
     } else if (query->visitor->connection != 0) {

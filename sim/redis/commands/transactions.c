@@ -21,7 +21,7 @@ static struct redis_client_state *watcher(const struct world *world, const struc
     return arena_at(&world->region, row->visitor);
 }
 
-static bool time_is_over(const struct world *world, uint32_t id, uint32_t key)
+static bool watched_key_has_expired(const struct world *world, uint32_t id, uint32_t key)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
     const struct key_row *row = key_row(world, keys, key);
@@ -48,18 +48,18 @@ static void unwatch(struct world *world, uint32_t id, struct redis_client_state 
  * removing a key that had already expired at WATCH is not a change. */
 void watch_touched(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
-    bool goes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
-                entry->op == OP_FLUSH;
+    bool removes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
+                   entry->op == OP_FLUSH;
     if (store_at(world, id)->visitors.tracked != 0)
         tracking_changed(world, id, entry);
     for (uint32_t i = 0; i < watched_of(world, id)->count; i++) {
         struct watched *row = watched_at(world, id, i);
         const struct key_row *key = key_row(world, &store_at(world, id)->keys, row->key);
-        bool hits = entry->op == OP_FLUSH ? key != NULL && key->holds != 0
-                                          : entry->op != OP_EXEC && row->key == entry->key;
-        if (hits && (row->expired == 0 || !goes))
+        bool affects_key = entry->op == OP_FLUSH ? key != NULL && key->holds != 0
+                                                 : entry->op != OP_EXEC && row->key == entry->key;
+        if (affects_key && (row->expired == 0 || !removes))
             watcher(world, row)->touched = 1;
-        if (hits && goes)
+        if (affects_key && removes)
             row->expired = 0;
     }
 }
@@ -79,8 +79,9 @@ static void watch(struct query *query, struct string name)
     struct watched *row =
         vector_push(&world->region, watched_of(world, query->id), sizeof(struct watched));
     if (row != NULL)
-        *row = (struct watched){
-            .key = key, .visitor = client->visitor, .expired = time_is_over(world, query->id, key)};
+        *row = (struct watched){.key = key,
+                                .visitor = client->visitor,
+                                .expired = watched_key_has_expired(world, query->id, key)};
 }
 
 void redis_watch(struct query *query)
@@ -106,7 +107,7 @@ static bool watches_expired(const struct query *query)
     for (uint32_t i = 0; i < watched_of(query->world, query->id)->count; i++) {
         const struct watched *row = watched_at(query->world, query->id, i);
         if (watcher(query->world, row) == query->visitor && row->expired == 0 &&
-            time_is_over(query->world, query->id, row->key))
+            watched_key_has_expired(query->world, query->id, row->key))
             return true;
     }
     return false;
@@ -140,11 +141,11 @@ unsigned transaction_flags(const struct query *query)
     return (flags & COMMAND_SCRIPT) != 0 ? script_command_flags(query) : flags;
 }
 
-bool transaction_takes(struct query *query)
+bool transaction_try_queue(struct query *query)
 {
     struct world *world = query->world;
     struct redis_client_state *visitor = query->visitor;
-    if (visitor->multi != MULTI_QUEUES || (query->row->flags & COMMAND_AT_ONCE) != 0)
+    if (visitor->multi != MULTI_QUEUING || (query->row->flags & COMMAND_AT_ONCE) != 0)
         return false;
     reply_status(query->reply, "QUEUED");
     if (visitor->aborted != 0 || visitor->touched != 0)
@@ -159,7 +160,7 @@ bool transaction_takes(struct query *query)
     visitor->queued_flags |= transaction_flags(query) ^ COMMAND_LOADING;
     uint32_t slot = cluster_query_slot(query);
     if (slot != SLOT_OF_NO_KEY && visitor->queued_slot != slot)
-        visitor->queued_slot = visitor->queued_slot == SLOT_OF_NO_KEY ? slot : SLOTS_OF_KEYS;
+        visitor->queued_slot = visitor->queued_slot == SLOT_OF_NO_KEY ? slot : SLOT_CROSSSLOT;
     return true;
 }
 
@@ -180,7 +181,7 @@ void redis_multi(struct query *query)
         reply_error(query->reply, "ERR MULTI calls can not be nested");
         return;
     }
-    query->visitor->multi = MULTI_QUEUES;
+    query->visitor->multi = MULTI_QUEUING;
     query->visitor->queued_slot = SLOT_OF_NO_KEY;
     reply_status(query->reply, "OK");
 }
@@ -208,7 +209,7 @@ static void queued_run(struct query *exec, const struct queued *queued)
     struct query query = *exec;
     query.count = count;
     query.words = words;
-    query.row = command_meant(words, count);
+    query.row = command_resolve(words, count);
     query.cost_ns = 0;
     query_call(&query);
 }
@@ -220,7 +221,7 @@ void transaction_run(struct query *exec, uint32_t from)
     for (uint32_t i = from; i < visitor->queue.count && store_is_up(world, exec->id); i++) {
         queued_run(exec, vector_at(&world->region, &visitor->queue, i));
         if (store_at(world, exec->id)->tools.stuck == STUCK_NEW) {
-            stuck_keeps_queue(exec, i + 1);
+            stuck_save_queue(exec, i + 1);
             return;
         }
     }
@@ -246,7 +247,7 @@ void redis_exec(struct query *query)
         return;
     }
     unwatch(world, query->id, visitor);
-    visitor->multi = MULTI_RUNS;
+    visitor->multi = MULTI_EXECUTING;
     reply_array(query->reply, visitor->queue.count);
     change_multi(world, query->id);
     transaction_run(query, 0);

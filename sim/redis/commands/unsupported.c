@@ -6,7 +6,8 @@
 #include "sim/net/external_ports.h"
 #include "sim/redis/real_names.h"
 
-void missing_note(struct world *world, uint32_t id, const struct string *words, uint32_t count)
+void unsupported_command_record(struct world *world, uint32_t id, const struct string *words,
+                                uint32_t count)
 {
     char name[48] = "";
     struct text text = TEXT(name);
@@ -18,5 +19,5 @@ void missing_note(struct world *world, uint32_t id, const struct string *words, 
         return;
     for (char *c = name; *c != '\0'; c++)
         *c = (char)(*c == '|' ? ' ' : *c >= 'a' && *c <= 'z' ? *c - 'a' + 'A' : *c);
-    external_ports_miss(world, id, name);
+    external_ports_note_unsupported(world, id, name);
 }

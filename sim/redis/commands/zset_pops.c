@@ -6,10 +6,10 @@
 struct pop {
     uint32_t first_key, keys;
     int64_t count;
-    bool most;        /* Pop the highest scores. */
-    bool names_key;   /* The reply includes the key. */
-    bool pairs;       /* Each member is an array with its score. */
-    bool counts_said; /* The propagated command includes the count. */
+    bool pops_max;   /* Pop the highest scores. */
+    bool names_key;  /* The reply includes the key. */
+    bool pairs;      /* Each member is an array with its score. */
+    bool logs_count; /* The propagated command includes the count. */
 };
 
 /* All variants are propagated as ZPOPMIN or ZPOPMAX, and ZMPOP adds the count. */
@@ -19,9 +19,9 @@ static void log_as(struct query *query, const struct pop *pop, struct string key
     struct text text = TEXT(digits);
     text_add_u64(&text, count);
     const struct string words[] = {
-        string_of(pop->most ? "ZPOPMAX" : "ZPOPMIN"), key, {digits, (uint32_t)text.used}};
+        string_of(pop->pops_max ? "ZPOPMAX" : "ZPOPMIN"), key, {digits, (uint32_t)text.used}};
     if (pop->names_key)
-        query_log_as(query, words, pop->counts_said ? 3 : 2);
+        query_log_as(query, words, pop->logs_count ? 3 : 2);
 }
 
 static void pop_from(struct query *query, const struct pop *pop, struct string key,
@@ -30,7 +30,8 @@ static void pop_from(struct query *query, const struct pop *pop, struct string k
     const struct region *region = &query->world->region;
     struct reply *reply = query->reply;
     uint32_t all = zset->order.count, count = pop->count > all ? all : (uint32_t)pop->count;
-    struct zset_span span = {.first = pop->most ? all - 1 : 0, .count = count, .back = pop->most};
+    struct zset_span span = {
+        .first = pop->pops_max ? all - 1 : 0, .count = count, .back = pop->pops_max};
     struct sequence_place place = sequence_find(region, &zset->order, span.first);
     if (pop->names_key) {
         reply_array(reply, pop->pairs ? 2 : 3);
@@ -54,7 +55,7 @@ static bool pop_first(struct query *query, const struct pop *pop)
 {
     struct object *zset;
     for (uint32_t i = 0; i < pop->keys; i++) {
-        if (!query_came(query, pop->first_key + i))
+        if (!query_key_is_ready(query, pop->first_key + i))
             continue;
         if (!query_object(query, pop->first_key + i, OBJECT_ZSET, &zset))
             return true;
@@ -77,7 +78,8 @@ static void pop_or_wait(struct query *query, const struct pop *pop, uint64_t unt
 void redis_zpop(struct query *query)
 {
     bool many = query->count == 3;
-    struct pop pop = {.first_key = 1, .keys = 1, .count = 1, .most = query->row->name[5] == 'A'};
+    struct pop pop = {
+        .first_key = 1, .keys = 1, .count = 1, .pops_max = query->row->name[5] == 'A'};
     if (query->count > 3) {
         reply_error(query->reply, syntax_error);
         return;
@@ -100,7 +102,7 @@ void redis_bzpop(struct query *query)
     struct pop pop = {.first_key = 1,
                       .keys = query->count - 2,
                       .count = 1,
-                      .most = query->row->name[6] == 'A',
+                      .pops_max = query->row->name[6] == 'A',
                       .names_key = true};
     uint64_t until_ns;
     if (query_timeout(query, query->count - 1, &until_ns))
@@ -128,23 +130,23 @@ static bool pop_read(struct query *query, uint32_t i, struct pop *pop)
     pop->first_key = i + 1;
     pop->keys = (uint32_t)keys;
     pop->count = 1;
-    pop->most = query_is(query, where, "MAX");
-    bool good = where < query->count && (pop->most || query_is(query, where, "MIN"));
+    pop->pops_max = query_is(query, where, "MAX");
+    bool is_valid = where < query->count && (pop->pops_max || query_is(query, where, "MIN"));
     uint32_t next = where + 1;
-    if (good && next + 1 < query->count && query_is(query, next, "COUNT")) {
+    if (is_valid && next + 1 < query->count && query_is(query, next, "COUNT")) {
         if (!count_read(query, next + 1, "ERR count should be greater than 0", &pop->count))
             return false;
         next += 2;
     }
-    if (!good || next != query->count)
+    if (!is_valid || next != query->count)
         reply_error(query->reply, syntax_error);
-    return good && next == query->count;
+    return is_valid && next == query->count;
 }
 
 void redis_zmpop(struct query *query)
 {
     bool waits = query->row->name[0] == 'B';
-    struct pop pop = {.names_key = true, .pairs = true, .counts_said = true};
+    struct pop pop = {.names_key = true, .pairs = true, .logs_count = true};
     uint64_t until_ns = 0;
     if (!pop_read(query, waits ? 2 : 1, &pop) || (waits && !query_timeout(query, 1, &until_ns)))
         return;

@@ -4,9 +4,9 @@
  */
 #include "sim/redis/commands/zsets.h"
 
-#define FEW 128u
+#define LEX_LINEAR_SCAN_MAX 128u
 
-enum range_by { BY_ANY, BY_PLACE, BY_SCORE, BY_WORD };
+enum range_by { BY_ANY, BY_RANK, BY_SCORE, BY_LEX };
 
 struct range {
     enum range_by by;
@@ -20,9 +20,9 @@ struct range {
 /* Parses a score bound such as 1.5, or (1.5 for an exclusive one. */
 static bool score_cut(struct string word, bool is_high, struct cut *cut)
 {
-    bool without = word.bytes > 0 && word.at[0] == '(';
-    *cut = (struct cut){.by_score = true, .behind = is_high != without};
-    return score_read_bound(word, without, &cut->score);
+    bool is_exclusive = word.bytes > 0 && word.at[0] == '(';
+    *cut = (struct cut){.by_score = true, .behind = is_high != is_exclusive};
+    return score_read_bound(word, is_exclusive, &cut->score);
 }
 
 /* Parses a lexicographic bound: [word, (word, - or +. */
@@ -41,9 +41,9 @@ static bool word_cut(struct string word, bool is_high, struct cut *cut)
 /* Parses the range from arguments `i` and `i` + 1. Returns false after an error reply. */
 static bool range_read(struct query *query, uint32_t i, struct range *range)
 {
-    bool swapped = range->back && range->by != BY_PLACE;
+    bool swapped = range->back && range->by != BY_RANK;
     struct string low = query_word(query, i + swapped), high = query_word(query, i + !swapped);
-    if (range->by == BY_PLACE)
+    if (range->by == BY_RANK)
         return query_number(query, i, &range->start) && query_number(query, i + 1, &range->stop);
     bool (*cut)(struct string, bool, struct cut *) = range->by == BY_SCORE ? score_cut : word_cut;
     if (cut(low, false, &range->low) && cut(high, true, &range->high))
@@ -53,8 +53,8 @@ static bool range_read(struct query *query, uint32_t i, struct range *range)
                                    : "ERR min or max not valid string range item");
 }
 
-static bool stands_before(const struct query *query, const struct object *zset, uint32_t i,
-                          const struct cut *cut)
+static bool member_is_before_cut(const struct query *query, const struct object *zset, uint32_t i,
+                                 const struct cut *cut)
 {
     const struct region *region = &query->world->region;
     struct sequence_place place = sequence_find(region, &zset->order, i);
@@ -63,23 +63,24 @@ static bool stands_before(const struct query *query, const struct object *zset, 
 
 /* Members with different scores are not in lexicographic order. Redis scans a small set linearly
  * from the end where the reply starts, so this does the same to get the same members. */
-static void words_find(const struct query *query, const struct object *zset,
-                       const struct range *range, uint32_t *first, uint32_t *end)
+static void find_lex_range_linear(const struct query *query, const struct object *zset,
+                                  const struct range *range, uint32_t *first, uint32_t *end)
 {
     uint32_t all = zset->order.count;
     *first = *end = range->back ? all : 0;
-    if (stands_before(query, zset, all - 1, &range->low) ||
-        !stands_before(query, zset, 0, &range->high))
+    if (member_is_before_cut(query, zset, all - 1, &range->low) ||
+        !member_is_before_cut(query, zset, 0, &range->high))
         return;
     if (range->back) {
-        while (*end > 0 && !stands_before(query, zset, *end - 1, &range->high))
+        while (*end > 0 && !member_is_before_cut(query, zset, *end - 1, &range->high))
             --*end;
-        for (*first = *end; *first > 0 && !stands_before(query, zset, *first - 1, &range->low);)
+        for (*first = *end;
+             *first > 0 && !member_is_before_cut(query, zset, *first - 1, &range->low);)
             --*first;
     } else {
-        while (*first < all && stands_before(query, zset, *first, &range->low))
+        while (*first < all && member_is_before_cut(query, zset, *first, &range->low))
             ++*first;
-        for (*end = *first; *end < all && stands_before(query, zset, *end, &range->high);)
+        for (*end = *first; *end < all && member_is_before_cut(query, zset, *end, &range->high);)
             ++*end;
     }
 }
@@ -90,10 +91,10 @@ static struct zset_span span_of(const struct query *query, const struct object *
     const struct region *region = &query->world->region;
     struct zset_span span = {.back = range->back};
     uint32_t all = zset->order.count;
-    if (range->by != BY_PLACE) {
+    if (range->by != BY_RANK) {
         uint32_t end;
-        if (range->by == BY_WORD && all <= FEW) {
-            words_find(query, zset, range, &span.first, &end);
+        if (range->by == BY_LEX && all <= LEX_LINEAR_SCAN_MAX) {
+            find_lex_range_linear(query, zset, range, &span.first, &end);
         } else {
             span.first = zset_before(region, zset, &range->low);
             end = zset_before(region, zset, &range->high);
@@ -111,7 +112,7 @@ static struct zset_span span_of(const struct query *query, const struct object *
 
 void redis_zcount(struct query *query)
 {
-    struct range range = {.by = query->row->name[1] == 'L' ? BY_WORD : BY_SCORE};
+    struct range range = {.by = query->row->name[1] == 'L' ? BY_LEX : BY_SCORE};
     struct object *zset;
     if (range_read(query, 2, &range) && query_object(query, 1, OBJECT_ZSET, &zset))
         reply_integer(query->reply, zset == NULL ? 0 : span_of(query, zset, &range).count);
@@ -120,7 +121,7 @@ void redis_zcount(struct query *query)
 void redis_zremrange(struct query *query)
 {
     char kind = query->row->name[11]; /* ZREMRANGEBYRANK, ...SCORE or ...LEX. */
-    struct range range = {.by = kind == 'R' ? BY_PLACE : kind == 'S' ? BY_SCORE : BY_WORD};
+    struct range range = {.by = kind == 'R' ? BY_RANK : kind == 'S' ? BY_SCORE : BY_LEX};
     struct object *zset;
     if (!range_read(query, 2, &range) || !query_object(query, 1, OBJECT_ZSET, &zset))
         return;
@@ -140,11 +141,11 @@ static const struct range_command {
     bool back;
 } range_commands[] = {{"ZRANGE", BY_ANY, false},
                       {"ZRANGESTORE", BY_ANY, false},
-                      {"ZREVRANGE", BY_PLACE, true},
+                      {"ZREVRANGE", BY_RANK, true},
                       {"ZRANGEBYSCORE", BY_SCORE, false},
                       {"ZREVRANGEBYSCORE", BY_SCORE, true},
-                      {"ZRANGEBYLEX", BY_WORD, false},
-                      {"ZREVRANGEBYLEX", BY_WORD, true}};
+                      {"ZRANGEBYLEX", BY_LEX, false},
+                      {"ZREVRANGEBYLEX", BY_LEX, true}};
 
 struct range_options {
     int64_t offset, limit; /* A limit of -1 means no limit. */
@@ -168,26 +169,27 @@ static bool options_read(struct query *query, uint32_t i, bool stores, struct ra
         } else if (any && !range->back && query_is(query, i, "REV")) {
             range->back = true;
         } else if (range->by == BY_ANY && query_is(query, i, "BYLEX")) {
-            range->by = BY_WORD;
+            range->by = BY_LEX;
         } else if (range->by == BY_ANY && query_is(query, i, "BYSCORE")) {
             range->by = BY_SCORE;
         } else {
             return query_refuse(query, syntax_error);
         }
     }
-    range->by = range->by == BY_ANY ? BY_PLACE : range->by;
+    range->by = range->by == BY_ANY ? BY_RANK : range->by;
     const char *why = NULL;
-    if (options->limit != -1 && range->by == BY_PLACE)
+    if (options->limit != -1 && range->by == BY_RANK)
         why =
             "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX";
-    else if (options->with_scores && range->by == BY_WORD)
+    else if (options->with_scores && range->by == BY_LEX)
         why = "ERR syntax error, WITHSCORES not supported in combination with BYLEX";
     if (why != NULL)
         reply_error(query->reply, why);
     return why == NULL;
 }
 
-static struct zset_span limited(struct zset_span span, const struct range_options *options)
+static struct zset_span apply_range_limit(struct zset_span span,
+                                          const struct range_options *options)
 {
     if (options->offset < 0 || options->offset >= span.count)
         return (struct zset_span){0};
@@ -229,8 +231,8 @@ void redis_zrange(struct query *query)
     struct zset_span span = {0};
     if (zset != NULL)
         span = span_of(query, zset, &range);
-    if (range.by != BY_PLACE)
-        span = limited(span, &options);
+    if (range.by != BY_RANK)
+        span = apply_range_limit(span, &options);
     if (stores)
         range_store(query, zset, span);
     else if (span.count == 0)

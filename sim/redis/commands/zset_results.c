@@ -98,7 +98,8 @@ static bool in_others(struct query *query, const struct merging *merging, struct
 
 /* Computes ZINTER or ZDIFF, which iterate only over the first source. Returns the number of
  * members found. */
-static uint32_t choose(struct query *query, const struct merging *merging, struct object *result)
+static uint32_t filter_first_source(struct query *query, const struct merging *merging,
+                                    struct object *result)
 {
     struct region *region = &query->world->region;
     char digits[MEMBER_DIGITS];
@@ -122,16 +123,16 @@ static void unite(struct query *query, const struct merging *merging, struct obj
     struct dict sums = {0};
     char digits[MEMBER_DIGITS];
     uint64_t score;
-    bool made;
+    bool created;
     for (uint32_t s = 0; s < merging->count; s++) {
         const struct source *source = &merging->sources[s];
         for (uint32_t i = 0; i < source_length(source); i++) {
             struct string word = source_member(region, source, i, digits, &score);
-            struct dict_row *row = dict_put(region, &sums, word, &made);
+            struct dict_row *row = dict_put(region, &sums, word, &created);
             if (row == NULL)
                 break;
             score = number_or_0(score_product(source->weight, score));
-            row->value = made ? score : merged(merging->merge, row->value, score);
+            row->value = created ? score : merged(merging->merge, row->value, score);
         }
         query->cost_ns += (uint64_t)CHECK_NS * source_length(source);
     }
@@ -260,7 +261,7 @@ void redis_zunion(struct query *query)
     if (merging.kind == 'U')
         unite(query, &merging, &result);
     else
-        found = choose(query, &merging, &result);
+        found = filter_first_source(query, &merging, &result);
     if (merging.stores) {
         zset_store(query, &result);
     } else if (merging.only_counts) {

@@ -54,7 +54,7 @@ void span_remove(struct query *query, struct string name, const struct object *z
 }
 
 /* Returns the scores and members as ZADD arguments. */
-static struct string *words_of(const struct query *query, const struct object *zset)
+static struct string *zset_as_zadd_arguments(const struct query *query, const struct object *zset)
 {
     const struct region *region = &query->world->region;
     struct message scratch = {0};
@@ -77,14 +77,14 @@ static struct string *words_of(const struct query *query, const struct object *z
 void zset_store(struct query *query, struct object *result)
 {
     uint32_t count = result->order.count;
-    bool was = query_row(query, query->words[1], NULL) != NULL;
-    const struct string *words = count == 0 ? NULL : words_of(query, result);
+    bool existed = query_row(query, query->words[1], NULL) != NULL;
+    const struct string *words = count == 0 ? NULL : zset_as_zadd_arguments(query, result);
     reply_integer(query->reply, count);
-    if (was)
+    if (existed)
         query_delete(query, query->words[1], words == NULL ? 0 : ENTRY_MORE);
     if (words != NULL)
         query_edit(query, query->words[1], EDIT_ZADD, words, 2 * count, 0);
-    if (was || words != NULL)
+    if (existed || words != NULL)
         query_changed(query, 1);
     zset_clear(&query->world->region, result);
 }

@@ -43,9 +43,10 @@ enum zadd_result { ZADD_NOTHING, ZADD_SAME, ZADD_ADDED, ZADD_UPDATED };
 
 /* Decides what ZADD does with a member, whose current score is `now` if it exists. *score
  * becomes the new score. */
-static enum zadd_result judge(unsigned options, bool there, uint64_t now, uint64_t *score)
+static enum zadd_result decide_zadd_result(unsigned options, bool exists, uint64_t now,
+                                           uint64_t *score)
 {
-    if (!there)
+    if (!exists)
         return (options & ZADD_XX) != 0 ? ZADD_NOTHING : ZADD_ADDED;
     if ((options & ZADD_NX) != 0)
         return ZADD_NOTHING;
@@ -98,9 +99,9 @@ static void add_one(struct query *query, struct zadd *zadd)
     struct string words[2] = {query->words[zadd->first], query->words[zadd->first + 1]};
     uint64_t now = 0, score;
     score_read(words[0], &score);
-    bool there =
+    bool exists =
         zadd->zset != NULL && zset_score(&query->world->region, zadd->zset, words[1], &now);
-    enum zadd_result result = judge(zadd->options, there, now, &score);
+    enum zadd_result result = decide_zadd_result(zadd->options, exists, now, &score);
     if (!score_is_number(score)) {
         reply_error(query->reply, "ERR resulting score is not a number (NaN)");
         return;
@@ -124,23 +125,23 @@ static void add_one(struct query *query, struct zadd *zadd)
 
 /* A member may be named twice, so *changed maps each member to the argument with its latest
  * score. */
-static void add_pair(struct query *query, struct zadd *zadd, struct dict *news, uint32_t i)
+static void add_pair(struct query *query, struct zadd *zadd, struct dict *changed, uint32_t i)
 {
     struct region *region = &query->world->region;
     struct string word = query->words[i + 1];
     uint64_t now = 0, score;
-    bool made;
-    const struct dict_row *row = dict_find(region, news, word);
+    bool created;
+    const struct dict_row *row = dict_find(region, changed, word);
     score_read(query->words[i], &score);
-    bool there = row != NULL || (zadd->zset != NULL && zset_score(region, zadd->zset, word, &now));
+    bool exists = row != NULL || (zadd->zset != NULL && zset_score(region, zadd->zset, word, &now));
     if (row != NULL)
         score_read(query->words[row->value], &now);
-    enum zadd_result result = judge(zadd->options, there, now, &score);
+    enum zadd_result result = decide_zadd_result(zadd->options, exists, now, &score);
     if (result != ZADD_ADDED && result != ZADD_UPDATED)
         return;
     zadd->added += result == ZADD_ADDED;
     zadd->updated += result == ZADD_UPDATED;
-    struct dict_row *new = dict_put(region, news, word, &made);
+    struct dict_row *new = dict_put(region, changed, word, &created);
     if (new != NULL)
         new->value = i;
 }
@@ -149,19 +150,19 @@ static void add_several(struct query *query, struct zadd *zadd)
 {
     struct region *region = &query->world->region;
     struct message scratch = {0};
-    struct dict news = {0};
+    struct dict changed = {0};
     for (uint32_t i = zadd->first; i < query->count; i += 2)
-        add_pair(query, zadd, &news, i);
-    uint32_t count = news.rows.count;
+        add_pair(query, zadd, &changed, i);
+    uint32_t count = changed.rows.count;
     struct string *words =
         count == 0 ? NULL
                    : payload_write(query->world, &scratch, 2 * count * (uint32_t)sizeof *words);
     for (uint32_t i = 0; words != NULL && i < count; i++) {
-        uint64_t at = dict_at(region, &news, i)->value;
+        uint64_t at = dict_at(region, &changed, i)->value;
         words[2 * i] = query->words[at];
         words[2 * i + 1] = query->words[at + 1];
     }
-    dict_clear(region, &news);
+    dict_clear(region, &changed);
     if (words != NULL) {
         query_edit(query, query->words[1], EDIT_ZADD, words, 2 * count, 0);
         query_changed(query, zadd->added + zadd->updated);
@@ -218,7 +219,7 @@ void redis_zmscore(struct query *query)
 /* ZRANK and ZREVRANK. */
 void redis_zrank(struct query *query)
 {
-    bool back = query->row->name[2] == 'E';
+    bool reverse = query->row->name[2] == 'E';
     const struct region *region = &query->world->region;
     struct cut cut = {.by_score = true, .by_word = true, .word = query->words[2]};
     struct object *zset;
@@ -229,7 +230,7 @@ void redis_zrank(struct query *query)
         return;
     }
     uint32_t rank = zset_before(region, zset, &cut);
-    reply_integer(query->reply, back ? zset->order.count - 1 - rank : rank);
+    reply_integer(query->reply, reverse ? zset->order.count - 1 - rank : rank);
 }
 
 /* --- Commands shared with hashes and sets ----------------------------------------------------- */
@@ -293,5 +294,5 @@ static void draw_score(struct query *query, const struct object *zset, uint32_t 
 void redis_zrandmember(struct query *query)
 {
     static const struct member_view view = {draw_word, draw_score};
-    members_draw(query, OBJECT_ZSET, &view, "WITHSCORES");
+    members_random(query, OBJECT_ZSET, &view, "WITHSCORES");
 }

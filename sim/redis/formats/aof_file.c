@@ -9,7 +9,7 @@
 #include "sim/redis/persistence/aof_files.h"
 
 /* An atomic unit, which is a command or a transaction. */
-struct whole {
+struct atomic_unit {
     struct writing *writing;
     uint32_t first, last; /* Journal positions. */
 };
@@ -22,7 +22,7 @@ static struct string name_of(const struct writing *writing, const struct journal
 
 static void value_write(struct output *output, struct writing *writing, uint32_t position)
 {
-    char *room = writing_room(writing, journal_entry(writing->world, position)->value_bytes);
+    char *room = writing_buffer(writing, journal_entry(writing->world, position)->value_bytes);
     if (room != NULL)
         resp_word(output, entry_string(writing->world, position, room));
 }
@@ -74,14 +74,14 @@ static void set_write(struct output *output, struct writing *writing, uint32_t p
                       struct string name)
 {
     const struct journal_entry *entry = journal_entry(writing->world, position);
-    bool keeps = (entry->flags & ENTRY_KEEPTTL) != 0, timed = (entry->flags & ENTRY_PXAT) != 0;
-    resp_head(output, 3 + (uint64_t)keeps + 2 * (uint64_t)timed);
+    bool keeps = (entry->flags & ENTRY_KEEPTTL) != 0, has_expiry = (entry->flags & ENTRY_PXAT) != 0;
+    resp_head(output, 3 + (uint64_t)keeps + 2 * (uint64_t)has_expiry);
     resp_word(output, string_of("SET"));
     resp_word(output, name);
     value_write(output, writing, position);
     if (keeps)
         resp_word(output, string_of("KEEPTTL"));
-    if (!timed)
+    if (!has_expiry)
         return;
     resp_word(output, string_of("PXAT"));
     resp_time(output,
@@ -116,8 +116,8 @@ static void entry_write(struct output *output, struct writing *writing, uint32_t
 /* --- Commands --------------------------------------------------------------------------------- */
 
 /* Writes an MSET, or a DEL of several keys. */
-static void joined_write(struct output *output, struct writing *writing, uint32_t first,
-                         uint32_t last)
+static void write_multi_key_command(struct output *output, struct writing *writing, uint32_t first,
+                                    uint32_t last)
 {
     bool sets = journal_entry(writing->world, first)->op == OP_SET;
     uint64_t keys = last - first + 1;
@@ -131,8 +131,8 @@ static void joined_write(struct output *output, struct writing *writing, uint32_
     }
 }
 
-static void select_follow(struct output *output, const struct writing *writing, uint32_t position,
-                          uint32_t *selected)
+static void write_select_if_changed(struct output *output, const struct writing *writing,
+                                    uint32_t position, uint32_t *selected)
 {
     uint32_t database = entry_database(writing->world, journal_entry(writing->world, position));
     if (database != *selected)
@@ -144,31 +144,31 @@ static void select_follow(struct output *output, const struct writing *writing, 
 static void command_write(struct output *output, struct writing *writing, uint32_t first,
                           uint32_t last, bool open, uint32_t *selected)
 {
-    bool timed = (journal_entry(writing->world, first)->flags & ENTRY_PXAT) != 0;
-    bool said = (journal_entry(writing->world, last)->flags & ENTRY_SAID) != 0;
+    bool has_expiry = (journal_entry(writing->world, first)->flags & ENTRY_PXAT) != 0;
+    bool is_verbatim = (journal_entry(writing->world, last)->flags & ENTRY_SAID) != 0;
     if (journal_entry(writing->world, last)->op == OP_FLUSH)
         first = last; /* The earlier entries only delete the individual keys. */
-    if (first < last && !said && !timed) {
-        select_follow(output, writing, last, selected);
-        joined_write(output, writing, first, last);
+    if (first < last && !is_verbatim && !has_expiry) {
+        write_select_if_changed(output, writing, last, selected);
+        write_multi_key_command(output, writing, first, last);
         return;
     }
-    bool many = !open && last - first > (timed ? 1u : 0u);
-    if (many)
+    bool needs_multi = !open && last - first > (has_expiry ? 1u : 0u);
+    if (needs_multi)
         resp_words(output, "MULTI");
     for (uint32_t p = first; p <= last; p++) {
-        select_follow(output, writing, p, selected);
+        write_select_if_changed(output, writing, p, selected);
         entry_write(output, writing, p);
         if ((journal_entry(writing->world, p)->flags & ENTRY_PXAT) != 0)
             p++; /* Skip the entry with its expiry time. */
     }
-    if (many)
+    if (needs_multi)
         resp_words(output, "EXEC");
 }
 
 static void unit_write(struct output *output, void *what)
 {
-    const struct whole *unit = what;
+    const struct atomic_unit *unit = what;
     const struct world *world = unit->writing->world;
     bool open = journal_entry(world, unit->last)->op == OP_EXEC;
     uint32_t last = open ? unit->last - 1 : unit->last;
@@ -207,7 +207,7 @@ static uint64_t segment_write(struct output *output, struct writing *writing,
     for (uint32_t p = journal_next(world, segment->writer, segment->from);
          at < length && p != UINT32_MAX && (p <= segment->to || last);
          p = journal_next(world, segment->writer, (uint64_t)p + 1)) {
-        struct whole unit = {.writing = writing, .last = p};
+        struct atomic_unit unit = {.writing = writing, .last = p};
         uint64_t bytes;
         if ((journal_entry(world, p)->flags & (ENTRY_MORE | ENTRY_OPEN)) != 0)
             continue;
@@ -222,7 +222,7 @@ static uint64_t segment_write(struct output *output, struct writing *writing,
     return at;
 }
 
-void log_write_parts(struct output *output, struct writing *writing)
+void aof_export_incremental(struct output *output, struct writing *writing)
 {
     const struct file *file = output->file;
     uint64_t end = 0, count = file->mark[INCR_SEGMENTS];

@@ -4,9 +4,9 @@
  */
 #include "sim/redis/formats/formats.h"
 
-#define ITEMS_A_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
+#define AOF_ITEMS_PER_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
 
-static void line(struct output *output, char sign, uint64_t number)
+static void write_resp_length_line(struct output *output, char sign, uint64_t number)
 {
     char letters[32];
     struct text text = TEXT(letters);
@@ -18,12 +18,12 @@ static void line(struct output *output, char sign, uint64_t number)
 
 void resp_head(struct output *output, uint64_t words)
 {
-    line(output, '*', words);
+    write_resp_length_line(output, '*', words);
 }
 
 void resp_word(struct output *output, struct string word)
 {
-    line(output, '$', word.bytes);
+    write_resp_length_line(output, '$', word.bytes);
     output_word(output, word);
     output_bytes(output, "\r\n", 2);
 }
@@ -63,9 +63,9 @@ static void elements_write(struct output *output, struct string name, const stru
 {
     const struct object_kind *kind = object_kinds[object->type];
     bool pairs = object->type == OBJECT_HASH || object->type == OBJECT_ZSET;
-    uint32_t most = pairs ? 2 * ITEMS_A_COMMAND : ITEMS_A_COMMAND;
-    for (uint32_t i = 0; i < piece->count; i += most) {
-        uint32_t count = piece->count - i < most ? piece->count - i : most;
+    uint32_t max_arguments = pairs ? 2 * AOF_ITEMS_PER_COMMAND : AOF_ITEMS_PER_COMMAND;
+    for (uint32_t i = 0; i < piece->count; i += max_arguments) {
+        uint32_t count = piece->count - i < max_arguments ? piece->count - i : max_arguments;
         resp_head(output, 2 + (uint64_t)count);
         resp_word(output,
                   string_of(object->type == OBJECT_HASH ? "HMSET" : edit_command(kind->refill)));
@@ -91,7 +91,7 @@ static void key_write(struct output *output, struct writing *writing, const stru
         while (object_kinds[object->type]->piece(&writing->world->region, object, &piece))
             elements_write(output, name, object, &piece);
     } else {
-        char *room = writing_room(writing, key_value_bytes(writing->world, keys, row));
+        char *room = writing_buffer(writing, key_value_bytes(writing->world, keys, row));
         if (room == NULL)
             return;
         resp_head(output, 3);

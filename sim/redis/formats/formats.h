@@ -18,7 +18,7 @@ struct writing {
     const struct keyspace *keys; /* The keys in the file, for a snapshot or an AOF base. */
 };
 /* Returns a buffer for `bytes` bytes and a NUL. */
-char *writing_room(struct writing *writing, uint32_t bytes);
+char *writing_buffer(struct writing *writing, uint32_t bytes);
 
 /* --- snapshot.c ------------------------------------------------------------------------------- */
 /* A part_writer that writes a whole snapshot. `what` is a struct writing. */
@@ -55,6 +55,6 @@ void resp_time(struct output *output, uint64_t time_ms);
 void base_write(struct output *output, void *what);
 
 /* --- aof_file.c: incremental AOF files -------------------------------------------------------- */
-void log_write_parts(struct output *output, struct writing *writing);
+void aof_export_incremental(struct output *output, struct writing *writing);
 
 #endif

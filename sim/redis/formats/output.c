@@ -7,7 +7,7 @@
 
 /* table[k][b] is the CRC of byte b followed by k zero bytes, so that eight bytes can be
  * processed at once. */
-static void table_make(struct output *output)
+static void init_crc64_table(struct output *output)
 {
     for (unsigned byte = 0; byte < 256; byte++) {
         uint64_t sum = byte;
@@ -44,14 +44,14 @@ void output_sum_begin(struct output *output)
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
-static void flush(struct output *output)
+static void flush_output_buffer(struct output *output)
 {
     if (output->used != 0)
         output->take(output->user, output->buffer, output->used);
     output->used = 0;
 }
 
-static void put(struct output *output, const char *at, size_t count)
+static void append_to_output_buffer(struct output *output, const char *at, size_t count)
 {
     while (count > 0) {
         size_t room = OUTPUT_BUFFER - output->used, piece = count < room ? count : room;
@@ -60,20 +60,21 @@ static void put(struct output *output, const char *at, size_t count)
         at += piece;
         count -= piece;
         if (output->used == OUTPUT_BUFFER)
-            flush(output);
+            flush_output_buffer(output);
     }
 }
 
 /* Returns the offset in the simulated file where byte `at` of the part begins. */
-static uint64_t place_of(const struct output *output, uint64_t at)
+static uint64_t simulated_file_offset(const struct output *output, uint64_t at)
 {
     return output->begin + at * output->span / output->bytes;
 }
 
 /* Returns the byte after applying any damage at its position on the disk. */
-static char damaged(const struct output *output, char byte)
+static char apply_byte_damage(const struct output *output, char byte)
 {
-    uint64_t from = place_of(output, output->at), to = place_of(output, output->at + 1);
+    uint64_t from = simulated_file_offset(output, output->at),
+             to = simulated_file_offset(output, output->at + 1);
     for (uint32_t i = 0; i < output->file->damage.count; i++) {
         const struct file_damage *damage = vector_at(output->region, &output->file->damage, i);
         uint64_t length = damage->length == 0 ? 1 : damage->length;
@@ -97,12 +98,12 @@ void output_bytes(struct output *output, const void *bytes, size_t count)
     if (output->sums)
         output->sum = sum_of(output, bytes, count);
     if (!output->hurt) {
-        put(output, at, count);
+        append_to_output_buffer(output, at, count);
         return;
     }
     for (; count > 0 && output->at < output->kept; count--, output->at++) {
-        char byte = damaged(output, *at++);
-        put(output, &byte, 1);
+        char byte = apply_byte_damage(output, *at++);
+        append_to_output_buffer(output, &byte, 1);
     }
 }
 
@@ -135,10 +136,10 @@ void output_open(struct output *output, const struct world *world, uint32_t file
     output->user = user;
     output->region = &world->region;
     output->file = file_at(world, file);
-    table_make(output);
+    init_crc64_table(output);
 }
 
-static bool is_hurt(const struct output *output)
+static bool part_is_damaged(const struct output *output)
 {
     uint64_t end = output->begin + output->span;
     bool hurt = end > output->file->length;
@@ -157,7 +158,7 @@ void output_part(struct output *output, uint64_t begin, uint64_t span, part_writ
     output->begin = begin;
     output->span = span;
     output->sums = false;
-    output->hurt = is_hurt(output);
+    output->hurt = part_is_damaged(output);
     if (begin >= length)
         return;
     if (output->hurt) {
@@ -177,8 +178,8 @@ void output_close(struct output *output, uint64_t end)
     static const char zeros[256];
     for (uint64_t left = output->file->length; left > end;) {
         uint64_t piece = left - end < sizeof zeros ? left - end : sizeof zeros;
-        put(output, zeros, piece);
+        append_to_output_buffer(output, zeros, piece);
         end += piece;
     }
-    flush(output);
+    flush_output_buffer(output);
 }

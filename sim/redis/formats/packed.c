@@ -19,15 +19,15 @@ enum rdb_types {
     RDB_STREAM = 19
 };
 
-#define RDB_INT8        0xc0u
-#define RDB_INT16       0xc1u
-#define RDB_INT32       0xc2u
-#define NODE_OF_MANY    2u
-#define LISTPACK_LENGTH UINT16_MAX /* An element count that means this many or more. */
+#define RDB_INT8              0xc0u
+#define RDB_INT16             0xc1u
+#define RDB_INT32             0xc2u
+#define QUICKLIST_NODE_PACKED 2u
+#define LISTPACK_LENGTH       UINT16_MAX /* An element count that means this many or more. */
 
 /* --- Strings ---------------------------------------------------------------------------------- */
 
-static void number_high_first(struct output *output, uint64_t number, unsigned bytes)
+static void write_big_endian_number(struct output *output, uint64_t number, unsigned bytes)
 {
     while (bytes-- > 0)
         output_byte(output, (unsigned)(number >> 8 * bytes) & 0xff);
@@ -38,10 +38,10 @@ void rdb_length(struct output *output, uint64_t length)
     if (length < 64) {
         output_byte(output, (unsigned)length);
     } else if (length < 16384) {
-        number_high_first(output, 0x4000 | length, 2);
+        write_big_endian_number(output, 0x4000 | length, 2);
     } else {
         output_byte(output, length > UINT32_MAX ? 0x81 : 0x80);
-        number_high_first(output, length, length > UINT32_MAX ? 8 : 4);
+        write_big_endian_number(output, length, length > UINT32_MAX ? 8 : 4);
     }
 }
 
@@ -77,7 +77,7 @@ struct coded {
 static void code_integer(struct coded *coded, int64_t number)
 {
     static const struct {
-        int64_t least, most;
+        int64_t min, max;
         uint8_t sign, bytes;
     } ranges[] = {{INT16_MIN, INT16_MAX, 0xf1, 2},
                   {-8388608, 8388607, 0xf2, 3},
@@ -96,7 +96,7 @@ static void code_integer(struct coded *coded, int64_t number)
         coded->head_bytes = 2;
         return;
     }
-    while (number < ranges[i].least || number > ranges[i].most)
+    while (number < ranges[i].min || number > ranges[i].max)
         i++;
     coded->head[0] = ranges[i].sign;
     for (unsigned k = 0; k < ranges[i].bytes; k++)
@@ -129,7 +129,7 @@ static struct coded code_of(struct string word)
 
 /* Each element is followed by its length, encoded so that it can be read backward
  * (lpEncodeBacklen). */
-static unsigned back_bytes(uint32_t length)
+static unsigned listpack_backlen_bytes(uint32_t length)
 {
     return length <= 127        ? 1
            : length < 16383     ? 2
@@ -142,7 +142,7 @@ uint32_t element_bytes(struct string word)
 {
     struct coded coded = code_of(word);
     uint32_t length = coded.head_bytes + coded.word_bytes;
-    return length + back_bytes(length);
+    return length + listpack_backlen_bytes(length);
 }
 
 void element_write(struct output *output, struct string word)
@@ -151,7 +151,7 @@ void element_write(struct output *output, struct string word)
     uint32_t length = coded.head_bytes + coded.word_bytes;
     output_bytes(output, coded.head, coded.head_bytes);
     output_bytes(output, word.at, coded.word_bytes);
-    for (unsigned i = back_bytes(length), first = i; i-- > 0;)
+    for (unsigned i = listpack_backlen_bytes(length), first = i; i-- > 0;)
         output_byte(output, (length >> 7 * i & 0x7f) | (i + 1 < first ? 0x80 : 0));
 }
 
@@ -200,7 +200,7 @@ static void list_write(struct output *output, const struct region *region,
         uint64_t bytes = 0;
         for (uint32_t k = 0; k < count; k++)
             bytes += element_bytes(element_at(region, list, (struct sequence_place){i, k}));
-        output_byte(output, NODE_OF_MANY);
+        output_byte(output, QUICKLIST_NODE_PACKED);
         listpack_begin(output, bytes, count);
         for (uint32_t k = 0; k < count; k++)
             element_write(output, element_at(region, list, (struct sequence_place){i, k}));

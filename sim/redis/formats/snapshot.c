@@ -1,11 +1,11 @@
 /* Writes a snapshot as rdbSaveRio of Redis 7.0 does, in RDB version 10 without compression. */
 #include "sim/redis/formats/formats.h"
 
-enum rdb_signs {
+enum rdb_opcode {
     RDB_AUX = 0xfa,
     RDB_SIZES = 0xfb,
     RDB_TIME = 0xfc,
-    RDB_BASE = 0xfe,
+    RDB_SELECT_DB = 0xfe,
     RDB_END = 0xff
 };
 
@@ -25,7 +25,7 @@ static void aux_number(struct output *output, const char *name, uint64_t number)
 }
 
 /* Estimates the memory that the process used when it held the snapshot's keys. */
-static uint64_t memory_then(const struct writing *writing)
+static uint64_t memory_at_snapshot(const struct writing *writing)
 {
     const struct keyspace *now = &store_at(writing->world, writing->store)->keys;
     return used_memory(writing->world, writing->store) - now->data_bytes -
@@ -39,7 +39,7 @@ static void head_write(struct output *output, const struct writing *writing)
     aux(output, "redis-ver", string_of("7.0.15"));
     aux_number(output, "redis-bits", 64);
     aux_number(output, "ctime", (writing->date_ms + writing->world->now_ns / MS_NS) / 1000);
-    aux_number(output, "used-mem", memory_then(writing));
+    aux_number(output, "used-mem", memory_at_snapshot(writing));
     aux_number(output, "aof-base", writing->base);
 }
 
@@ -60,7 +60,7 @@ static void key_write(struct output *output, struct writing *writing, const stru
         rdb_object(output, &writing->world->region, object);
         return;
     }
-    char *room = writing_room(writing, key_value_bytes(writing->world, keys, row));
+    char *room = writing_buffer(writing, key_value_bytes(writing->world, keys, row));
     if (room != NULL)
         rdb_word(output, key_string_at(writing->world, keys, row, room));
 }
@@ -71,7 +71,7 @@ static void database_write(struct output *output, struct writing *writing, uint3
     const struct key_row *row;
     if (count.keys == 0)
         return;
-    output_byte(output, RDB_BASE);
+    output_byte(output, RDB_SELECT_DB);
     rdb_length(output, database);
     output_byte(output, RDB_SIZES);
     rdb_length(output, count.keys);

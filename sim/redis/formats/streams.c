@@ -29,7 +29,7 @@ static void element_measure(void *user, struct string element)
     measure->elements++;
 }
 
-static void element_take(void *user, struct string element)
+static void write_stream_element(void *user, struct string element)
 {
     element_write(user, element);
 }
@@ -41,7 +41,7 @@ static void node_write(struct output *output, const struct region *region, const
     id_bytes_write(output, node->id);
     xnode_elements(region, node, element_measure, &measure);
     listpack_begin(output, measure.bytes, measure.elements);
-    xnode_elements(region, node, element_take, output);
+    xnode_elements(region, node, write_stream_element, output);
     output_byte(output, LISTPACK_END);
 }
 
@@ -53,7 +53,7 @@ static void group_write(struct output *output, const struct region *region,
     rdb_length(output, (uint64_t)group->read);
     rdb_length(output, group->pending.items.count);
     for (const struct xpending *one = by_id_from(region, &group->pending, XID_FIRST); one != NULL;
-         one = by_id_behind(region, &group->pending, one->id)) {
+         one = by_id_after(region, &group->pending, one->id)) {
         id_bytes_write(output, one->id);
         output_number(output, one->time_ms, 8);
         rdb_length(output, one->deliveries);
@@ -65,7 +65,7 @@ static void group_write(struct output *output, const struct region *region,
         output_number(output, one->seen_ms, 8);
         rdb_length(output, one->pending.items.count);
         for (const struct xid *id = by_id_from(region, &one->pending, XID_FIRST); id != NULL;
-             id = by_id_behind(region, &one->pending, *id))
+             id = by_id_after(region, &one->pending, *id))
             id_bytes_write(output, *id);
     }
 }
@@ -75,7 +75,7 @@ void rdb_stream(struct output *output, const struct region *region, const struct
     const struct xstream *stream = xstream_of(region, object);
     rdb_length(output, stream->nodes.items.count);
     for (const struct xnode *node = by_id_from(region, &stream->nodes, XID_FIRST); node != NULL;
-         node = by_id_behind(region, &stream->nodes, node->id))
+         node = by_id_after(region, &stream->nodes, node->id))
         node_write(output, region, node);
     rdb_length(output, object->length);
     id_write(output, stream->last);
@@ -95,12 +95,12 @@ void rdb_stream(struct output *output, const struct region *region, const struct
 static uint64_t head_write(struct output *output, enum edit_op op, struct string name,
                            uint64_t count)
 {
-    const char *part = strchr(edit_command(op), '-');
+    const char *subcommand = strchr(edit_command(op), '-');
     count -= op == EDIT_XGROUP_CREATECONSUMER;
-    resp_head(output, count + (part == NULL ? 2 : 3));
-    resp_word(output, string_of(part == NULL ? edit_command(op) : "XGROUP"));
-    if (part != NULL)
-        resp_word(output, string_of(part + 1));
+    resp_head(output, count + (subcommand == NULL ? 2 : 3));
+    resp_word(output, string_of(subcommand == NULL ? edit_command(op) : "XGROUP"));
+    if (subcommand != NULL)
+        resp_word(output, string_of(subcommand + 1));
     resp_word(output, name);
     return count;
 }
@@ -120,7 +120,7 @@ struct base {
     struct string name;
 };
 
-static void command_take(void *user, const struct xcommand *command)
+static void write_stream_base_command(void *user, const struct xcommand *command)
 {
     const struct base *base = user;
     const struct xentry *entry = command->entry;
@@ -139,5 +139,6 @@ static void command_take(void *user, const struct xcommand *command)
 void resp_stream(struct output *output, const struct region *region, struct string name,
                  const struct object *object)
 {
-    xstream_commands(region, object, command_take, &(struct base){output, region, name});
+    xstream_commands(region, object, write_stream_base_command,
+                     &(struct base){output, region, name});
 }

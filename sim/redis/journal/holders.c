@@ -172,7 +172,7 @@ static bool walk_lives(const struct world *world, struct walk *walk, uint32_t po
         lives = walk->wiped == 0 && holds(world, walk->held, position) &&
                 !flushed_between(world, walk->held, position, walk->covered);
     if (op_deletes(entry->op) && holds(world, walk->held, position)) {
-        walk->wiped = !entry_is_asked(entry);
+        walk->wiped = !entry_is_intended(entry);
         walk->covered = walk->wiped ? walk->covered : position;
     }
     return lives;

@@ -31,7 +31,7 @@ uint32_t journal_open(struct world *world, uint32_t store)
     *(uint32_t *)vector_at(&world->region, &journal->writers, store) = writer;
     log->store = store;
     log->writer = writer;
-    log_make_kin(world, log, writer);
+    log_add_writer(world, log, writer);
     return writer;
 }
 
@@ -56,7 +56,7 @@ const struct key_names *journal_names(const struct world *world)
     return journal == NULL ? NULL : &journal->names;
 }
 
-struct key_names *journal_names_need(struct world *world)
+struct key_names *journal_ensure_names(struct world *world)
 {
     struct journal *journal = journal_need(world);
     return journal == NULL ? NULL : &journal->names;
@@ -161,7 +161,7 @@ static COLD void lineage_open(struct world *world, struct log *log, uint32_t pos
 
 static COLD void flush_note(struct world *world, struct log *log, uint32_t position)
 {
-    log_flushes(world, log);
+    log_prepare_flush(world, log);
     uint32_t *row = vector_push(&world->region, &journal_at(world)->flushes, sizeof(uint32_t));
     if (row != NULL)
         *row = position;
@@ -212,7 +212,7 @@ void journal_take(struct world *world, uint32_t store, uint32_t position)
     if (log == NULL)
         return;
     if (entry->op == OP_FLUSH)
-        log_flushes(world, log);
+        log_prepare_flush(world, log);
     lineage_close(world, log);
     struct journal_interval *last = lineage_last(world, log);
     bool goes_on = last != NULL && last->writer == entry->writer &&
@@ -224,7 +224,7 @@ void journal_take(struct world *world, uint32_t store, uint32_t position)
         *last = (struct journal_interval){position, position, entry->writer};
     }
     last->to = position;
-    log_make_kin(world, log, entry->writer);
+    log_add_writer(world, log, entry->writer);
     log->end = position;
 }
 
@@ -325,7 +325,7 @@ const char *journal_text(const struct world *world, uint32_t position)
     return row == NULL || row->at == 0 ? "" : arena_at(&world->region, row->at);
 }
 
-uint32_t journal_said_bytes(const struct world *world, uint32_t position)
+uint32_t journal_command_bytes(const struct world *world, uint32_t position)
 {
     const struct journal_text *row = text_row(world, position);
     return row == NULL ? 0 : row->said_bytes;

@@ -78,7 +78,7 @@ struct journal_entry {
 };
 
 /* Returns true if a client intended this deletion, in which case the deleted data is not lost. */
-static inline bool entry_is_asked(const struct journal_entry *entry)
+static inline bool entry_is_intended(const struct journal_entry *entry)
 {
     return entry->write != 0 || (entry->flags & ENTRY_ASKED) != 0;
 }
@@ -154,9 +154,9 @@ uint64_t journal_position(const struct world *world, uint32_t store, enum journa
  * `command_bytes` is the size of their command in the AOF, for entries that do not imply it
  * (ENTRY_SAID). */
 void journal_keep_text(struct world *world, uint32_t position, struct string text,
-                       uint32_t said_bytes);
+                       uint32_t command_bytes);
 const char *journal_text(const struct world *world, uint32_t position);
-uint32_t journal_said_bytes(const struct world *world, uint32_t position);
+uint32_t journal_command_bytes(const struct world *world, uint32_t position);
 
 /* The key names, which all servers share (keyspace.c). */
 struct key_names {
@@ -166,7 +166,7 @@ struct key_names {
 };
 /* Returns NULL if there are none. */
 const struct key_names *journal_names(const struct world *world);
-struct key_names *journal_names_need(struct world *world); /* NULL if the region is full. */
+struct key_names *journal_ensure_names(struct world *world); /* NULL if the region is full. */
 
 /* Replaces the server's lineage, as at a restart. New entries are appended after it. Restored
  * entries are traced. Afterward, the caller reports the missing entries with journal_lose, and

@@ -159,7 +159,7 @@ static inline bool log_holds(const struct world *world, const struct log *log, u
 }
 bool log_in_lineage(const struct world *world, const struct log *log, uint32_t position);
 /* Marks everything that the server holds as missing, before a flush. */
-void log_flushes(struct world *world, struct log *log);
+void log_prepare_flush(struct world *world, struct log *log);
 /* Counts the entries that a writer made before `position`. */
 uint32_t log_own_before(const struct world *world, const struct log *log, uint64_t position);
 
@@ -175,7 +175,7 @@ static inline struct shelf *log_shelf(const struct world *world, const struct lo
             return &shelves[i];
     return NULL;
 }
-void log_make_kin(struct world *world, struct log *log, uint32_t writer);
+void log_add_writer(struct world *world, struct log *log, uint32_t writer);
 unsigned log_mark(const struct world *world, const struct log *log, uint64_t write);
 static inline bool log_mark_is(unsigned mark, unsigned state)
 {

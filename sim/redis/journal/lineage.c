@@ -164,7 +164,7 @@ static void lineage_put(struct world *world, struct log *log,
             interval_push(world, &log->lineage, intervals[i]);
         if (intervals[i].to != UINT32_MAX && intervals[i].to > log->end)
             log->end = intervals[i].to;
-        log_make_kin(world, log, intervals[i].writer);
+        log_add_writer(world, log, intervals[i].writer);
     }
 }
 
@@ -223,7 +223,7 @@ uint64_t journal_common(const struct world *world, uint32_t store, uint32_t othe
     return at;
 }
 
-void log_flushes(struct world *world, struct log *log)
+void log_prepare_flush(struct world *world, struct log *log)
 {
     log->missing.count = 0;
     live_add(world, log, &log->missing);

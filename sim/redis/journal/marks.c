@@ -7,7 +7,7 @@
  */
 #include "sim/redis/journal/journal_state.h"
 
-void log_make_kin(struct world *world, struct log *log, uint32_t writer)
+void log_add_writer(struct world *world, struct log *log, uint32_t writer)
 {
     if (log_shelf(world, log, writer) != NULL)
         return;
@@ -19,43 +19,46 @@ void log_make_kin(struct world *world, struct log *log, uint32_t writer)
 /* --- Marks ------------------------------------------------------------------------------------ */
 
 /* The location of an entry's mark and bit on a server. */
-struct spot {
+struct mark_slot {
     struct shelf *shelf; /* NULL if the server has never held an entry of that writer. */
     uint32_t number;
 };
 
-HOT struct spot spot_of(const struct world *world, const struct log *log, uint32_t position)
+HOT struct mark_slot mark_slot_of(const struct world *world, const struct log *log,
+                                  uint32_t position)
 {
     if (position == 0)
-        return (struct spot){0};
+        return (struct mark_slot){0};
     const struct journal_entry *entry = entry_at(world, position);
-    return (struct spot){log_shelf(world, log, entry->writer), entry->number};
+    return (struct mark_slot){log_shelf(world, log, entry->writer), entry->number};
 }
 
-HOT unsigned spot_mark(const struct world *world, struct spot spot)
+HOT unsigned mark_slot_get(const struct world *world, struct mark_slot mark_slot)
 {
-    return spot.shelf == NULL || spot.number >= spot.shelf->marks.count
+    return mark_slot.shelf == NULL || mark_slot.number >= mark_slot.shelf->marks.count
                ? 0
-               : ((const uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number];
+               : ((const uint8_t *)arena_at(&world->region,
+                                            mark_slot.shelf->marks.at))[mark_slot.number];
 }
 
-HOT void spot_set(struct world *world, struct spot spot, unsigned mark)
+HOT void mark_slot_set(struct world *world, struct mark_slot mark_slot, unsigned mark)
 {
-    if (spot.shelf == NULL)
+    if (mark_slot.shelf == NULL)
         return;
-    if (!vector_reach(&world->region, &spot.shelf->marks, spot.number, 1))
+    if (!vector_reach(&world->region, &mark_slot.shelf->marks, mark_slot.number, 1))
         return;
-    ((uint8_t *)arena_at(&world->region, spot.shelf->marks.at))[spot.number] = (uint8_t)mark;
+    ((uint8_t *)arena_at(&world->region, mark_slot.shelf->marks.at))[mark_slot.number] =
+        (uint8_t)mark;
 }
 
 static unsigned mark_at(const struct world *world, const struct log *log, uint32_t position)
 {
-    return spot_mark(world, spot_of(world, log, position));
+    return mark_slot_get(world, mark_slot_of(world, log, position));
 }
 
 static void mark_set(struct world *world, struct log *log, uint32_t position, unsigned mark)
 {
-    spot_set(world, spot_of(world, log, position), mark);
+    mark_slot_set(world, mark_slot_of(world, log, position), mark);
 }
 
 unsigned log_mark(const struct world *world, const struct log *log, uint64_t write)
@@ -126,7 +129,7 @@ void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_
 
 /* --- Counters --------------------------------------------------------------------------------- */
 
-static COLD bool bits_reach(struct world *world, struct shelf *shelf, uint32_t number)
+static COLD bool grow_shelf_bits(struct world *world, struct shelf *shelf, uint32_t number)
 {
     if (!vector_reach(&world->region, &shelf->blocks, number >> LOG_BLOCK_SHIFT, sizeof(uint32_t)))
         return false;
@@ -135,11 +138,12 @@ static COLD bool bits_reach(struct world *world, struct shelf *shelf, uint32_t n
     return true;
 }
 
-HOT void set_bit(struct world *world, struct spot spot, bool set)
+HOT void set_bit(struct world *world, struct mark_slot mark_slot, bool set)
 {
-    struct shelf *shelf = spot.shelf;
-    uint32_t number = spot.number;
-    if (shelf == NULL || (number >> 6 >= shelf->bits.count && !bits_reach(world, shelf, number)))
+    struct shelf *shelf = mark_slot.shelf;
+    uint32_t number = mark_slot.number;
+    if (shelf == NULL ||
+        (number >> 6 >= shelf->bits.count && !grow_shelf_bits(world, shelf, number)))
         return;
     uint64_t *word = (uint64_t *)arena_at(&world->region, shelf->bits.at) + (number >> 6);
     uint32_t *blocks = arena_at(&world->region, shelf->blocks.at);
@@ -151,7 +155,8 @@ HOT void set_bit(struct world *world, struct spot spot, bool set)
 }
 
 /* Counts a shelf's set bits from this entry number onward. */
-static uint64_t shelf_from(const struct world *world, const struct shelf *shelf, uint32_t number)
+static uint64_t count_shelf_bits_from(const struct world *world, const struct shelf *shelf,
+                                      uint32_t number)
 {
     uint64_t sum = 0;
     uint32_t block = (number >> LOG_BLOCK_SHIFT) + 1;
@@ -180,7 +185,7 @@ uint64_t journal_above(const struct world *world, uint32_t store, uint64_t posit
     for (uint32_t i = 0; i < log->shelves.count; i++) {
         const struct shelf *shelf = vector_at(&world->region, &log->shelves, i);
         const struct log *writer = log_of_writer(world, shelf->writer);
-        sum += shelf_from(world, shelf, log_own_before(world, writer, position + 1));
+        sum += count_shelf_bits_from(world, shelf, log_own_before(world, writer, position + 1));
     }
     for (uint32_t i = 0; position < log->max_holder && i < log->revived.count; i++) {
         const struct log_revived *row = vector_at(&world->region, &log->revived, i);
@@ -215,21 +220,22 @@ COLD void journal_visit_above(const struct world *world, uint32_t member, uint64
 /* Returns the index in `revived` of the write at this position, or UINT32_MAX. */
 static uint32_t revived_find(const struct world *world, const struct log *log, uint32_t place)
 {
-    const struct spot spot = spot_of(world, log, place);
-    if (spot.shelf == NULL || spot.number >= spot.shelf->revived_rows.count)
+    const struct mark_slot mark_slot = mark_slot_of(world, log, place);
+    if (mark_slot.shelf == NULL || mark_slot.number >= mark_slot.shelf->revived_rows.count)
         return UINT32_MAX;
-    return *(uint32_t *)vector_at(&world->region, &spot.shelf->revived_rows, spot.number);
+    return *(uint32_t *)vector_at(&world->region, &mark_slot.shelf->revived_rows, mark_slot.number);
 }
 
 void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row)
 {
-    const struct spot spot = spot_of(world, log, place_of(world, log, row.write));
+    const struct mark_slot mark_slot = mark_slot_of(world, log, place_of(world, log, row.write));
     *(struct log_revived *)vector_at(&world->region, &log->revived, index) = row;
     if (row.holder > log->max_holder)
         log->max_holder = row.holder;
-    if (spot.shelf != NULL &&
-        vector_reach(&world->region, &spot.shelf->revived_rows, spot.number, sizeof index))
-        *(uint32_t *)vector_at(&world->region, &spot.shelf->revived_rows, spot.number) = index;
+    if (mark_slot.shelf != NULL && vector_reach(&world->region, &mark_slot.shelf->revived_rows,
+                                                mark_slot.number, sizeof index))
+        *(uint32_t *)vector_at(&world->region, &mark_slot.shelf->revived_rows, mark_slot.number) =
+            index;
 }
 
 static void revived_remove(struct world *world, struct log *log, uint32_t place)
@@ -245,8 +251,8 @@ static void revived_remove(struct world *world, struct log *log, uint32_t place)
 }
 
 /* Adds an acknowledged write at `place` to the log's counters, or removes it from them. */
-static COLD void weigh(struct world *world, struct log *log, uint32_t write, uint32_t place,
-                       uint32_t holder, bool there)
+static COLD void count_acked_write(struct world *world, struct log *log, uint32_t write,
+                                   uint32_t place, uint32_t holder, bool there)
 {
     log->there += there ? 1u : UINT64_MAX;
     unsigned mark = there ? 0 : mark_at(world, log, place);
@@ -256,7 +262,7 @@ static COLD void weigh(struct world *world, struct log *log, uint32_t write, uin
         return;
     }
     if (!there || log_in_lineage(world, log, place)) {
-        set_bit(world, spot_of(world, log, place), there);
+        set_bit(world, mark_slot_of(world, log, place), there);
         return;
     }
     if (vector_push(&world->region, &log->revived, sizeof(struct log_revived)) != NULL)
@@ -268,7 +274,7 @@ void log_unrevive(struct world *world, struct log *log, uint32_t write)
 {
     uint32_t place = place_of(world, log, write);
     mark_set(world, log, place, mark_at(world, log, place) & ~MARK_REVIVED);
-    set_bit(world, spot_of(world, log, place), true);
+    set_bit(world, mark_slot_of(world, log, place), true);
 }
 
 /* --- State changes ---------------------------------------------------------------------------- */
@@ -282,7 +288,7 @@ void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t hol
     mark_set(world, log, place, now);
     ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
     if (ledger_is_acked(world, write))
-        weigh(world, log, write, place, holder, true);
+        count_acked_write(world, log, write, place, holder, true);
 }
 
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause)
@@ -292,7 +298,7 @@ void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_
     if (!log_mark_is(mark, MARK_THERE))
         return;
     if (ledger_is_acked(world, write))
-        weigh(world, log, write, place, 0, false);
+        count_acked_write(world, log, write, place, 0, false);
     unsigned now = MARK_GONE | (mark & MARK_TWICE) | (unsigned)cause << MARK_CAUSE_SHIFT;
     mark_set(world, log, place, now);
     ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
@@ -323,7 +329,8 @@ void journal_applied(struct world *world, uint32_t member, const struct journal_
 {
     struct log *log = log_at(world, member);
     if (entry->writer == member && ledger_taken(world, member, entry->write, position))
-        spot_set(world, (struct spot){log_shelf(world, log, member), entry->number}, MARK_THERE);
+        mark_slot_set(world, (struct mark_slot){log_shelf(world, log, member), entry->number},
+                      MARK_THERE);
     else
         applied_known(world, log, entry->write, position);
 }
@@ -333,22 +340,22 @@ void journal_applied(struct world *world, uint32_t member, const struct journal_
 struct ledger_fate journal_fate(const struct world *world, uint32_t member, uint64_t write)
 {
     const struct log *log = log_at(world, member);
-    return fate_of(spot_mark(world, spot_of(world, log, place_of(world, log, write))));
+    return fate_of(mark_slot_get(world, mark_slot_of(world, log, place_of(world, log, write))));
 }
 
 struct ledger_fate journal_acked(struct world *world, uint32_t member, uint64_t write)
 {
     struct log *log = log_at(world, member);
     uint32_t place = place_of(world, log, write);
-    struct spot spot = spot_of(world, log, place);
-    unsigned mark = spot_mark(world, spot);
+    struct mark_slot mark_slot = mark_slot_of(world, log, place);
+    unsigned mark = mark_slot_get(world, mark_slot);
     if (!log_mark_is(mark, MARK_THERE))
         return fate_of(mark);
-    if (log_holds(world, log, place, spot.shelf->writer)) {
+    if (log_holds(world, log, place, mark_slot.shelf->writer)) {
         log->there++;
-        set_bit(world, spot, true);
+        set_bit(world, mark_slot, true);
     } else {
-        weigh(world, log, (uint32_t)write, place, place, true);
+        count_acked_write(world, log, (uint32_t)write, place, place, true);
     }
     return fate_of(MARK_THERE);
 }

@@ -77,18 +77,18 @@ static struct pair series_sum(enum series series, struct pair x)
     bool arc = series == ARC_SINE;
     struct pair square = times(x, x), sum = single(1);
     for (int k = arc ? 32 : 11; k > 0; k--) {
-        double above = arc ? (2 * k - 1) * (2 * k - 1) : -1;
-        double below = 2 * k * (series == COSINE ? 2 * k - 1 : 2 * k + 1);
+        double numerator = arc ? (2 * k - 1) * (2 * k - 1) : -1;
+        double denominator = 2 * k * (series == COSINE ? 2 * k - 1 : 2 * k + 1);
         if (k > (arc ? 6 : 4))
-            sum.high = 1 + above / below * square.high * sum.high;
+            sum.high = 1 + numerator / denominator * square.high * sum.high;
         else
-            sum = plus(single(1), times(times(quotient(above, below), square), sum));
+            sum = plus(single(1), times(times(quotient(numerator, denominator), square), sum));
     }
     return series == COSINE ? sum : times(x, sum);
 }
 
 /* Returns sin(x + quarters * pi / 2). */
-static double turned_sine(double x, unsigned quarters)
+static double sine_with_quarter_turns(double x, unsigned quarters)
 {
     int turns = (int)(x / half_pi.high + (x < 0 ? -0.5 : 0.5));
     struct pair rest = plus(plus(single(x), exact_product(-turns, half_pi.high)),
@@ -100,12 +100,12 @@ static double turned_sine(double x, unsigned quarters)
 
 double sine(double x)
 {
-    return turned_sine(x, 0);
+    return sine_with_quarter_turns(x, 0);
 }
 
 double cosine(double x)
 {
-    return turned_sine(x, 1);
+    return sine_with_quarter_turns(x, 1);
 }
 
 /* The series converges slowly near 1, so this uses asin x = pi / 2 - 2 asin sqrt((1 - x) / 2). */

@@ -5,12 +5,12 @@
 #include "sim/redis/maths/elementary.h"
 #include "sim/redis/maths/geohash.h"
 
-#define LONGITUDE_MOST 180.0
-#define LATITUDE_MOST  85.05112878
-#define STEPS          26u /* Bits per coordinate. */
-#define RADIAN         (3.14159265358979323846 / 180)
-#define EARTH_METERS   6372797.560856 /* The radius. */
-#define MERCATOR_MOST  20037726.37
+#define LONGITUDE_MAX 180.0
+#define LATITUDE_MAX  85.05112878
+#define STEPS         26u /* Bits per coordinate. */
+#define RADIAN        (3.14159265358979323846 / 180)
+#define EARTH_METERS  6372797.560856 /* The radius. */
+#define MERCATOR_MAX  20037726.37
 
 static const double unit_meters[GEOHASH_UNITS] = {1, 1000, 0.3048, 1609.34};
 
@@ -25,26 +25,26 @@ struct cell {
     uint32_t x, y, steps;
 };
 
-static uint32_t slice_of(uint64_t degrees, double most, uint32_t steps)
+static uint32_t slice_of(uint64_t degrees, double max, uint32_t steps)
 {
-    return (uint32_t)((double_of_bits(degrees) + most) / (2 * most) * (1u << steps));
+    return (uint32_t)((double_of_bits(degrees) + max) / (2 * max) * (1u << steps));
 }
 
-static double slice_begin(uint32_t slice, double most, uint32_t steps)
+static double slice_begin(uint32_t slice, double max, uint32_t steps)
 {
-    return -most + (double)slice / (1u << steps) * (2 * most);
+    return -max + (double)slice / (1u << steps) * (2 * max);
 }
 
-static uint64_t slice_middle(uint32_t slice, double most)
+static uint64_t slice_middle(uint32_t slice, double max)
 {
-    double middle = (slice_begin(slice, most, STEPS) + slice_begin(slice + 1, most, STEPS)) / 2;
-    return bits_of_double(middle > most ? most : middle);
+    double middle = (slice_begin(slice, max, STEPS) + slice_begin(slice + 1, max, STEPS)) / 2;
+    return bits_of_double(middle > max ? max : middle);
 }
 
-static struct cell cell_of(struct geohash_point point, double latitude_most, uint32_t steps)
+static struct cell cell_of(struct geohash_point point, double latitude_max, uint32_t steps)
 {
-    return (struct cell){slice_of(point.longitude, LONGITUDE_MOST, steps),
-                         slice_of(point.latitude, latitude_most, steps), steps};
+    return (struct cell){slice_of(point.longitude, LONGITUDE_MAX, steps),
+                         slice_of(point.latitude, latitude_max, steps), steps};
 }
 
 /* Interleaves the bits of both coordinates. */
@@ -64,15 +64,15 @@ static struct cell cell_moved(struct cell cell, int east, int north)
     return cell;
 }
 
-bool geohash_has(struct geohash_point point)
+bool geohash_is_valid_point(struct geohash_point point)
 {
-    return magnitude(double_of_bits(point.longitude)) <= LONGITUDE_MOST &&
-           magnitude(double_of_bits(point.latitude)) <= LATITUDE_MOST;
+    return magnitude(double_of_bits(point.longitude)) <= LONGITUDE_MAX &&
+           magnitude(double_of_bits(point.latitude)) <= LATITUDE_MAX;
 }
 
 int64_t geohash_hash(struct geohash_point point)
 {
-    return cell_hash(cell_of(point, LATITUDE_MOST, STEPS));
+    return cell_hash(cell_of(point, LATITUDE_MAX, STEPS));
 }
 
 /* ZADD can store any score, so one that is not a geohash is converted as x86-64 does it. */
@@ -92,7 +92,7 @@ struct geohash_point geohash_point_of(uint64_t score)
         x |= (uint32_t)(hash >> 1 & 1) << bit;
         y |= (uint32_t)(hash & 1) << bit;
     }
-    return (struct geohash_point){slice_middle(x, LONGITUDE_MOST), slice_middle(y, LATITUDE_MOST)};
+    return (struct geohash_point){slice_middle(x, LONGITUDE_MAX), slice_middle(y, LATITUDE_MAX)};
 }
 
 void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS])
@@ -147,9 +147,9 @@ bool geohash_within(const struct geohash_shape *shape, struct geohash_point poin
 {
     double width = double_of_bits(shape->width) * unit_meters[shape->unit];
     double height = double_of_bits(shape->height) * unit_meters[shape->unit];
-    const struct geohash_point abreast = {shape->middle.longitude, point.latitude};
+    const struct geohash_point same_latitude = {shape->middle.longitude, point.latitude};
     if (shape->is_box && (meters_north(point, shape->middle) > height / 2 ||
-                          meters_between(point, abreast) > width / 2))
+                          meters_between(point, same_latitude) > width / 2))
         return false;
     *meters = geohash_meters(shape->middle, point);
     return shape->is_box || double_of_bits(*meters) <= width;
@@ -175,7 +175,7 @@ static uint32_t steps_for(const struct geohash_shape *shape)
     double meters = (shape->is_box ? square_root(x * x + y * y) : x) * unit_meters[shape->unit];
     double latitude = magnitude(double_of_bits(shape->middle.latitude));
     int steps = -1 - (latitude > 66) - (latitude > 80);
-    for (; meters < MERCATOR_MOST && steps < (int)STEPS; steps++)
+    for (; meters < MERCATOR_MAX && steps < (int)STEPS; steps++)
         meters *= 2;
     return steps < 1 ? 1 : (uint32_t)steps;
 }
@@ -185,19 +185,21 @@ static struct bounds shape_bounds(const struct geohash_shape *shape)
 {
     double x = double_of_bits(shape->middle.longitude), y = double_of_bits(shape->middle.latitude);
     double unit = unit_meters[shape->unit];
-    double up = unit * reach(shape, shape->height) / EARTH_METERS / RADIAN;
-    double aside = unit * reach(shape, shape->width) / EARTH_METERS /
-                   cosine((y < 0 ? y - up : y + up) * RADIAN) / RADIAN;
-    return (struct bounds){x - aside, x + aside, y - up, y + up};
+    double latitude_delta = unit * reach(shape, shape->height) / EARTH_METERS / RADIAN;
+    double longitude_delta = unit * reach(shape, shape->width) / EARTH_METERS /
+                             cosine((y < 0 ? y - latitude_delta : y + latitude_delta) * RADIAN) /
+                             RADIAN;
+    return (struct bounds){x - longitude_delta, x + longitude_delta, y - latitude_delta,
+                           y + latitude_delta};
 }
 
 /* Returns the bounds from the first cell to the second. */
 static struct bounds cells_bounds(struct cell low, struct cell high)
 {
-    return (struct bounds){slice_begin(low.x, LONGITUDE_MOST, low.steps),
-                           slice_begin(high.x + 1, LONGITUDE_MOST, low.steps),
-                           slice_begin(low.y, LATITUDE_MOST, low.steps),
-                           slice_begin(high.y + 1, LATITUDE_MOST, low.steps)};
+    return (struct bounds){slice_begin(low.x, LONGITUDE_MAX, low.steps),
+                           slice_begin(high.x + 1, LONGITUDE_MAX, low.steps),
+                           slice_begin(low.y, LATITUDE_MAX, low.steps),
+                           slice_begin(high.y + 1, LATITUDE_MAX, low.steps)};
 }
 
 uint32_t geohash_cover(const struct geohash_shape *shape,
@@ -206,14 +208,14 @@ uint32_t geohash_cover(const struct geohash_shape *shape,
     /* East and north offsets. An unsorted reply lists its members in this order. */
     static const int moves[GEOHASH_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
                                                 {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
-    struct cell cell = cell_of(shape->middle, LATITUDE_MOST, steps_for(shape));
+    struct cell cell = cell_of(shape->middle, LATITUDE_MAX, steps_for(shape));
     struct bounds wanted = {0};
     if (cell.steps > 1) {
         struct bounds nine = cells_bounds(cell_moved(cell, -1, -1), cell_moved(cell, 1, 1));
         wanted = shape_bounds(shape);
         if (nine.north < wanted.north || nine.south > wanted.south || nine.east < wanted.east ||
             nine.west > wanted.west)
-            cell = cell_of(shape->middle, LATITUDE_MOST, cell.steps - 1);
+            cell = cell_of(shape->middle, LATITUDE_MAX, cell.steps - 1);
     }
     struct bounds own = cells_bounds(cell, cell);
     uint32_t count = 0, spare = 2 * (STEPS - cell.steps);

@@ -31,7 +31,7 @@ struct geohash_range {
 };
 
 /* Returns true if the point can be indexed, which excludes the poles. */
-bool geohash_has(struct geohash_point point);
+bool geohash_is_valid_point(struct geohash_point point);
 int64_t geohash_hash(struct geohash_point point); /* The point must be valid. */
 /* Returns the center of a score's cell. Every score maps to a point. */
 struct geohash_point geohash_point_of(uint64_t score);

@@ -27,7 +27,7 @@ static bool type_read(struct string word, struct bitfield *field)
     return bits >= 1 && bits <= 63 + field->has_sign;
 }
 
-static unsigned place_among(struct string word, const char *const *names, unsigned count)
+static unsigned find_bitfield_keyword(struct string word, const char *const *names, unsigned count)
 {
     unsigned i = 0;
     while (i < count && !string_is(word, names[i]))
@@ -39,14 +39,14 @@ const char *bitfield_read(const struct string *words, uint32_t count, struct bit
 {
     static const char *const verbs[] = {"GET", "SET", "INCRBY", "OVERFLOW"};
     static const char *const overflows[] = {"WRAP", "SAT", "FAIL"};
-    static const uint8_t takes[] = {3, 4, 4, 2};
-    unsigned verb = place_among(words[0], verbs, 4);
-    if (verb == 4 || count < takes[verb])
+    static const uint8_t argument_counts[] = {3, 4, 4, 2};
+    unsigned verb = find_bitfield_keyword(words[0], verbs, 4);
+    if (verb == 4 || count < argument_counts[verb])
         return "ERR syntax error";
     field->verb = (enum bitfield_verb)verb;
-    field->words = takes[verb];
+    field->words = argument_counts[verb];
     if (verb == BITFIELD_OVERFLOW) {
-        unsigned overflow = place_among(words[1], overflows, 3);
+        unsigned overflow = find_bitfield_keyword(words[1], overflows, 3);
         field->overflow = (enum bitfield_overflow)(overflow % 3);
         return overflow < 3 ? NULL : "ERR Invalid OVERFLOW type specified";
     }
@@ -67,31 +67,31 @@ static int64_t narrowed(const struct bitfield *field, uint64_t number)
     return (int64_t)(negative ? number | ~mask : number & mask);
 }
 
-bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], int64_t *answer)
+bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], int64_t *result)
 {
     uint32_t first = field->offset % 8, end = first + field->bits;
     uint64_t bits = 0;
     for (uint32_t i = first; i < end; i++)
         bits = bits << 1 | (window[i / 8] >> (7 - i % 8) & 1);
-    *answer = narrowed(field, bits);
+    *result = narrowed(field, bits);
     if (field->verb == BITFIELD_GET)
         return true;
-    wide most = ((wide)1 << (field->bits - field->has_sign)) - 1;
-    wide least = field->has_sign ? -most - 1 : 0;
+    wide max = ((wide)1 << (field->bits - field->has_sign)) - 1;
+    wide min = field->has_sign ? -max - 1 : 0;
     bool sets = field->verb == BITFIELD_SET;
-    wide wanted = (wide)field->number + (sets ? 0 : *answer);
+    wide wanted = (wide)field->number + (sets ? 0 : *result);
     /* In SET, Redis treats a negative number that is out of range as too large if the field is
      * unsigned, or if the distance to the field's maximum needs more than 63 bits. */
-    bool over = wanted > most ||
-                (sets && wanted < least && (!field->has_sign || most - wanted > INT64_MAX));
-    if ((over || wanted < least) && field->overflow != OVERFLOW_WRAP) {
+    bool is_too_large =
+        wanted > max || (sets && wanted < min && (!field->has_sign || max - wanted > INT64_MAX));
+    if ((is_too_large || wanted < min) && field->overflow != OVERFLOW_WRAP) {
         if (field->overflow == OVERFLOW_FAIL)
             return false;
-        wanted = over ? most : least;
+        wanted = is_too_large ? max : min;
     }
     bits = (uint64_t)wanted;
     if (!sets)
-        *answer = narrowed(field, bits);
+        *result = narrowed(field, bits);
     for (uint32_t i = end; i-- > first; bits >>= 1)
         window[i / 8] = (uint8_t)((window[i / 8] & ~(0x80u >> i % 8)) | (bits & 1) << (7 - i % 8));
     return true;

@@ -39,6 +39,6 @@ static inline uint32_t bitfield_end(const struct bitfield *field)
 }
 /* `window` holds the value's bytes starting at the field's first byte. Returns false, without
  * changing anything, if OVERFLOW FAIL applies. */
-bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], int64_t *answer);
+bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], int64_t *result);
 
 #endif

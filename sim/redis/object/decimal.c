@@ -10,12 +10,12 @@
 
 __extension__ typedef unsigned __int128 wide;
 
-#define EXPONENT_MOST 16384 /* Finite numbers are below 2^16384. */
-#define DIGITS_MOST   4933  /* The maximum number of digits before the point. */
-#define DIGITS_LEAST  4950  /* The maximum number of leading zeros after the point. */
-#define BILLION       1000000000u
-#define DECIMALS      17u
-#define UNIT          100000000000000000u /* 10^DECIMALS */
+#define DECIMAL_EXPONENT_MAX      16384 /* Finite numbers are below 2^16384. */
+#define DECIMAL_DIGITS_MAX        4933  /* The maximum number of digits before the point. */
+#define DECIMAL_LEADING_ZEROS_MAX 4950  /* The maximum number of leading zeros after the point. */
+#define BILLION                   1000000000u
+#define DECIMALS                  17u
+#define UNIT                      100000000000000000u /* 10^DECIMALS */
 
 /* --- Big integers ----------------------------------------------------------------------------- */
 
@@ -26,9 +26,9 @@ struct large {
     uint32_t limbs[LIMBS];
 };
 
-static void large_multiply(struct large *large, uint32_t by, uint32_t more)
+static void large_multiply(struct large *large, uint32_t by, uint32_t addend)
 {
-    uint64_t carry = more;
+    uint64_t carry = addend;
     for (uint32_t i = 0; i < large->count; i++) {
         carry += (uint64_t)large->limbs[i] * by;
         large->limbs[i] = (uint32_t)carry;
@@ -98,7 +98,7 @@ static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
     return (struct decimal){.mantissa = (uint64_t)number << up,
                             .exponent = exponent - (int32_t)up,
                             .negative = negative,
-                            .infinite = exponent - (int32_t)up + 64 > EXPONENT_MOST};
+                            .infinite = exponent - (int32_t)up + 64 > DECIMAL_EXPONENT_MAX};
 }
 
 /* Does the same for a big integer. `rest` is true if nonzero bits lie below its lowest bit. */
@@ -188,7 +188,7 @@ bool decimal_read(struct string word, struct decimal *number)
     *number = (struct decimal){.negative = negative};
     if (digits == 0)
         return true;
-    if (digits + ten > DIGITS_MOST || digits + ten < -DIGITS_LEAST)
+    if (digits + ten > DECIMAL_DIGITS_MAX || digits + ten < -DECIMAL_LEADING_ZEROS_MAX)
         return false;
     *number = scaled(&large, ten, negative);
     return !number->infinite;
@@ -207,13 +207,13 @@ struct decimal decimal_sum(struct decimal one, struct decimal other)
         one = other;
         other = swapped;
     }
-    uint32_t behind = (uint32_t)(one.exponent - other.exponent);
+    uint32_t exponent_gap = (uint32_t)(one.exponent - other.exponent);
     wide a = (wide)one.mantissa << 62, b = (wide)other.mantissa << 62;
-    if (behind > 126) {
+    if (exponent_gap > 126) {
         b = 1;
     } else {
-        bool rest = (b & (((wide)1 << behind) - 1)) != 0;
-        b = b >> behind | rest;
+        bool rest = (b & (((wide)1 << exponent_gap) - 1)) != 0;
+        b = b >> exponent_gap | rest;
     }
     if (one.negative == other.negative)
         return decimal_of(a + b, one.exponent - 62, one.negative);
@@ -238,7 +238,7 @@ int decimal_compare(struct decimal one, struct decimal other)
 /* Writes the integer mantissa * 2^exponent. */
 static void whole_write(struct text *text, uint64_t mantissa, uint32_t exponent)
 {
-    uint32_t groups[EXPONENT_MOST / 29 + 1], count = 0;
+    uint32_t groups[DECIMAL_EXPONENT_MAX / 29 + 1], count = 0;
     struct large large = {.count = 2, .limbs = {(uint32_t)mantissa, (uint32_t)(mantissa >> 32)}};
     large_multiply(&large, 1u << exponent % 32, 0);
     large_shift(&large, exponent / 32);

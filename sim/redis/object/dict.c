@@ -3,9 +3,11 @@
 
 #include <string.h>
 
-#define SLOTS_FIRST 4u  /* DICT_HT_INITIAL_SIZE */
-#define EMPTY_MOST  10u /* The maximum number of empty slots that one rehash step skips. */
-#define FILL_LEAST  10u /* A table shrinks below this fill percentage (HASHTABLE_MIN_FILL). */
+#define DICT_INITIAL_SLOTS 4u /* DICT_HT_INITIAL_SIZE */
+#define DICT_EMPTY_VISITS_MAX                                                                      \
+    10u /* The maximum number of empty slots that one rehash step skips. */
+#define DICT_MIN_FILL_PERCENT                                                                      \
+    10u /* A table shrinks below this fill percentage (HASHTABLE_MIN_FILL). */
 
 static uint32_t hash_of(struct string word)
 {
@@ -34,7 +36,7 @@ static void table_clear(struct region *region, struct dict_table *table)
 /* Allocates a table for this many rows. */
 static bool table_new(struct region *region, struct dict_table *table, uint32_t rows)
 {
-    uint32_t slots = SLOTS_FIRST;
+    uint32_t slots = DICT_INITIAL_SLOTS;
     while (slots < rows)
         slots *= 2;
     ref at = arena_take(region, slots * sizeof(uint32_t));
@@ -43,12 +45,12 @@ static bool table_new(struct region *region, struct dict_table *table, uint32_t 
     return at != 0;
 }
 
-static void row_link(const struct region *region, struct dict *dict, uint32_t place)
+static void row_link(const struct region *region, struct dict *dict, uint32_t index)
 {
-    struct dict_row *row = dict_at(region, dict, place);
+    struct dict_row *row = dict_at(region, dict, index);
     uint32_t *chain = chain_of(region, &dict->table, row->hash);
     row->next = *chain;
-    *chain = place + 1;
+    *chain = index + 1;
     dict->table.rows++;
 }
 
@@ -72,16 +74,16 @@ void dict_step(struct region *region, struct dict *dict)
     uint32_t *chains = arena_at(region, dict->old.chains);
     while (dict->old.rows != 0 && chains[dict->moved] == 0) {
         dict->moved++;
-        if (++empty == EMPTY_MOST)
+        if (++empty == DICT_EMPTY_VISITS_MAX)
             return;
     }
     if (dict->old.rows != 0) {
         uint32_t next = chains[dict->moved];
         chains[dict->moved++] = 0;
         while (next != 0) {
-            uint32_t place = next - 1;
-            next = dict_at(region, dict, place)->next;
-            row_link(region, dict, place);
+            uint32_t index = next - 1;
+            next = dict_at(region, dict, index)->next;
+            row_link(region, dict, index);
             dict->old.rows--;
         }
     }
@@ -91,7 +93,7 @@ void dict_step(struct region *region, struct dict *dict)
     }
 }
 
-bool dict_settle(struct region *region, struct dict *dict)
+bool dict_rehash_all(struct region *region, struct dict *dict)
 {
     struct dict_table table;
     if (!table_new(region, &table, dict->rows.count))
@@ -129,12 +131,13 @@ struct dict_row *dict_find(const struct region *region, const struct dict *dict,
     return dict->rows.count == 0 ? NULL : row_find(region, dict, word, hash_of(word));
 }
 
-struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word, bool *made)
+struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word,
+                          bool *created)
 {
     uint32_t hash = hash_of(word), count = dict->rows.count;
     dict_step(region, dict);
     struct dict_row *row = row_find(region, dict, word, hash);
-    *made = row == NULL;
+    *created = row == NULL;
     if (row != NULL)
         return row;
     if (dict->old.slots == 0 && count >= dict->table.slots && !resize(region, dict, count + 1))
@@ -154,17 +157,17 @@ struct dict_row *dict_put(struct region *region, struct dict *dict, struct strin
 
 /* Returns the link that points to a row, which is a chain head or the previous row's `next`.
  * Sets *table to the table that has the row. */
-static uint32_t *link_to(const struct region *region, struct dict *dict, uint32_t place,
+static uint32_t *link_to(const struct region *region, struct dict *dict, uint32_t index,
                          struct dict_table **table)
 {
     struct dict_table *const tables[] = {&dict->old, &dict->table};
-    uint32_t hash = dict_at(region, dict, place)->hash;
+    uint32_t hash = dict_at(region, dict, index)->hash;
     for (unsigned i = 0; i < 2; i++) {
         if (tables[i]->rows == 0)
             continue;
         *table = tables[i];
         uint32_t *link = chain_of(region, tables[i], hash);
-        while (*link != 0 && *link != place + 1)
+        while (*link != 0 && *link != index + 1)
             link = &dict_at(region, dict, *link - 1)->next;
         if (*link != 0)
             return link;
@@ -173,46 +176,47 @@ static uint32_t *link_to(const struct region *region, struct dict *dict, uint32_
 }
 
 static void links_move_up(const struct region *region, const struct dict_table *table,
-                          uint32_t place)
+                          uint32_t index)
 {
     uint32_t *chains = arena_at(region, table->chains);
     for (uint32_t i = 0; i < table->slots; i++)
-        chains[i] -= chains[i] > place;
+        chains[i] -= chains[i] > index;
 }
 
 /* Closes the gap at `index` by shifting all later rows. */
-static void rows_move_up(const struct region *region, const struct dict *dict, uint32_t place)
+static void rows_move_up(const struct region *region, const struct dict *dict, uint32_t index)
 {
     uint32_t last = dict->rows.count - 1;
     struct dict_row *rows = dict_at(region, dict, 0);
-    memmove(rows + place, rows + place + 1, (last - place) * sizeof *rows);
+    memmove(rows + index, rows + index + 1, (last - index) * sizeof *rows);
     for (uint32_t i = 0; i < last; i++)
-        rows[i].next -= rows[i].next > place;
-    links_move_up(region, &dict->table, place);
-    links_move_up(region, &dict->old, place);
+        rows[i].next -= rows[i].next > index;
+    links_move_up(region, &dict->table, index);
+    links_move_up(region, &dict->old, index);
 }
 
 static void shrink(struct region *region, struct dict *dict, uint32_t count)
 {
     uint64_t slots = dict_slots(dict);
-    if (dict->old.slots == 0 && slots > SLOTS_FIRST && count * 100ull / slots < FILL_LEAST)
+    if (dict->old.slots == 0 && slots > DICT_INITIAL_SLOTS &&
+        count * 100ull / slots < DICT_MIN_FILL_PERCENT)
         resize(region, dict, count);
 }
 
 void dict_remove(struct region *region, struct dict *dict, const struct dict_row *row)
 {
-    uint32_t place = (uint32_t)(row - dict_at(region, dict, 0)), last = dict->rows.count - 1;
+    uint32_t index = (uint32_t)(row - dict_at(region, dict, 0)), last = dict->rows.count - 1;
     struct dict_table *table;
     dict_step(region, dict);
-    uint32_t *link = link_to(region, dict, place, &table);
+    uint32_t *link = link_to(region, dict, index, &table);
     *link = row->next;
     table->rows--;
     arena_give(region, row->at, (uint64_t)row->bytes + 1);
     if (dict->ordered != 0) {
-        rows_move_up(region, dict, place);
-    } else if (place != last) {
-        *link_to(region, dict, last, &table) = place + 1;
-        *dict_at(region, dict, place) = *dict_at(region, dict, last);
+        rows_move_up(region, dict, index);
+    } else if (index != last) {
+        *link_to(region, dict, last, &table) = index + 1;
+        *dict_at(region, dict, index) = *dict_at(region, dict, last);
     }
     *dict_at(region, dict, last) = (struct dict_row){0};
     dict->rows.count--;

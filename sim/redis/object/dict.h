@@ -43,7 +43,8 @@ struct dict {
 struct dict_row *dict_find(const struct region *region, const struct dict *dict,
                            struct string word);
 /* Finds or inserts a key, and sets *created accordingly. Returns NULL if the region is full. */
-struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word, bool *made);
+struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word,
+                          bool *created);
 /* The owner must first free anything that the row's value refers to. */
 void dict_remove(struct region *region, struct dict *dict, const struct dict_row *row);
 void dict_clear(struct region *region, struct dict *dict);
@@ -52,7 +53,7 @@ void dict_clear(struct region *region, struct dict *dict);
  * it. */
 void dict_step(struct region *region, struct dict *dict);
 /* Rehashes all rows into a single table, as happens when a value changes its encoding. */
-bool dict_settle(struct region *region, struct dict *dict);
+bool dict_rehash_all(struct region *region, struct dict *dict);
 
 static inline struct dict_row *dict_at(const struct region *region, const struct dict *dict,
                                        uint32_t i)

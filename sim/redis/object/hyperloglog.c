@@ -9,15 +9,15 @@
 #define STALE       0x80u /* A flag in the last byte of the header. */
 #define INDEX_BITS  14u
 
-#define SPARSE_BYTES_MOST 3000u /* hll-sparse-max-bytes */
-#define SPARSE_RANK_MOST  32u
-#define RANK_RUN_MOST     4u
-#define SHORT_ZEROS_MOST  64u
-#define JOIN_STEPS        5u /* Redis checks this many runs for merging. */
+#define SPARSE_BYTES_MAX 3000u /* hll-sparse-max-bytes */
+#define SPARSE_RANK_MAX  32u
+#define RANK_RUN_MAX     4u
+#define SHORT_ZEROS_MAX  64u
+#define JOIN_STEPS       5u /* Redis checks this many runs for merging. */
 
 enum { DENSE, SPARSE };
 
-bool hll_is(struct string value)
+bool hll_is_valid(struct string value)
 {
     return value.bytes >= HLL_HEAD_BYTES && memcmp(value.at, "HYLL", 4) == 0 &&
            (hll_is_dense(value) ? value.bytes == HLL_DENSE_BYTES : value.at[ENCODING_AT] == SPARSE);
@@ -68,14 +68,14 @@ struct run {
 };
 
 /* A run that is cut off at the end reads a zero byte, the string's terminator in Redis. */
-static struct run run_at(struct string value, uint32_t place)
+static struct run run_at(struct string value, uint32_t offset)
 {
-    uint32_t code = (uint8_t)value.at[place];
+    uint32_t code = (uint8_t)value.at[offset];
     if (code >= 0x80)
         return (struct run){(code & 3) + 1, 1, (uint8_t)((code >> 2 & 31) + 1)};
     if (code < 0x40)
         return (struct run){code + 1, 1, 0};
-    uint32_t low = place + 1 < value.bytes ? (uint8_t)value.at[place + 1] : 0;
+    uint32_t low = offset + 1 < value.bytes ? (uint8_t)value.at[offset + 1] : 0;
     return (struct run){((code & 63) << 8 | low) + 1, 2, 0};
 }
 
@@ -84,7 +84,7 @@ static uint32_t run_write(uint8_t *to, uint8_t rank, uint32_t length)
 {
     if (length == 0)
         return 0;
-    if (rank != 0 || length <= SHORT_ZEROS_MOST) {
+    if (rank != 0 || length <= SHORT_ZEROS_MAX) {
         to[0] = (uint8_t)((rank == 0 ? 0 : 0x80u | (rank - 1u) << 2) | (length - 1));
         return 1;
     }
@@ -93,23 +93,23 @@ static uint32_t run_write(uint8_t *to, uint8_t rank, uint32_t length)
     return 2;
 }
 
-static void splice(struct hll *hll, uint32_t place, uint32_t old, const uint8_t *new,
+static void splice(struct hll *hll, uint32_t offset, uint32_t old, const uint8_t *new,
                    uint32_t bytes)
 {
-    memmove(hll->at + place + bytes, hll->at + place + old, hll->bytes - place - old);
-    memcpy(hll->at + place, new, bytes);
+    memmove(hll->at + offset + bytes, hll->at + offset + old, hll->bytes - offset - old);
+    memcpy(hll->at + offset, new, bytes);
     hll->bytes = hll->bytes - old + bytes;
 }
 
-static void runs_join(struct hll *hll, uint32_t place)
+static void runs_join(struct hll *hll, uint32_t offset)
 {
-    for (uint32_t step = 0; step < JOIN_STEPS && place + 1 < hll->bytes; step++) {
-        struct run run = run_at(hll_value(hll), place), next = run_at(hll_value(hll), place + 1);
+    for (uint32_t step = 0; step < JOIN_STEPS && offset + 1 < hll->bytes; step++) {
+        struct run run = run_at(hll_value(hll), offset), next = run_at(hll_value(hll), offset + 1);
         uint8_t both[2];
-        if (run.rank != 0 && run.rank == next.rank && run.length + next.length <= RANK_RUN_MOST)
-            splice(hll, place, 2, both, run_write(both, run.rank, run.length + next.length));
+        if (run.rank != 0 && run.rank == next.rank && run.length + next.length <= RANK_RUN_MAX)
+            splice(hll, offset, 2, both, run_write(both, run.rank, run.length + next.length));
         else
-            place += run.bytes;
+            offset += run.bytes;
     }
 }
 
@@ -126,16 +126,16 @@ static enum hll_result dense_raise(struct hll *hll, uint32_t index, uint8_t rank
 /* In the sparse encoding, the run that contains the register is split into three. */
 enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
 {
-    if (hll_is_dense(hll_value(hll)) || rank > SPARSE_RANK_MOST)
+    if (hll_is_dense(hll_value(hll)) || rank > SPARSE_RANK_MAX)
         return dense_raise(hll, index, rank);
-    uint32_t place = HLL_HEAD_BYTES, before = place, first = 0;
+    uint32_t offset = HLL_HEAD_BYTES, before = offset, first = 0;
     struct run run = {0};
-    for (; place < hll->bytes; before = place, place += run.bytes, first += run.length) {
-        run = run_at(hll_value(hll), place);
+    for (; offset < hll->bytes; before = offset, offset += run.bytes, first += run.length) {
+        run = run_at(hll_value(hll), offset);
         if (index < first + run.length)
             break;
     }
-    if (place >= hll->bytes || place + run.bytes > hll->bytes)
+    if (offset >= hll->bytes || offset + run.bytes > hll->bytes)
         return HLL_DAMAGED;
     if (run.rank >= rank)
         return HLL_SAME;
@@ -143,9 +143,9 @@ enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
     uint32_t bytes = run_write(runs, run.rank, index - first);
     bytes += run_write(runs + bytes, rank, 1);
     bytes += run_write(runs + bytes, run.rank, first + run.length - index - 1);
-    if (bytes > run.bytes && hll->bytes + bytes - run.bytes > SPARSE_BYTES_MOST)
+    if (bytes > run.bytes && hll->bytes + bytes - run.bytes > SPARSE_BYTES_MAX)
         return dense_raise(hll, index, rank);
-    splice(hll, place, run.bytes, runs, bytes);
+    splice(hll, offset, run.bytes, runs, bytes);
     runs_join(hll, before);
     return HLL_CHANGED;
 }
@@ -156,15 +156,15 @@ bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value)
 {
     bool dense = hll_is_dense(value);
     uint32_t index = 0;
-    for (uint32_t place = HLL_HEAD_BYTES; dense ? index < HLL_REGISTERS : place < value.bytes;) {
+    for (uint32_t offset = HLL_HEAD_BYTES; dense ? index < HLL_REGISTERS : offset < value.bytes;) {
         struct run run = dense ? (struct run){1, 0, dense_get((const uint8_t *)value.at, index)}
-                               : run_at(value, place);
+                               : run_at(value, offset);
         if (run.length > HLL_REGISTERS - index)
             return false;
         for (uint32_t i = index; run.rank != 0 && i < index + run.length; i++)
             registers[i] = run.rank > registers[i] ? run.rank : registers[i];
         index += run.length;
-        place += run.bytes;
+        offset += run.bytes;
     }
     return index == HLL_REGISTERS;
 }
@@ -184,17 +184,17 @@ bool hll_make_dense(struct hll *hll)
     return true;
 }
 
-uint32_t hll_room(struct string value)
+uint32_t hll_buffer_bytes(struct string value)
 {
     return value.bytes > HLL_DENSE_BYTES ? value.bytes : HLL_DENSE_BYTES;
 }
 
-struct hll hll_copy(void *room, struct string value)
+struct hll hll_copy(void *buffer, struct string value)
 {
     static const char empty[] = "HYLL\1\0\0\0\0\0\0\0\0\0\0\0\x7f\xff";
     if (value.bytes == 0)
         value = (struct string){empty, sizeof empty - 1};
-    return (struct hll){memcpy(room, value.at, value.bytes), value.bytes};
+    return (struct hll){memcpy(buffer, value.at, value.bytes), value.bytes};
 }
 
 /* Austin Appleby's MurmurHash64A, with Redis's seed. */
@@ -229,12 +229,12 @@ uint64_t hll_count(const uint8_t registers[HLL_REGISTERS])
     return cardinality_estimate(ranks, INDEX_BITS);
 }
 
-void hll_forget_count(struct hll *hll)
+void hll_invalidate_count(struct hll *hll)
 {
     hll->at[HLL_HEAD_BYTES - 1] |= STALE;
 }
 
-bool hll_keep_count(struct hll *hll)
+bool hll_cache_count(struct hll *hll)
 {
     uint8_t registers[HLL_REGISTERS] = {0};
     if (!hll_merge(registers, hll_value(hll)))

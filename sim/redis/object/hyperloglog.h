@@ -20,7 +20,7 @@ struct hll {
 enum hll_result { HLL_SAME, HLL_CHANGED, HLL_DAMAGED };
 
 /* Checks that the value is a HyperLogLog. The other functions require a value that passes. */
-bool hll_is(struct string value);
+bool hll_is_valid(struct string value);
 bool hll_is_dense(struct string value);
 /* Returns false if the cached count is stale. */
 bool hll_cached(struct string value, uint64_t *count);
@@ -29,9 +29,9 @@ bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value);
 uint64_t hll_count(const uint8_t registers[HLL_REGISTERS]);
 
 /* Returns the buffer size that a copy of the value needs, whatever is added to it. */
-uint32_t hll_room(struct string value);
+uint32_t hll_buffer_bytes(struct string value);
 /* An empty value gives an empty HyperLogLog. */
-struct hll hll_copy(void *room, struct string value);
+struct hll hll_copy(void *buffer, struct string value);
 static inline struct string hll_value(const struct hll *hll)
 {
     return (struct string){(const char *)hll->at, hll->bytes};
@@ -39,8 +39,8 @@ static inline struct string hll_value(const struct hll *hll)
 enum hll_result hll_add(struct hll *hll, struct string element);
 enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank);
 bool hll_make_dense(struct hll *hll); /* Returns false if the value is corrupt. */
-void hll_forget_count(struct hll *hll);
+void hll_invalidate_count(struct hll *hll);
 /* Computes the count and caches it in the header. Returns false if the value is corrupt. */
-bool hll_keep_count(struct hll *hll);
+bool hll_cache_count(struct hll *hll);
 
 #endif

@@ -3,7 +3,7 @@
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/object.h"
 
-#define ITEMS_A_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
+#define REWRITE_ITEMS_PER_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
 
 /* Follows lpEncodeIntegerGetType. Returns 0 if the element is not an integer. */
 static uint32_t integer_bytes(struct string element)
@@ -12,7 +12,7 @@ static uint32_t integer_bytes(struct string element)
     if (element.bytes > 20 || !string_number(element, &number))
         return 0;
     static const struct {
-        int64_t least, most;
+        int64_t min, max;
         uint32_t bytes;
     } ranges[] = {{0, 127, 1},
                   {-4096, 4095, 2},
@@ -20,7 +20,7 @@ static uint32_t integer_bytes(struct string element)
                   {-8388608, 8388607, 4},
                   {INT32_MIN, INT32_MAX, 5}};
     for (unsigned i = 0; i < sizeof ranges / sizeof ranges[0]; i++)
-        if (number >= ranges[i].least && number <= ranges[i].most)
+        if (number >= ranges[i].min && number <= ranges[i].max)
             return ranges[i].bytes;
     return 9;
 }
@@ -42,8 +42,8 @@ static uint64_t head_bytes(uint32_t name_bytes, uint32_t key_bytes, uint64_t wor
 uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
                              uint32_t words)
 {
-    uint32_t whole = count / ITEMS_A_COMMAND, rest = count % ITEMS_A_COMMAND;
-    uint64_t bytes = whole * head_bytes(name_bytes, key_bytes, ITEMS_A_COMMAND * words);
+    uint32_t whole = count / REWRITE_ITEMS_PER_COMMAND, rest = count % REWRITE_ITEMS_PER_COMMAND;
+    uint64_t bytes = whole * head_bytes(name_bytes, key_bytes, REWRITE_ITEMS_PER_COMMAND * words);
     return rest == 0 ? bytes : bytes + head_bytes(name_bytes, key_bytes, rest * words);
 }
 

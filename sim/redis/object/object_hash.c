@@ -8,18 +8,18 @@
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/members.h"
 
-#define ROBJ_BYTES       16u
-#define DICT_BYTES       64u /* 56, rounded up to jemalloc's size class. */
-#define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24, rounded up to jemalloc's size class. */
-#define ENTRY_ASKED      24u
+#define ROBJ_BYTES            16u
+#define DICT_BYTES            64u /* 56, rounded up to jemalloc's size class. */
+#define DICT_REQUESTED_BYTES  56u
+#define DICT_ENTRY_BYTES      32u /* 24, rounded up to jemalloc's size class. */
+#define ENTRY_REQUESTED_BYTES 24u
 
 /* --- Running totals --------------------------------------------------------------------------- */
 
 /* Adds a field to the totals or removes it. `packed` counts listpack bytes or, for a hash table,
  * snapshot bytes. `loose` counts memory, and only for a hash table. */
-static void field_count(const struct region *region, struct object *hash,
-                        const struct dict_row *row, bool in)
+static void update_hash_totals(const struct region *region, struct object *hash,
+                               const struct dict_row *row, bool is_added)
 {
     struct string field = dict_word(region, row), value = hash_value(region, row);
     uint64_t bulks = resp_bulk_bytes(field.bytes) + resp_bulk_bytes(value.bytes), packed, loose = 0;
@@ -29,20 +29,20 @@ static void field_count(const struct region *region, struct object *hash,
     } else {
         packed = listpack_bytes(field) + listpack_bytes(value);
     }
-    hash->bulks += in ? bulks : 0 - bulks;
-    hash->packed += in ? packed : 0 - packed;
-    hash->loose += in ? loose : 0 - loose;
+    hash->bulks += is_added ? bulks : 0 - bulks;
+    hash->packed += is_added ? packed : 0 - packed;
+    hash->loose += is_added ? loose : 0 - loose;
 }
 
 /* Converts to a hash table permanently, as hashTypeConvert does. */
-static void hash_spread(struct region *region, struct object *hash)
+static void convert_to_hash_table(struct region *region, struct object *hash)
 {
     hash->large = 1;
     hash->dict.ordered = 0;
     hash->packed = hash->bulks = 0;
-    dict_settle(region, &hash->dict);
+    dict_rehash_all(region, &hash->dict);
     for (uint32_t i = 0; i < hash->dict.rows.count; i++)
-        field_count(region, hash, dict_at(region, &hash->dict, i), true);
+        update_hash_totals(region, hash, dict_at(region, &hash->dict, i), true);
 }
 
 /* --- Edits ------------------------------------------------------------------------------------ */
@@ -64,24 +64,24 @@ static void value_write(struct region *region, struct dict_row *row, struct stri
 static void field_set(struct region *region, struct object *hash, struct string field,
                       struct string value)
 {
-    bool made;
+    bool created;
     if (hash->large == 0 && (field.bytes > hash->value_most || value.bytes > hash->value_most))
-        hash_spread(region, hash);
+        convert_to_hash_table(region, hash);
     hash->dict.ordered = hash->large == 0;
-    struct dict_row *row = dict_put(region, &hash->dict, field, &made);
+    struct dict_row *row = dict_put(region, &hash->dict, field, &created);
     if (row == NULL)
         return;
-    if (!made) {
-        field_count(region, hash, row, false);
+    if (!created) {
+        update_hash_totals(region, hash, row, false);
         value_release(region, row);
     } else if (hash->large != 0) {
         /* Redis looks the field up before adding it, which is another step. */
         dict_step(region, &hash->dict);
     }
     value_write(region, row, value);
-    field_count(region, hash, row, true);
+    update_hash_totals(region, hash, row, true);
     if (hash->large == 0 && hash->dict.rows.count > hash->entries_most)
-        hash_spread(region, hash);
+        convert_to_hash_table(region, hash);
 }
 
 static void hash_edit(struct region *region, struct object *hash, const struct edit *edit)
@@ -96,7 +96,7 @@ static void hash_edit(struct region *region, struct object *hash, const struct e
         const struct dict_row *row = dict_find(region, &hash->dict, field);
         if (row == NULL)
             continue;
-        field_count(region, hash, row, false);
+        update_hash_totals(region, hash, row, false);
         value_release(region, row);
         dict_remove(region, &hash->dict, row);
     }
@@ -122,15 +122,16 @@ static uint64_t hash_usage(const struct region *region, const struct object *has
 {
     uint32_t fields = hash->dict.rows.count;
     uint32_t seen = samples == 0 || samples > fields ? fields : samples;
-    uint64_t looked_at = 0;
+    uint64_t sampled_bytes = 0;
     if (hash->large == 0)
         return ROBJ_BYTES + jemalloc_bytes(LISTPACK_EMPTY + hash->packed);
     for (uint32_t i = 0; i < seen; i++) {
         const struct dict_row *row = dict_at(region, &hash->dict, i);
-        looked_at += ENTRY_ASKED + sds_bytes(row->bytes) + sds_bytes(hash_value(region, row).bytes);
+        sampled_bytes += ENTRY_REQUESTED_BYTES + sds_bytes(row->bytes) +
+                         sds_bytes(hash_value(region, row).bytes);
     }
-    return ROBJ_BYTES + DICT_ASKED + 8 * dict_slots(&hash->dict) +
-           (seen == 0 ? 0 : looked_at * fields / seen);
+    return ROBJ_BYTES + DICT_REQUESTED_BYTES + 8 * dict_slots(&hash->dict) +
+           (seen == 0 ? 0 : sampled_bytes * fields / seen);
 }
 
 static const char *hash_encoding(const struct object *hash)

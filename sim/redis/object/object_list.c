@@ -10,42 +10,42 @@
 #include "sim/redis/object/elements.h"
 
 /* Maximum size of a listpack, including the overhead of a new element. */
-#define NODE_MOST       8192u
-#define NODE_MARGIN     8u  /* SIZE_ESTIMATE_OVERHEAD */
-#define MERGE_SAVES     11u /* Bytes that Redis assumes a merge of two listpacks saves. */
-#define QUICKLIST_BYTES 48u
-#define NODE_BYTES      48u
-#define ROBJ_BYTES      16u
-#define QUICKLIST_ASKED 40u
-#define NODE_ASKED      40u
+#define LIST_NODE_MAX_BYTES   8192u
+#define NODE_MARGIN           8u  /* SIZE_ESTIMATE_OVERHEAD */
+#define MERGE_SAVES           11u /* Bytes that Redis assumes a merge of two listpacks saves. */
+#define QUICKLIST_BYTES       48u
+#define NODE_BYTES            48u
+#define ROBJ_BYTES            16u
+#define QUICKLIST_SIZEOF      40u
+#define QUICKLIST_NODE_SIZEOF 40u
 
 /* --- Size accounting -------------------------------------------------------------------------- */
 
 /* Adds a node's sizes to the list's totals, or subtracts them: `loose` is memory and `packed` is
  * RDB bytes. A node must be subtracted before it changes. */
-static void node_count(struct object *list, uint32_t weight, bool in)
+static void list_account_node(struct object *list, uint32_t weight, bool add)
 {
     uint64_t memory = NODE_BYTES + jemalloc_bytes(weight);
     uint64_t rdb = 1 + rdb_length_bytes(weight) + weight;
-    list->loose += in ? memory : 0 - memory;
-    list->packed += in ? rdb : 0 - rdb;
+    list->loose += add ? memory : 0 - memory;
+    list->packed += add ? rdb : 0 - rdb;
 }
 
-static void node_weigh(const struct region *region, struct object *list, uint32_t piece,
-                       int64_t more)
+static void list_resize_node(const struct region *region, struct object *list, uint32_t piece,
+                             int64_t delta)
 {
     struct sequence_piece *node = sequence_piece(region, &list->order, piece);
     if (node->weight != 0)
-        node_count(list, node->weight, false);
-    node->weight = (uint32_t)((node->weight != 0 ? node->weight : LISTPACK_EMPTY) + more);
-    node_count(list, node->weight, true);
+        list_account_node(list, node->weight, false);
+    node->weight = (uint32_t)((node->weight != 0 ? node->weight : LISTPACK_EMPTY) + delta);
+    list_account_node(list, node->weight, true);
 }
 
 static bool node_fits(const struct region *region, const struct object *list, uint32_t piece,
                       uint32_t bytes)
 {
     const struct sequence_piece *node = sequence_piece(region, &list->order, piece);
-    return node->weight + bytes + NODE_MARGIN <= NODE_MOST;
+    return node->weight + bytes + NODE_MARGIN <= LIST_NODE_MAX_BYTES;
 }
 
 /* --- Inserting and removing elements ---------------------------------------------------------- */
@@ -68,7 +68,7 @@ static uint32_t node_weight(const struct region *region, const struct object *li
 }
 
 /* Moves the elements from `place` onward into a new node. */
-static bool node_cut(struct region *region, struct object *list, struct sequence_place place)
+static bool list_split_node(struct region *region, struct object *list, struct sequence_place place)
 {
     uint32_t weight = 0;
     struct sequence_place at = place;
@@ -77,8 +77,8 @@ static bool node_cut(struct region *region, struct object *list, struct sequence
     while (sequence_next(region, &list->order, &at) && at.piece == place.piece);
     if (!sequence_cut(region, &list->order, place))
         return false;
-    node_weigh(region, list, place.piece, -(int64_t)weight);
-    node_weigh(region, list, place.piece + 1, weight);
+    list_resize_node(region, list, place.piece, -(int64_t)weight);
+    list_resize_node(region, list, place.piece + 1, weight);
     return true;
 }
 
@@ -89,10 +89,11 @@ static bool nodes_merge(struct region *region, struct object *list, uint32_t pie
         return false;
     uint32_t weight = node_weight(region, list, piece);
     uint32_t next = node_weight(region, list, piece + 1);
-    if (weight + next - MERGE_SAVES > NODE_MOST || !sequence_join(region, &list->order, piece))
+    if (weight + next - MERGE_SAVES > LIST_NODE_MAX_BYTES ||
+        !sequence_join(region, &list->order, piece))
         return false;
-    node_count(list, next, false);
-    node_weigh(region, list, piece, (int64_t)next - LISTPACK_EMPTY);
+    list_account_node(list, next, false);
+    list_resize_node(region, list, piece, (int64_t)next - LISTPACK_EMPTY);
     return true;
 }
 
@@ -117,7 +118,7 @@ static void element_put(struct region *region, struct object *list, struct seque
     if (element == NULL)
         return;
     element_write(region, list, element, word);
-    node_weigh(region, list, place.piece, listpack_bytes(word));
+    list_resize_node(region, list, place.piece, listpack_bytes(word));
 }
 
 /* Adds an element at the head or the tail. */
@@ -138,26 +139,26 @@ static void element_push(struct region *region, struct object *list, bool left, 
 /* Inserts an element next to a pivot (_quicklistInsert). If the pivot's node is full, the
  * element goes into a neighbouring or new node, or the node is split. */
 static void element_insert(struct region *region, struct object *list, struct sequence_place pivot,
-                           bool behind, struct string word)
+                           bool after, struct string word)
 {
     struct sequence *order = &list->order;
     uint32_t node = pivot.piece, count = sequence_piece(region, order, node)->count;
-    struct sequence_place place = {node, pivot.item + behind};
+    struct sequence_place place = {node, pivot.item + after};
     if (node_fits(region, list, node, word.bytes)) {
         element_put(region, list, place, false, word);
-    } else if (behind && place.item == count) {
+    } else if (after && place.item == count) {
         bool fits = node + 1 < order->pieces.count && node_fits(region, list, node + 1, word.bytes);
         element_put(region, list, (struct sequence_place){node + 1, 0}, !fits, word);
-    } else if (!behind && place.item == 0) {
+    } else if (!after && place.item == 0) {
         bool fits = node > 0 && node_fits(region, list, node - 1, word.bytes);
         place.piece -= fits;
         place.item = fits ? sequence_piece(region, order, place.piece)->count : 0;
         element_put(region, list, place, !fits, word);
-    } else if (node_cut(region, list, place)) {
+    } else if (list_split_node(region, list, place)) {
         /* The element goes into the half that does not contain the pivot. */
-        place = behind ? (struct sequence_place){node + 1, 0} : place;
+        place = after ? (struct sequence_place){node + 1, 0} : place;
         element_put(region, list, place, false, word);
-        nodes_merge_around(region, list, behind ? node : node + 1);
+        nodes_merge_around(region, list, after ? node : node + 1);
     }
 }
 
@@ -170,7 +171,7 @@ static void element_replace(struct region *region, struct object *list, struct s
     list->bulks -= resp_bulk_bytes(element->bytes);
     arena_give(region, element->at, (uint64_t)element->bytes + 1);
     element_write(region, list, element, word);
-    node_weigh(region, list, place.piece, (int64_t)listpack_bytes(word) - old);
+    list_resize_node(region, list, place.piece, (int64_t)listpack_bytes(word) - old);
 }
 
 static void element_remove(struct region *region, struct object *list, struct sequence_place place)
@@ -179,9 +180,9 @@ static void element_remove(struct region *region, struct object *list, struct se
     const struct element element = *(struct element *)sequence_item(region, &list->order, place);
     struct sequence_piece *node = sequence_piece(region, &list->order, place.piece);
     if (node->count == 1)
-        node_count(list, node->weight, false);
+        list_account_node(list, node->weight, false);
     else
-        node_weigh(region, list, place.piece, -(int64_t)listpack_bytes(word));
+        list_resize_node(region, list, place.piece, -(int64_t)listpack_bytes(word));
     list->bulks -= resp_bulk_bytes(word.bytes);
     arena_give(region, element.at, (uint64_t)element.bytes + 1);
     sequence_remove(region, &list->order, place);
@@ -189,14 +190,14 @@ static void element_remove(struct region *region, struct object *list, struct se
 
 /* --- Edits ------------------------------------------------------------------------------------ */
 
-static void push(struct region *region, struct object *list, const struct edit *edit)
+static void list_push_elements(struct region *region, struct object *list, const struct edit *edit)
 {
     const char *at = edit->words;
     for (struct string word; string_next(&at, edit->end, &word);)
         element_push(region, list, edit->op == EDIT_LPUSH, word);
 }
 
-static void pop(struct region *region, struct object *list, int64_t count, bool left)
+static void list_pop_elements(struct region *region, struct object *list, int64_t count, bool left)
 {
     for (; count > 0 && list->order.count > 0; count--)
         element_remove(region, list,
@@ -204,11 +205,11 @@ static void pop(struct region *region, struct object *list, int64_t count, bool 
 }
 
 /* Removes up to `max_count` elements equal to `word`, starting at the head. */
-static void remove_from_left(struct region *region, struct object *list, uint32_t most,
+static void remove_from_left(struct region *region, struct object *list, uint32_t max_count,
                              struct string word)
 {
     struct sequence_place place = {0};
-    while (most > 0 && place.piece < list->order.pieces.count) {
+    while (max_count > 0 && place.piece < list->order.pieces.count) {
         if (place.item == sequence_piece(region, &list->order, place.piece)->count) {
             place = (struct sequence_place){place.piece + 1, 0};
             continue;
@@ -218,15 +219,15 @@ static void remove_from_left(struct region *region, struct object *list, uint32_
             continue;
         }
         element_remove(region, list, place); /* `place` now refers to the next element. */
-        most--;
+        max_count--;
     }
 }
 
-static void remove_from_right(struct region *region, struct object *list, uint32_t most,
+static void remove_from_right(struct region *region, struct object *list, uint32_t max_count,
                               struct string word)
 {
     struct sequence_place place = sequence_find(region, &list->order, list->order.count);
-    while (most > 0) {
+    while (max_count > 0) {
         if (place.item == 0) {
             if (place.piece-- == 0)
                 return;
@@ -236,7 +237,7 @@ static void remove_from_right(struct region *region, struct object *list, uint32
         if (!string_equals(element_at(region, list, place), word))
             continue;
         element_remove(region, list, place);
-        most--;
+        max_count--;
     }
 }
 
@@ -256,7 +257,7 @@ static void list_edit(struct region *region, struct object *list, const struct e
     int64_t number = 0;
     uint32_t place;
     if (edit->op == EDIT_LPUSH || edit->op == EDIT_RPUSH) {
-        push(region, list, edit);
+        list_push_elements(region, list, edit);
         return;
     }
     string_next(&at, edit->end, &first);
@@ -265,7 +266,7 @@ static void list_edit(struct region *region, struct object *list, const struct e
     switch (edit->op) {
     case EDIT_LPOP:
     case EDIT_RPOP:
-        pop(region, list, number, edit->op == EDIT_LPOP);
+        list_pop_elements(region, list, number, edit->op == EDIT_LPOP);
         break;
     case EDIT_LSET:
         element_replace(region, list, sequence_find(region, &list->order, (uint32_t)number),
@@ -295,10 +296,11 @@ static uint64_t list_usage(const struct region *region, const struct object *lis
 {
     uint32_t nodes = list->order.pieces.count;
     uint32_t seen = samples == 0 || samples > nodes ? nodes : samples;
-    uint64_t looked_at = 0;
+    uint64_t sampled_bytes = 0;
     for (uint32_t i = 0; i < seen; i++)
-        looked_at += NODE_ASKED + jemalloc_bytes(sequence_piece(region, &list->order, i)->weight);
-    return ROBJ_BYTES + QUICKLIST_ASKED + (seen == 0 ? 0 : looked_at * nodes / seen);
+        sampled_bytes +=
+            QUICKLIST_NODE_SIZEOF + jemalloc_bytes(sequence_piece(region, &list->order, i)->weight);
+    return ROBJ_BYTES + QUICKLIST_SIZEOF + (seen == 0 ? 0 : sampled_bytes * nodes / seen);
 }
 
 static const char *list_encoding(const struct object *list)

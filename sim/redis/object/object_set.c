@@ -8,12 +8,12 @@
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/members.h"
 
-#define INTSET_HEAD      8u
-#define ROBJ_BYTES       16u
-#define DICT_BYTES       64u /* 56 bytes, rounded up to a jemalloc size class. */
-#define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24 bytes, rounded up to a jemalloc size class. */
-#define ENTRY_ASKED      24u
+#define INTSET_HEAD       8u
+#define ROBJ_BYTES        16u
+#define DICT_BYTES        64u /* 56 bytes, rounded up to a jemalloc size class. */
+#define DICT_SIZEOF       56u
+#define DICT_ENTRY_BYTES  32u /* 24 bytes, rounded up to a jemalloc size class. */
+#define DICT_ENTRY_SIZEOF 24u
 
 /* --- Intset encoding -------------------------------------------------------------------------- */
 
@@ -27,14 +27,14 @@ static int64_t integer_at(const struct region *region, const struct object *set,
 
 /* Returns the index of the number, or the index at which to insert it. */
 static uint32_t integer_find(const struct region *region, const struct object *set, int64_t number,
-                             bool *there)
+                             bool *found)
 {
     uint32_t low = 0, high = set->order.count;
-    *there = false;
-    while (low < high && !*there) {
+    *found = false;
+    while (low < high && !*found) {
         uint32_t middle = low + (high - low) / 2;
         int64_t other = integer_at(region, set, middle);
-        *there = other == number;
+        *found = other == number;
         if (other < number)
             low = middle + 1;
         else
@@ -54,9 +54,9 @@ static uint32_t width_of(int64_t number)
 
 static void integer_add(struct region *region, struct object *set, int64_t number, uint32_t digits)
 {
-    bool there;
-    uint32_t i = integer_find(region, set, number, &there), width = width_of(number);
-    if (there)
+    bool found;
+    uint32_t i = integer_find(region, set, number, &found), width = width_of(number);
+    if (found)
         return;
     set->order.item_bytes = sizeof number;
     struct sequence_place place = sequence_find(region, &set->order, i);
@@ -72,33 +72,33 @@ static void integer_add(struct region *region, struct object *set, int64_t numbe
 
 /* Adds a member's sizes to the totals, or subtracts them: `packed` is RDB bytes and `loose` is
  * memory. */
-static void word_count(struct object *set, struct string word, bool in)
+static void set_account_member(struct object *set, struct string word, bool add)
 {
     uint64_t packed = rdb_word_bytes(word), loose = DICT_ENTRY_BYTES + sds_bytes(word.bytes);
     uint64_t bulk = resp_bulk_bytes(word.bytes);
-    set->packed += in ? packed : 0 - packed;
-    set->loose += in ? loose : 0 - loose;
-    set->bulks += in ? bulk : 0 - bulk;
+    set->packed += add ? packed : 0 - packed;
+    set->loose += add ? loose : 0 - loose;
+    set->bulks += add ? bulk : 0 - bulk;
 }
 
-static void word_add(struct region *region, struct object *set, struct string word)
+static void set_add_to_table(struct region *region, struct object *set, struct string word)
 {
-    bool made;
-    if (dict_put(region, &set->dict, word, &made) != NULL && made)
-        word_count(set, word, true);
+    bool created;
+    if (dict_put(region, &set->dict, word, &created) != NULL && created)
+        set_account_member(set, word, true);
 }
 
 /* Converts an intset to a hash table (setTypeConvert). It is never converted back. */
-static void set_spread(struct region *region, struct object *set)
+static void set_convert_to_table(struct region *region, struct object *set)
 {
     char digits[MEMBER_DIGITS];
     uint32_t count = set->order.count;
     set->bulks = 0;
     for (uint32_t i = 0; i < count; i++)
-        word_add(region, set, set_member(region, set, i, digits));
+        set_add_to_table(region, set, set_member(region, set, i, digits));
     sequence_clear(region, &set->order);
     if (count != 0)
-        dict_settle(region, &set->dict);
+        dict_rehash_all(region, &set->dict);
     set->large = 1;
 }
 
@@ -107,12 +107,12 @@ static void set_spread(struct region *region, struct object *set)
 bool set_has(const struct region *region, const struct object *set, struct string word)
 {
     int64_t number;
-    bool there = false;
+    bool found = false;
     if (set->large != 0)
         return dict_find(region, &set->dict, word) != NULL;
     if (string_number(word, &number))
-        integer_find(region, set, number, &there);
-    return there;
+        integer_find(region, set, number, &found);
+    return found;
 }
 
 struct string set_member(const struct region *region, const struct object *set, uint32_t i,
@@ -134,27 +134,27 @@ void set_add(struct region *region, struct object *set, struct string word)
     if (set->large == 0 && string_number(word, &number)) {
         integer_add(region, set, number, word.bytes);
         if (set->order.count > set->entries_most)
-            set_spread(region, set);
+            set_convert_to_table(region, set);
         return;
     }
     if (set->large == 0)
-        set_spread(region, set);
-    word_add(region, set, word);
+        set_convert_to_table(region, set);
+    set_add_to_table(region, set, word);
 }
 
 static void set_remove(struct region *region, struct object *set, struct string word)
 {
     int64_t number;
-    bool there = false;
+    bool found = false;
     if (set->large != 0) {
         const struct dict_row *row = dict_find(region, &set->dict, word);
         if (row == NULL)
             return;
-        word_count(set, word, false);
+        set_account_member(set, word, false);
         dict_remove(region, &set->dict, row);
     } else if (string_number(word, &number)) {
-        uint32_t i = integer_find(region, set, number, &there);
-        if (!there)
+        uint32_t i = integer_find(region, set, number, &found);
+        if (!found)
             return;
         set->bulks -= resp_bulk_bytes(word.bytes);
         sequence_remove(region, &set->order, sequence_find(region, &set->order, i));
@@ -201,13 +201,13 @@ static uint64_t set_usage(const struct region *region, const struct object *set,
 {
     uint32_t members = set->dict.rows.count;
     uint32_t seen = samples == 0 || samples > members ? members : samples;
-    uint64_t looked_at = 0;
+    uint64_t sampled_bytes = 0;
     if (set->large == 0)
         return ROBJ_BYTES + jemalloc_bytes(intset_bytes(set));
     for (uint32_t i = 0; i < seen; i++)
-        looked_at += ENTRY_ASKED + sds_bytes(dict_at(region, &set->dict, i)->bytes);
-    return ROBJ_BYTES + DICT_ASKED + 8 * dict_slots(&set->dict) +
-           (seen == 0 ? 0 : looked_at * members / seen);
+        sampled_bytes += DICT_ENTRY_SIZEOF + sds_bytes(dict_at(region, &set->dict, i)->bytes);
+    return ROBJ_BYTES + DICT_SIZEOF + 8 * dict_slots(&set->dict) +
+           (seen == 0 ? 0 : sampled_bytes * members / seen);
 }
 
 static const char *set_encoding(const struct object *set)

@@ -9,19 +9,19 @@
 #define SETID_RESP_BYTES 54u
 #define EMPTY_RESP_BYTES 56u /* An empty stream is created by adding an entry and trimming it. */
 /* Sizes that MEMORY USAGE assumes. */
-#define BRANCH_ASKED   244u
-#define GROUP_ASKED    40u
-#define CONSUMER_ASKED 24u
-#define PENDING_ASKED  24u
+#define RAX_NODE_USAGE_BYTES 244u
+#define GROUP_USAGE_BYTES    40u
+#define CONSUMER_USAGE_BYTES 24u
+#define PENDING_USAGE_BYTES  24u
 
 /* --- Size accounting: `packed` is RDB bytes, `loose` is memory, `bulks` is AOF bytes ---------- */
 
-void xsizes_count(struct object *object, struct xsizes sizes, bool in)
+void xsizes_account(struct object *object, struct xsizes sizes, bool add)
 {
-    object->loose += in ? sizes.memory : 0 - sizes.memory;
-    object->packed += in ? sizes.rdb : 0 - sizes.rdb;
-    object->bulks += in ? sizes.aof : 0 - sizes.aof;
-    object->commands += in ? sizes.commands : 0 - sizes.commands;
+    object->loose += add ? sizes.memory : 0 - sizes.memory;
+    object->packed += add ? sizes.rdb : 0 - sizes.rdb;
+    object->bulks += add ? sizes.aof : 0 - sizes.aof;
+    object->commands += add ? sizes.commands : 0 - sizes.commands;
 }
 
 uint64_t xid_rdb_bytes(struct xid id)
@@ -35,7 +35,7 @@ uint64_t xid_resp_bytes(struct xid id)
     return resp_bulk_bytes((uint64_t)resp_digits(id.ms) + 1 + resp_digits(id.seq));
 }
 
-static void head_count(const struct region *region, struct object *object, bool in)
+static void xstream_account_header(const struct region *region, struct object *object, bool add)
 {
     const struct xstream *stream = xstream_of(region, object);
     bool empty = object->length == 0;
@@ -50,7 +50,7 @@ static void head_count(const struct region *region, struct object *object, bool 
                resp_bulk_bytes(resp_digits(stream->added)) + xid_resp_bytes(stream->most_deleted) +
                (empty ? EMPTY_RESP_BYTES : 0),
         .commands = empty ? 2 : 1};
-    xsizes_count(object, sizes, in);
+    xsizes_account(object, sizes, add);
 }
 
 static void xstream_sizes(const struct object *object, uint32_t key_bytes,
@@ -62,7 +62,8 @@ static void xstream_sizes(const struct object *object, uint32_t key_bytes,
 
 static uint64_t tree_usage(const struct by_id *index)
 {
-    return index->items.count * sizeof(struct xid) + ((uint64_t)index->branches + 1) * BRANCH_ASKED;
+    return index->items.count * sizeof(struct xid) +
+           ((uint64_t)index->branches + 1) * RAX_NODE_USAGE_BYTES;
 }
 
 static uint64_t xstream_usage(const struct region *region, const struct object *object,
@@ -73,18 +74,20 @@ static uint64_t xstream_usage(const struct region *region, const struct object *
     uint64_t bytes = 0, seen = 0;
     for (; node != NULL && (samples == 0 || seen < samples); seen++) {
         bytes += xnode_memory(node);
-        node = by_id_behind(region, &stream->nodes, node->id);
+        node = by_id_after(region, &stream->nodes, node->id);
     }
     if (node != NULL && seen != 0)
         bytes = bytes / seen * (stream->nodes.items.count - 1) +
                 xnode_memory(by_id_upto(region, &stream->nodes, XID_LAST));
     for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
          group = by_name_next(region, &stream->groups, &group->name)) {
-        bytes += GROUP_ASKED + tree_usage(&group->pending) +
-                 (uint64_t)group->pending.items.count * PENDING_ASKED;
-        for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL);
-             one != NULL; one = by_name_next(region, &group->consumers, &one->name))
-            bytes += CONSUMER_ASKED + one->name.bytes + tree_usage(&one->pending);
+        bytes += GROUP_USAGE_BYTES + tree_usage(&group->pending) +
+                 (uint64_t)group->pending.items.count * PENDING_USAGE_BYTES;
+        for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
+             consumer_entry != NULL;
+             consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name))
+            bytes += CONSUMER_USAGE_BYTES + consumer_entry->name.bytes +
+                     tree_usage(&consumer_entry->pending);
     }
     return ROBJ_BYTES + STREAM_BYTES + tree_usage(&stream->nodes) + bytes;
 }
@@ -121,7 +124,7 @@ static void entries_edit(struct region *region, struct object *object, const str
 static void xstream_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     if (object->head != 0)
-        head_count(region, object, false);
+        xstream_account_header(region, object, false);
     else
         object->head = arena_take(region, sizeof(struct xstream));
     if (object->head == 0)
@@ -130,7 +133,7 @@ static void xstream_edit(struct region *region, struct object *object, const str
         entries_edit(region, object, edit);
     else
         xgroup_edit(region, object, edit);
-    head_count(region, object, true);
+    xstream_account_header(region, object, true);
 }
 
 static void xstream_release(struct region *region, struct object *object)
@@ -186,36 +189,38 @@ void xcommand_group(struct xcommand *command, enum edit_op op, struct string gro
 }
 
 static void group_commands(const struct region *region, const struct xgroup *group,
-                           xcommand_taker *take, void *user)
+                           xcommand_callback *emit, void *user)
 {
     struct xcommand command;
     struct string name = named_word(region, &group->name);
     xcommand_group(&command, EDIT_XGROUP_CREATE, name, group->last, group->read);
-    take(user, &command);
-    for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL); one != NULL;
-         one = by_name_next(region, &group->consumers, &one->name)) {
-        const struct string words[] = {name, named_word(region, &one->name),
-                                       xnumber_word((int64_t)one->seen_ms, command.room[0])};
-        const struct xid *id = by_id_from(region, &one->pending, XID_FIRST);
+    emit(user, &command);
+    for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
+         consumer_entry != NULL;
+         consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name)) {
+        const struct string words[] = {
+            name, named_word(region, &consumer_entry->name),
+            xnumber_word((int64_t)consumer_entry->seen_ms, command.room[0])};
+        const struct xid *id = by_id_from(region, &consumer_entry->pending, XID_FIRST);
         command_set(&command, EDIT_XGROUP_CREATECONSUMER, words, 3);
-        take(user, &command);
-        for (; id != NULL; id = by_id_behind(region, &one->pending, *id)) {
+        emit(user, &command);
+        for (; id != NULL; id = by_id_after(region, &consumer_entry->pending, *id)) {
             xcommand_claim(&command, name, words[1], by_id_find(region, &group->pending, *id),
                            NULL);
-            take(user, &command);
+            emit(user, &command);
         }
     }
 }
 
 void xstream_commands(const struct region *region, const struct object *object,
-                      xcommand_taker *take, void *user)
+                      xcommand_callback *emit, void *user)
 {
     const struct xstream *stream = xstream_of(region, object);
     struct xcommand command = {.op = EDIT_XADD, .count = 1};
     for (command.entry = xentry_from(region, object, XID_FIRST); command.entry != NULL;) {
         struct xid id = command.entry->id;
         command.words[0] = xid_word(id, command.room[0]);
-        take(user, &command);
+        emit(user, &command);
         command.entry =
             xid_equals(id, XID_LAST) ? NULL : xentry_from(region, object, xid_after(id));
     }
@@ -223,19 +228,19 @@ void xstream_commands(const struct region *region, const struct object *object,
         const struct string entry[] = {string_of("0-1"), string_of("x"), string_of("y")};
         const struct string trim[] = {string_of("MAXLEN"), string_of("0")};
         command_set(&command, EDIT_XADD, entry, 3);
-        take(user, &command);
+        emit(user, &command);
         command_set(&command, EDIT_XTRIM, trim, 2);
-        take(user, &command);
+        emit(user, &command);
     }
     for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
          group = by_name_next(region, &stream->groups, &group->name))
-        group_commands(region, group, take, user);
+        group_commands(region, group, emit, user);
     const struct string words[] = {
         xid_word(stream->last, command.room[0]), string_of("ENTRIESADDED"),
         xnumber_word((int64_t)stream->added, command.room[1]), string_of("MAXDELETEDID"),
         xid_word(stream->most_deleted, command.room[2])};
     command_set(&command, EDIT_XSETID, words, 5);
-    take(user, &command);
+    emit(user, &command);
 }
 
 static const char *xstream_encoding(const struct object *object)

@@ -13,7 +13,7 @@
 
 #define ROBJ_BYTES       16u
 #define SDS_MAX_PREALLOC 1048576u
-#define EMBSTR_MOST      44u
+#define EMBSTR_MAX_BYTES 44u
 #define SDS_SHORT        32u /* Shorter strings have no spare capacity until they grow. */
 
 static uint64_t header_bytes(uint64_t length)
@@ -23,28 +23,28 @@ static uint64_t header_bytes(uint64_t length)
 
 /* Returns the capacity of an allocation for `wanted` bytes, limited to what the header can
  * represent. */
-static uint64_t room_for(uint64_t wanted)
+static uint64_t sds_capacity_for(uint64_t wanted)
 {
     uint64_t header = header_bytes(wanted), room = jemalloc_bytes(header + wanted + 1) - header - 1;
-    uint64_t most = header == 3 ? 255 : header == 5 ? 65535 : UINT32_MAX;
-    return room < most ? room : most;
+    uint64_t max_capacity = header == 3 ? 255 : header == 5 ? 65535 : UINT32_MAX;
+    return room < max_capacity ? room : max_capacity;
 }
 
 /* Grows the capacity as sdsMakeRoomFor does: to twice the needed size, or by at most one
  * megabyte more. `packed` is the capacity, and `large` records that the string has grown. */
-static void room_note(struct object *object, uint64_t wanted)
+static void sds_grow_capacity(struct object *object, uint64_t wanted)
 {
     if (wanted <= object->packed)
         return;
     wanted += wanted < SDS_MAX_PREALLOC ? wanted : SDS_MAX_PREALLOC;
-    object->packed = room_for(wanted);
+    object->packed = sds_capacity_for(wanted);
     object->large = 1;
 }
 
 /* Sets the capacity of a new string of this length (sdsnewlen). */
-static void room_begin(struct object *object, uint64_t bytes)
+static void sds_init_capacity(struct object *object, uint64_t bytes)
 {
-    object->packed = bytes > 0 && bytes < SDS_SHORT ? bytes : room_for(bytes);
+    object->packed = bytes > 0 && bytes < SDS_SHORT ? bytes : sds_capacity_for(bytes);
 }
 
 static uint64_t memory_of(const struct object *object)
@@ -77,15 +77,15 @@ static void text_write(struct region *region, struct object *object, uint32_t of
         object->text_bytes = end;
     object->bulks =
         rdb_word_bytes((struct string){arena_at(region, object->text), object->text_bytes});
-    room_note(object, object->text_bytes);
+    sds_grow_capacity(object, object->text_bytes);
 }
 
 /* Sets the whole value. For a long string, spare capacity of more than a tenth is released
  * (trimStringObjectIfNeeded). */
 void object_set_text(struct region *region, struct object *string, struct string text)
 {
-    room_begin(string, text.bytes);
-    if (text.bytes > EMBSTR_MOST && string->packed - text.bytes > text.bytes / 10)
+    sds_init_capacity(string, text.bytes);
+    if (text.bytes > EMBSTR_MAX_BYTES && string->packed - text.bytes > text.bytes / 10)
         string->packed = text.bytes;
     text_write(region, string, 0, text);
 }
@@ -93,10 +93,10 @@ void object_set_text(struct region *region, struct object *string, struct string
 /* --- Bits ------------------------------------------------------------------------------------- */
 
 /* Pads the string with zeros to `bytes`. Returns false if the region is full. */
-static bool text_reach(struct region *region, struct object *object, uint32_t bytes)
+static bool string_pad_to(struct region *region, struct object *object, uint32_t bytes)
 {
     if (object->packed == 0)
-        room_begin(object, bytes);
+        sds_init_capacity(object, bytes);
     if (bytes > object->text_bytes)
         text_write(region, object, bytes - 1, (struct string){"", 1});
     return bytes <= object->text_bytes;
@@ -106,9 +106,9 @@ static void field_write(struct region *region, struct object *object, const stru
 {
     uint8_t window[BITFIELD_BYTES] = {0};
     uint32_t first = field->offset / 8, bytes = bitfield_end(field) - first;
-    int64_t answer;
+    int64_t result;
     memcpy(window, (char *)arena_at(region, object->text) + first, bytes);
-    bitfield_run(field, window, &answer);
+    bitfield_run(field, window, &result);
     text_write(region, object, first, (struct string){(const char *)window, bytes});
 }
 
@@ -142,7 +142,7 @@ static void bits_edit(struct region *region, struct object *object, const struct
     uint32_t end = 0;
     for (const char *at = edit->words; field_next(edit, &at, &field);)
         end = bitfield_end(&field) > end ? bitfield_end(&field) : end;
-    if (!text_reach(region, object, end))
+    if (!string_pad_to(region, object, end))
         return;
     field = (struct bitfield){0};
     for (const char *at = edit->words; field_next(edit, &at, &field);)
@@ -157,34 +157,35 @@ static void hll_edit(struct region *region, struct object *object, const struct 
     struct string value = {object->text == 0 ? "" : arena_at(region, object->text),
                            object->text_bytes},
                   element;
-    ref room = value.bytes == 0 || hll_is(value) ? arena_take(region, hll_room(value)) : 0;
+    ref room =
+        value.bytes == 0 || hll_is_valid(value) ? arena_take(region, hll_buffer_bytes(value)) : 0;
     if (room == 0)
         return;
     struct hll hll = hll_copy(arena_at(region, room), value);
     if (object->packed == 0)
-        room_begin(object, hll.bytes);
+        sds_init_capacity(object, hll.bytes);
     for (const char *at = edit->words; string_next(&at, edit->end, &element);) {
         if (!hll_is_dense(hll_value(&hll)))
-            room_note(object, hll.bytes + 3); /* One element adds at most 3 bytes. */
+            sds_grow_capacity(object, hll.bytes + 3); /* One element adds at most 3 bytes. */
         hll_add(&hll, element);
     }
     if (edit->op == EDIT_PFADD)
-        hll_forget_count(&hll);
+        hll_invalidate_count(&hll);
     else
-        hll_keep_count(&hll);
+        hll_cache_count(&hll);
     if (hll_is_dense(hll_value(&hll)))
-        room_begin(object, hll.bytes);
+        sds_init_capacity(object, hll.bytes);
     if (hll.bytes < value.bytes) {
         memset((char *)arena_at(region, object->text) + hll.bytes, 0, value.bytes - hll.bytes);
         object->text_bytes = hll.bytes;
     }
     text_write(region, object, 0, hll_value(&hll));
-    arena_give(region, room, hll_room(value));
+    arena_give(region, room, hll_buffer_bytes(value));
 }
 
 /* --- The object_kind interface ---------------------------------------------------------------- */
 
-static void piece_edit(struct region *region, struct object *object, const struct edit *edit)
+static void string_range_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     const char *at = edit->words;
     struct string word;
@@ -194,7 +195,7 @@ static void piece_edit(struct region *region, struct object *object, const struc
     if (!string_next(&at, edit->end, &word))
         return;
     if (object->packed == 0)
-        room_begin(object, (uint64_t)offset + word.bytes);
+        sds_init_capacity(object, (uint64_t)offset + word.bytes);
     text_write(region, object, (uint32_t)offset, word);
 }
 
@@ -205,7 +206,7 @@ static void string_edit(struct region *region, struct object *object, const stru
     else if (edit->op == EDIT_PFADD || edit->op == EDIT_PFCOUNT)
         hll_edit(region, object, edit);
     else
-        piece_edit(region, object, edit);
+        string_range_edit(region, object, edit);
 }
 
 static void string_sizes(const struct object *object, uint32_t key_bytes,

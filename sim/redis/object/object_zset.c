@@ -10,18 +10,18 @@
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/zset.h"
 
-#define PIECE_MOST       512u
-#define ROBJ_BYTES       16u
-#define ZSET_BYTES       16u
-#define SKIPLIST_BYTES   32u
-#define HEAD_BYTES       640u /* A node with 32 levels. */
-#define NODE_BYTES       24u
-#define LEVEL_BYTES      16u
-#define LEVELS_MOST      32u
-#define DICT_BYTES       64u /* 56 bytes, rounded up to a jemalloc size class. */
-#define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24 bytes, rounded up to a jemalloc size class. */
-#define ENTRY_ASKED      24u
+#define ZSET_PIECE_MAX_ITEMS 512u
+#define ROBJ_BYTES           16u
+#define ZSET_BYTES           16u
+#define SKIPLIST_BYTES       32u
+#define HEAD_BYTES           640u /* A node with 32 levels. */
+#define NODE_BYTES           24u
+#define LEVEL_BYTES          16u
+#define SKIPLIST_MAX_LEVELS  32u
+#define DICT_BYTES           64u /* 56 bytes, rounded up to a jemalloc size class. */
+#define DICT_SIZEOF          56u
+#define DICT_ENTRY_BYTES     32u /* 24 bytes, rounded up to a jemalloc size class. */
+#define DICT_ENTRY_SIZEOF    24u
 
 /* --- Lookup ----------------------------------------------------------------------------------- */
 
@@ -35,8 +35,8 @@ bool member_before(const struct region *region, const struct member *member, con
 
 /* Returns the position after the last member that precedes the cut. It does a binary search over
  * the pieces and then within one piece. */
-static struct sequence_place place_of(const struct region *region, const struct object *zset,
-                                      const struct cut *cut)
+static struct sequence_place zset_find_position(const struct region *region,
+                                                const struct object *zset, const struct cut *cut)
 {
     const struct sequence *order = &zset->order;
     uint32_t low = 0, high = order->pieces.count;
@@ -63,7 +63,7 @@ static struct sequence_place place_of(const struct region *region, const struct 
 
 uint32_t zset_before(const struct region *region, const struct object *zset, const struct cut *cut)
 {
-    return sequence_index(region, &zset->order, place_of(region, zset, cut));
+    return sequence_index(region, &zset->order, zset_find_position(region, zset, cut));
 }
 
 bool zset_score(const struct region *region, const struct object *zset, struct string word,
@@ -95,28 +95,29 @@ static uint64_t node_bytes(uint32_t hash)
     uint64_t draw = (uint64_t)hash * 0x9e3779b97f4a7c15u;
     uint32_t levels = 1 + (uint32_t)__builtin_ctzll(draw >> 32 | 1ull << 62) / 2;
     return jemalloc_bytes(NODE_BYTES +
-                          (uint64_t)LEVEL_BYTES * (levels < LEVELS_MOST ? levels : LEVELS_MOST));
+                          (uint64_t)LEVEL_BYTES *
+                              (levels < SKIPLIST_MAX_LEVELS ? levels : SKIPLIST_MAX_LEVELS));
 }
 
 /* Adds a member's sizes to the totals, or subtracts them. `packed` is the size of the listpack's
  * elements, or RDB bytes for a skip list. `loose` is memory. */
-static void member_count(const struct region *region, struct object *zset,
-                         const struct dict_row *row, bool in)
+static void zset_account_member(const struct region *region, struct object *zset,
+                                const struct dict_row *row, bool add)
 {
-    char letters[SCORE_BYTES];
-    struct string score = {letters, score_write(letters, row->value)};
+    char score_text[SCORE_BYTES];
+    struct string score = {score_text, score_write(score_text, row->value)};
     struct string word = dict_word(region, row);
     uint64_t bulks = resp_bulk_bytes(word.bytes) + resp_bulk_bytes(score.bytes), packed, loose = 0;
     if (zset->large != 0) {
         packed = rdb_word_bytes(word) + sizeof row->value;
         loose = DICT_ENTRY_BYTES + sds_bytes(word.bytes) + node_bytes(row->hash);
     } else {
-        score.bytes = score_write_packed(letters, row->value);
+        score.bytes = score_write_packed(score_text, row->value);
         packed = listpack_bytes(word) + listpack_bytes(score);
     }
-    zset->packed += in ? packed : 0 - packed;
-    zset->loose += in ? loose : 0 - loose;
-    zset->bulks += in ? bulks : 0 - bulks;
+    zset->packed += add ? packed : 0 - packed;
+    zset->loose += add ? loose : 0 - loose;
+    zset->bulks += add ? bulks : 0 - bulks;
 }
 
 /* --- Inserting and removing members ----------------------------------------------------------- */
@@ -130,9 +131,9 @@ static struct cut cut_at(const struct region *region, const struct dict_row *row
 static void order_add(struct region *region, struct object *zset, const struct dict_row *row)
 {
     struct cut cut = cut_at(region, row);
-    struct sequence_place place = place_of(region, zset, &cut);
+    struct sequence_place place = zset_find_position(region, zset, &cut);
     zset->order.item_bytes = sizeof(struct member);
-    struct member *member = sequence_insert(region, &zset->order, &place, PIECE_MOST);
+    struct member *member = sequence_insert(region, &zset->order, &place, ZSET_PIECE_MAX_ITEMS);
     if (member != NULL)
         *member = (struct member){row->value, row->at, row->bytes};
 }
@@ -140,7 +141,7 @@ static void order_add(struct region *region, struct object *zset, const struct d
 static void order_remove(struct region *region, struct object *zset, const struct dict_row *row)
 {
     struct cut cut = cut_at(region, row);
-    struct sequence_place place = place_of(region, zset, &cut);
+    struct sequence_place place = zset_find_position(region, zset, &cut);
     if (place.item == sequence_piece(region, &zset->order, place.piece)->count)
         place = (struct sequence_place){place.piece + 1, 0};
     sequence_remove(region, &zset->order, place);
@@ -149,22 +150,22 @@ static void order_remove(struct region *region, struct object *zset, const struc
 static void member_add(struct region *region, struct object *zset, uint64_t score,
                        struct string word)
 {
-    bool made;
+    bool created;
     dict_step(region, &zset->dict); /* Redis looks the member up before it inserts it. */
-    struct dict_row *row = dict_put(region, &zset->dict, word, &made);
-    if (row == NULL || (!made && score_rank(row->value) == score_rank(score)))
+    struct dict_row *row = dict_put(region, &zset->dict, word, &created);
+    if (row == NULL || (!created && score_rank(row->value) == score_rank(score)))
         return;
-    if (!made) {
-        member_count(region, zset, row, false);
+    if (!created) {
+        zset_account_member(region, zset, row, false);
         order_remove(region, zset, row);
     }
     row->value = score;
-    member_count(region, zset, row, true);
+    zset_account_member(region, zset, row, true);
     order_add(region, zset, row);
 }
 
 /* Converts a listpack to a skip list (zsetConvert). It is never converted back. */
-static void zset_spread(struct region *region, struct object *zset)
+static void zset_convert_to_skiplist(struct region *region, struct object *zset)
 {
     struct object small = *zset;
     struct sequence_place place = {0};
@@ -182,7 +183,7 @@ void zset_put(struct region *region, struct object *zset, uint64_t score, struct
     bool fits = word.bytes <= zset->value_most && (zset->order.count < zset->entries_most ||
                                                    dict_find(region, &zset->dict, word) != NULL);
     if (zset->large == 0 && !fits)
-        zset_spread(region, zset);
+        zset_convert_to_skiplist(region, zset);
     if (zset->large == 0 && score == SCORE_MINUS_0)
         score = 0; /* A listpack stores -0 as the integer 0. */
     member_add(region, zset, score, word);
@@ -193,7 +194,7 @@ static void member_remove(struct region *region, struct object *zset, struct str
     const struct dict_row *row = dict_find(region, &zset->dict, word);
     if (row == NULL)
         return;
-    member_count(region, zset, row, false);
+    zset_account_member(region, zset, row, false);
     order_remove(region, zset, row);
     dict_remove(region, &zset->dict, row);
 }
@@ -241,17 +242,17 @@ static uint64_t zset_usage(const struct region *region, const struct object *zse
 {
     uint32_t members = zset->order.count;
     uint32_t seen = samples == 0 || samples > members ? members : samples;
-    uint64_t looked_at = 0;
+    uint64_t sampled_bytes = 0;
     struct sequence_place place = {0};
     if (zset->large == 0)
         return ROBJ_BYTES + jemalloc_bytes(LISTPACK_EMPTY + zset->packed);
     for (uint32_t i = 0; i < seen; i++, sequence_next(region, &zset->order, &place)) {
         struct string word = member_word(region, zset_member(region, zset, place));
-        looked_at += sds_bytes(word.bytes) + ENTRY_ASKED +
-                     node_bytes(dict_find(region, &zset->dict, word)->hash);
+        sampled_bytes += sds_bytes(word.bytes) + DICT_ENTRY_SIZEOF +
+                         node_bytes(dict_find(region, &zset->dict, word)->hash);
     }
-    return ROBJ_BYTES + ZSET_BYTES + SKIPLIST_BYTES + DICT_ASKED + table_bytes(zset) + HEAD_BYTES +
-           (seen == 0 ? 0 : looked_at / seen * members);
+    return ROBJ_BYTES + ZSET_BYTES + SKIPLIST_BYTES + DICT_SIZEOF + table_bytes(zset) + HEAD_BYTES +
+           (seen == 0 ? 0 : sampled_bytes / seen * members);
 }
 
 static const char *zset_encoding(const struct object *zset)
@@ -266,9 +267,9 @@ static bool zset_piece(const struct region *region, const struct object *zset,
     for (piece->count = 0; piece->count < PIECE_WORDS && piece->next < zset->order.count;
          piece->next++) {
         const struct member *member = zset_member(region, zset, place);
-        char *letters = piece->digits[piece->count / 2];
+        char *score_text = piece->digits[piece->count / 2];
         piece->words[piece->count++] =
-            (struct string){letters, score_write(letters, member->score)};
+            (struct string){score_text, score_write(score_text, member->score)};
         piece->words[piece->count++] = member_word(region, member);
         sequence_next(region, &zset->order, &place);
     }

@@ -5,22 +5,22 @@
 
 #include "sim/redis/maths/elementary.h"
 
-#define LIMB        1000000000u /* A limb holds nine decimal digits. */
-#define LIMB_DIGITS 9
-#define WHOLE       36u /* Limbs before the decimal point. The largest double has 309 digits. */
+#define LIMB          1000000000u /* A limb holds nine decimal digits. */
+#define LIMB_DIGITS   9
+#define INTEGER_LIMBS 36u /* Limbs before the decimal point. The largest double has 309 digits. */
 /* Limbs after the decimal point. The smallest double has 1,074 digits, and a shift needs 62
  * more. */
-#define PART  132u
-#define LIMBS (WHOLE + PART)
-#define SHIFT 29u /* Bits per shift, so that a limb and its carry fit in 64 bits. */
+#define FRACTION_LIMBS 132u
+#define LIMBS          (INTEGER_LIMBS + FRACTION_LIMBS)
+#define SHIFT          29u /* Bits per shift, so that a limb and its carry fit in 64 bits. */
 
-#define FRACTION_BITS  52u
-#define LOWEST_BIT     (-1074) /* Exponent of the lowest bit of the smallest doubles. */
-#define EXACT_MOST     (1ull << 53)
-#define PACKED_MOST    (1ull << 62) /* double2ll */
-#define DIGITS_AT_HAND 19
-#define DIGITS_WRITTEN 17
-#define EXPONENT_MOST  1000000000 /* A larger exponent gives the same result. */
+#define FRACTION_BITS      52u
+#define LOWEST_BIT         (-1074) /* Exponent of the lowest bit of the smallest doubles. */
+#define EXACT_INTEGER_MAX  (1ull << 53)
+#define PACKED_INTEGER_MAX (1ull << 62) /* double2ll */
+#define LEADING_DIGITS_MAX 19
+#define DIGITS_WRITTEN     17
+#define SCORE_EXPONENT_MAX 1000000000 /* A larger exponent gives the same result. */
 
 /* --- Exact decimal numbers -------------------------------------------------------------------- */
 
@@ -70,10 +70,10 @@ static void divide(struct decimal *decimal, unsigned bits)
 }
 
 /* Gets the integer part. Returns false if it is too large to fit safely in 63 bits. */
-static bool whole_of(const struct decimal *decimal, uint64_t *whole)
+static bool decimal_integer_part(const struct decimal *decimal, uint64_t *whole)
 {
-    const uint32_t *units = decimal->limbs + WHOLE - 1;
-    if (decimal->first < WHOLE - 3 || units[-2] >= 9)
+    const uint32_t *units = decimal->limbs + INTEGER_LIMBS - 1;
+    if (decimal->first < INTEGER_LIMBS - 3 || units[-2] >= 9)
         return false;
     *whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
     return true;
@@ -107,17 +107,17 @@ static bool round_decimal(struct decimal *decimal, uint64_t *bits)
 {
     uint64_t whole;
     int exponent = 0;
-    for (; !whole_of(decimal, &whole); exponent += (int)SHIFT)
+    for (; !decimal_integer_part(decimal, &whole); exponent += (int)SHIFT)
         divide(decimal, SHIFT);
     while (whole < 1ull << 62) {
-        unsigned free = whole == 0 ? SHIFT : (unsigned)__builtin_clzll(whole) - 1;
-        free = free < SHIFT ? free : SHIFT;
-        multiply(decimal, free);
-        exponent -= (int)free;
-        const uint32_t *units = decimal->limbs + WHOLE - 1;
+        unsigned spare_bits = whole == 0 ? SHIFT : (unsigned)__builtin_clzll(whole) - 1;
+        spare_bits = spare_bits < SHIFT ? spare_bits : SHIFT;
+        multiply(decimal, spare_bits);
+        exponent -= (int)spare_bits;
+        const uint32_t *units = decimal->limbs + INTEGER_LIMBS - 1;
         whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
     }
-    return round_binary(whole, exponent, decimal->end > WHOLE || decimal->more, bits);
+    return round_binary(whole, exponent, decimal->end > INTEGER_LIMBS || decimal->more, bits);
 }
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
@@ -125,7 +125,7 @@ static bool round_decimal(struct decimal *decimal, uint64_t *bits)
 /* A run of digits in the input, which may contain a radix point. */
 struct digits {
     const char *from, *end; /* Starts at the first nonzero digit. */
-    uint64_t at_hand;       /* Value of the leading digits. */
+    uint64_t leading;       /* Value of the leading digits. */
     uint32_t count;         /* Number of digits, starting at the first nonzero one. */
     int64_t first_power;    /* Power of the base that the first nonzero digit represents. */
 };
@@ -158,7 +158,7 @@ static bool digits_read(const char **at, const char *end, unsigned base, uint32_
         if (digits->count++ == 0)
             digits->from = c;
         if (digits->count <= room)
-            digits->at_hand = digits->at_hand * base + digit_of(*c);
+            digits->leading = digits->leading * base + digit_of(*c);
         digits->first_power += !point;
     }
     digits->end = c;
@@ -180,7 +180,7 @@ static int64_t exponent_read(const char **at, const char *end, char letter)
     if (c == end || *c < '0' || *c > '9')
         return 0;
     for (; c < end && *c >= '0' && *c <= '9'; c++)
-        exponent = exponent < EXPONENT_MOST ? exponent * 10 + (*c - '0') : exponent;
+        exponent = exponent < SCORE_EXPONENT_MAX ? exponent * 10 + (*c - '0') : exponent;
     *at = c;
     return negative ? -exponent : exponent;
 }
@@ -193,9 +193,10 @@ static bool read_small(const struct digits *digits, uint64_t *bits)
                                     1e8,  1e9,  1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
                                     1e16, 1e17, 1e18, 1e19, 1e20, 1e21, 1e22};
     int64_t power = digits->first_power - digits->count + 1;
-    if (digits->count > DIGITS_AT_HAND || digits->at_hand > EXACT_MOST || power < -22 || power > 22)
+    if (digits->count > LEADING_DIGITS_MAX || digits->leading > EXACT_INTEGER_MAX || power < -22 ||
+        power > 22)
         return false;
-    double number = (double)digits->at_hand;
+    double number = (double)digits->leading;
     *bits = bits_of_double(power < 0 ? number / powers[-power] : number * powers[power]);
     return true;
 }
@@ -212,7 +213,7 @@ static bool read_decimal(const struct digits *digits, uint64_t *bits)
                                         100000, 1000000, 10000000, 100000000};
         if (*c == '.')
             continue;
-        int64_t place = power-- + (int64_t)PART * LIMB_DIGITS;
+        int64_t place = power-- + (int64_t)FRACTION_LIMBS * LIMB_DIGITS;
         uint32_t limb = place < 0 ? LIMBS : LIMBS - 1 - (uint32_t)(place / LIMB_DIGITS);
         if (limb == LIMBS) {
             decimal.more = decimal.more || *c != '0';
@@ -228,18 +229,18 @@ static bool read_decimal(const struct digits *digits, uint64_t *bits)
 
 static bool read_hex(const struct digits *digits, int64_t exponent, uint64_t *bits)
 {
-    uint32_t at_hand = digits->count < 15 ? digits->count : 15;
-    int64_t power = (digits->first_power - at_hand + 1) * 4 + exponent;
+    uint32_t leading = digits->count < 15 ? digits->count : 15;
+    int64_t power = (digits->first_power - leading + 1) * 4 + exponent;
     bool more = false;
     uint32_t seen = 0;
     for (const char *c = digits->from; c < digits->end; c++)
-        if (*c != '.' && seen++ >= at_hand)
+        if (*c != '.' && seen++ >= leading)
             more = more || *c != '0';
     *bits = power > 0 ? SCORE_INFINITE : 0;
     if (power > 2000 || power < -2000)
         return false;
-    int free = __builtin_clzll(digits->at_hand) - 1;
-    return round_binary(digits->at_hand << free, (int)power - free, more, bits);
+    int spare_bits = __builtin_clzll(digits->leading) - 1;
+    return round_binary(digits->leading << spare_bits, (int)power - spare_bits, more, bits);
 }
 
 static bool has_name(const char *at, const char *end, const char *name)
@@ -250,7 +251,7 @@ static bool has_name(const char *at, const char *end, const char *name)
 
 /* Parses like strtod. Returns the end of the number, or `at` if there is no number. *fits is
  * false if the number overflows or underflows to 0. */
-static const char *read_any(const char *at, const char *end, uint64_t *bits, bool *fits)
+static const char *parse_double_prefix(const char *at, const char *end, uint64_t *bits, bool *fits)
 {
     const char *c = at;
     struct digits digits;
@@ -268,7 +269,7 @@ static const char *read_any(const char *at, const char *end, uint64_t *bits, boo
         hex = digits_read(&c, end, 16, 15, &digits);
         c -= hex ? 0 : 2;
     }
-    if (!hex && !digits_read(&c, end, 10, DIGITS_AT_HAND, &digits))
+    if (!hex && !digits_read(&c, end, 10, LEADING_DIGITS_MAX, &digits))
         return at;
     int64_t exponent = exponent_read(&c, end, hex ? 'p' : 'e');
     if (digits.count != 0 && hex) {
@@ -285,7 +286,7 @@ bool score_read(struct string word, uint64_t *score)
 {
     bool fits;
     const char *end = word.at + word.bytes;
-    return word.bytes != 0 && read_any(word.at, end, score, &fits) == end && fits;
+    return word.bytes != 0 && parse_double_prefix(word.at, end, score, &fits) == end && fits;
 }
 
 bool score_read_bound(struct string word, uint32_t from, uint64_t *score)
@@ -294,15 +295,15 @@ bool score_read_bound(struct string word, uint32_t from, uint64_t *score)
     const char *at = word.at + from, *end = at + strlen(at);
     while (*at == ' ' || (*at >= '\t' && *at <= '\r'))
         at++;
-    const char *behind = read_any(at, end, score, &fits);
-    return behind == end && (behind != at || at == word.at + from);
+    const char *number_end = parse_double_prefix(at, end, score, &fits);
+    return number_end == end && (number_end != at || at == word.at + from);
 }
 
 /* --- Formatting ------------------------------------------------------------------------------- */
 
-static uint32_t write_whole(char *to, uint64_t number)
+static uint32_t score_write_integer(char *to, uint64_t number)
 {
-    char digits[DIGITS_AT_HAND + 1];
+    char digits[LEADING_DIGITS_MAX + 1];
     uint32_t count = 0, bytes = 0;
     do
         digits[count++] = (char)('0' + number % 10);
@@ -317,12 +318,13 @@ static void decimal_of(struct decimal *decimal, uint64_t bits)
 {
     uint64_t fraction = bits & ((1ull << FRACTION_BITS) - 1), high = bits >> FRACTION_BITS;
     uint64_t mantissa = high == 0 ? fraction : fraction | 1ull << FRACTION_BITS;
-    int exponent = LOWEST_BIT + (high == 0 ? 0 : (int)high - 1), even = __builtin_ctzll(mantissa);
-    mantissa >>= even;
-    exponent += even;
-    *decimal = (struct decimal){.first = WHOLE - 2, .end = WHOLE};
-    decimal->limbs[WHOLE - 2] = (uint32_t)(mantissa / LIMB);
-    decimal->limbs[WHOLE - 1] = (uint32_t)(mantissa % LIMB);
+    int exponent = LOWEST_BIT + (high == 0 ? 0 : (int)high - 1),
+        trailing_zeros = __builtin_ctzll(mantissa);
+    mantissa >>= trailing_zeros;
+    exponent += trailing_zeros;
+    *decimal = (struct decimal){.first = INTEGER_LIMBS - 2, .end = INTEGER_LIMBS};
+    decimal->limbs[INTEGER_LIMBS - 2] = (uint32_t)(mantissa / LIMB);
+    decimal->limbs[INTEGER_LIMBS - 1] = (uint32_t)(mantissa % LIMB);
     trim(decimal);
     for (int step; exponent > 0; exponent -= step)
         multiply(decimal, (unsigned)(step = exponent < (int)SHIFT ? exponent : (int)SHIFT));
@@ -338,7 +340,7 @@ static uint64_t digits_round(const struct decimal *decimal, int *power)
     int first_digits = 0;
     for (uint32_t top = decimal->limbs[limb]; top != 0; top /= 10)
         first_digits++;
-    *power = (int)(WHOLE - 1 - limb) * LIMB_DIGITS + first_digits - 1;
+    *power = (int)(INTEGER_LIMBS - 1 - limb) * LIMB_DIGITS + first_digits - 1;
     for (uint32_t digits = (uint32_t)first_digits; left != 0; digits = LIMB_DIGITS, limb++) {
         uint32_t taken = digits < left ? digits : left;
         uint64_t shift = 1;
@@ -362,7 +364,7 @@ static uint64_t digits_round(const struct decimal *decimal, int *power)
 
 /* Lays out the digits as %g does: with an exponent for very large or small numbers, and without
  * trailing zeros. */
-static uint32_t digits_lay(char *to, const char *digits, uint32_t count, int power)
+static uint32_t format_g_digits(char *to, const char *digits, uint32_t count, int power)
 {
     uint32_t used = 0;
     bool small = power < -4, large = power >= DIGITS_WRITTEN;
@@ -385,7 +387,7 @@ static uint32_t digits_lay(char *to, const char *digits, uint32_t count, int pow
     uint32_t size = (uint32_t)(small ? -power : power);
     if (size < 10)
         to[used++] = '0';
-    return used + write_whole(to + used, size);
+    return used + score_write_integer(to + used, size);
 }
 
 uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
@@ -398,18 +400,18 @@ uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
     if (size >= SCORE_INFINITE) {
         memcpy(to + used, size == SCORE_INFINITE ? "inf" : "nan", 3);
         used += 3;
-    } else if (number < (double)EXACT_MOST && (double)(uint64_t)number == number) {
-        used += write_whole(to + used, (uint64_t)number);
+    } else if (number < (double)EXACT_INTEGER_MAX && (double)(uint64_t)number == number) {
+        used += score_write_integer(to + used, (uint64_t)number);
     } else {
-        char digits[DIGITS_AT_HAND + 1];
+        char digits[LEADING_DIGITS_MAX + 1];
         struct decimal decimal;
         int power;
         decimal_of(&decimal, size);
-        uint32_t count = write_whole(digits, digits_round(&decimal, &power));
+        uint32_t count = score_write_integer(digits, digits_round(&decimal, &power));
         power += count > DIGITS_WRITTEN; /* Rounding added a digit, as when 99.9 becomes 100. */
         while (count > 1 && digits[count - 1] == '0')
             count--;
-        used += digits_lay(to + used, digits, count, power);
+        used += format_g_digits(to + used, digits, count, power);
     }
     to[used] = '\0';
     return used;
@@ -418,11 +420,11 @@ uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
 uint32_t score_write_packed(char to[SCORE_BYTES], uint64_t score)
 {
     double number = double_of_bits(score & ~SCORE_MINUS_0);
-    if (number > (double)PACKED_MOST || (double)(uint64_t)number != number)
+    if (number > (double)PACKED_INTEGER_MAX || (double)(uint64_t)number != number)
         return score_write(to, score);
     uint32_t sign = score >= SCORE_MINUS_0;
     to[0] = '-';
-    uint32_t used = sign + write_whole(to + sign, (uint64_t)number);
+    uint32_t used = sign + score_write_integer(to + sign, (uint64_t)number);
     to[used] = '\0';
     return used;
 }

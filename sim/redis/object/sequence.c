@@ -138,19 +138,19 @@ bool sequence_join(struct region *region, struct sequence *sequence, uint32_t pi
 /* --- Items ------------------------------------------------------------------------------------ */
 
 /* Opens a zeroed slot before `item`. The shorter side moves if there is room on that side. */
-static char *gap(struct region *region, struct sequence *sequence, struct sequence_piece *piece,
-                 uint32_t item)
+static char *piece_open_slot(struct region *region, struct sequence *sequence,
+                             struct sequence_piece *piece, uint32_t item)
 {
     bool in_front = item < piece->count - item;
-    bool room_before = piece->first > 0, room_behind = piece->first + piece->count < piece->limit;
+    bool room_before = piece->first > 0, room_after = piece->first + piece->count < piece->limit;
     uint64_t bytes = sequence->item_bytes;
-    if (!room_before && !room_behind) {
+    if (!room_before && !room_after) {
         if (!piece_grow(region, sequence, piece, in_front))
             return NULL;
         room_before = piece->first > 0;
-        room_behind = !room_before;
+        room_after = !room_before;
     }
-    if (room_before && (in_front || !room_behind)) {
+    if (room_before && (in_front || !room_after)) {
         char *at = items_of(region, sequence, piece, --piece->first);
         memmove(at, at + bytes, item * bytes);
     } else {
@@ -167,16 +167,16 @@ static char *gap(struct region *region, struct sequence *sequence, struct sequen
 void *sequence_insert_piece(struct region *region, struct sequence *sequence, uint32_t before)
 {
     struct sequence_piece *piece = piece_new(region, sequence, before, FIRST_ITEMS);
-    return piece == NULL ? NULL : gap(region, sequence, piece, 0);
+    return piece == NULL ? NULL : piece_open_slot(region, sequence, piece, 0);
 }
 
 void *sequence_insert(struct region *region, struct sequence *sequence,
-                      struct sequence_place *place, uint32_t most)
+                      struct sequence_place *place, uint32_t max_items)
 {
     if (sequence->pieces.count == 0)
         return sequence_insert_piece(region, sequence, 0);
     struct sequence_piece *piece = sequence_piece(region, sequence, place->piece);
-    if (piece->count >= most) {
+    if (piece->count >= max_items) {
         /* At either end, start a new piece, so that inserting in order leaves the pieces full. */
         bool last = place->piece + 1 == sequence->pieces.count && place->item == piece->count;
         if (last || (place->piece == 0 && place->item == 0)) {
@@ -192,7 +192,7 @@ void *sequence_insert(struct region *region, struct sequence *sequence,
         }
         piece = sequence_piece(region, sequence, place->piece);
     }
-    return gap(region, sequence, piece, place->item);
+    return piece_open_slot(region, sequence, piece, place->item);
 }
 
 void sequence_remove(struct region *region, struct sequence *sequence, struct sequence_place place)

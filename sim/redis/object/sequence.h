@@ -58,7 +58,7 @@ bool sequence_previous(const struct region *region, const struct sequence *seque
  * already has `max_items` items, it is split first, or a new piece is started at either end of
  * the sequence. Returns NULL if the region is full. */
 void *sequence_insert(struct region *region, struct sequence *sequence,
-                      struct sequence_place *place, uint32_t most);
+                      struct sequence_place *place, uint32_t max_items);
 /* Inserts a zeroed item as the only item of a new piece, which precedes the piece `before`. */
 void *sequence_insert_piece(struct region *region, struct sequence *sequence, uint32_t before);
 void sequence_remove(struct region *region, struct sequence *sequence, struct sequence_place place);

@@ -7,8 +7,9 @@
 typedef bool is_before(const struct region *region, const void *item, const void *key);
 
 /* Returns the position of the first item that is not before the key, or the end position. */
-static struct sequence_place seek(const struct region *region, const struct sequence *items,
-                                  is_before *before, const void *key)
+static struct sequence_place sorted_lower_bound(const struct region *region,
+                                                const struct sequence *items, is_before *before,
+                                                const void *key)
 {
     uint32_t low = 0, high = items->pieces.count;
     if (high == 0)
@@ -35,9 +36,9 @@ static struct sequence_place seek(const struct region *region, const struct sequ
 static void *item_or_none(const struct region *region, const struct sequence *items,
                           struct sequence_place place)
 {
-    bool there = items->count != 0 && place.piece < items->pieces.count &&
-                 place.item < sequence_piece(region, items, place.piece)->count;
-    return there ? sequence_item(region, items, place) : NULL;
+    bool exists = items->count != 0 && place.piece < items->pieces.count &&
+                  place.item < sequence_piece(region, items, place.piece)->count;
+    return exists ? sequence_item(region, items, place) : NULL;
 }
 
 /* --- Index by ID ------------------------------------------------------------------------------ */
@@ -53,10 +54,10 @@ static bool id_is_upto(const struct region *region, const void *item, const void
     return !id_is_before(region, key, item);
 }
 
-static void *last_that(const struct region *region, const struct by_id *index, is_before *before,
-                       struct xid id)
+static void *by_id_last_matching(const struct region *region, const struct by_id *index,
+                                 is_before *before, struct xid id)
 {
-    struct sequence_place place = seek(region, &index->items, before, &id);
+    struct sequence_place place = sorted_lower_bound(region, &index->items, before, &id);
     return sequence_previous(region, &index->items, &place)
                ? sequence_item(region, &index->items, place)
                : NULL;
@@ -64,17 +65,19 @@ static void *last_that(const struct region *region, const struct by_id *index, i
 
 void *by_id_from(const struct region *region, const struct by_id *index, struct xid id)
 {
-    return item_or_none(region, &index->items, seek(region, &index->items, id_is_before, &id));
+    return item_or_none(region, &index->items,
+                        sorted_lower_bound(region, &index->items, id_is_before, &id));
 }
 
-void *by_id_behind(const struct region *region, const struct by_id *index, struct xid id)
+void *by_id_after(const struct region *region, const struct by_id *index, struct xid id)
 {
-    return item_or_none(region, &index->items, seek(region, &index->items, id_is_upto, &id));
+    return item_or_none(region, &index->items,
+                        sorted_lower_bound(region, &index->items, id_is_upto, &id));
 }
 
 void *by_id_upto(const struct region *region, const struct by_id *index, struct xid id)
 {
-    return last_that(region, index, id_is_upto, id);
+    return by_id_last_matching(region, index, id_is_upto, id);
 }
 
 void *by_id_find(const struct region *region, const struct by_id *index, struct xid id)
@@ -84,7 +87,7 @@ void *by_id_find(const struct region *region, const struct by_id *index, struct 
 }
 
 /* Returns the length in bytes of the common prefix of two IDs, or -1 if `other` is NULL. */
-static int shared(struct xid id, const struct xid *other)
+static int xid_common_prefix(struct xid id, const struct xid *other)
 {
     if (other == NULL)
         return -1;
@@ -94,12 +97,12 @@ static int shared(struct xid id, const struct xid *other)
 }
 
 /* Returns the longest prefix that an ID shares with the two items adjacent to a range. */
-static int shared_around(const struct region *region, const struct by_id *index, struct xid id,
-                         struct xid low, struct xid high)
+static int xid_common_prefix_with_neighbours(const struct region *region, const struct by_id *index,
+                                             struct xid id, struct xid low, struct xid high)
 {
-    int before = shared(id, last_that(region, index, id_is_before, low));
-    int behind = shared(id, by_id_behind(region, index, high));
-    return before > behind ? before : behind;
+    int before = xid_common_prefix(id, by_id_last_matching(region, index, id_is_before, low));
+    int after = xid_common_prefix(id, by_id_after(region, index, high));
+    return before > after ? before : after;
 }
 
 /* Returns how many radix tree nodes one more ID adds: its leaf, the compressed path to the leaf,
@@ -107,7 +110,7 @@ static int shared_around(const struct region *region, const struct by_id *index,
  * parts. */
 static uint32_t branches_for(const struct region *region, const struct by_id *index, struct xid id)
 {
-    int depth = shared_around(region, index, id, id, id);
+    int depth = xid_common_prefix_with_neighbours(region, index, id, id, id);
     if (depth < 0)
         return 1;
     struct xid open = {depth < 8 ? UINT64_MAX >> 8 * depth : 0,
@@ -115,11 +118,11 @@ static uint32_t branches_for(const struct region *region, const struct by_id *in
     struct xid low = {id.ms & ~open.ms, id.seq & ~open.seq};
     struct xid high = {id.ms | open.ms, id.seq | open.seq};
     const struct xid *first = by_id_from(region, index, low);
-    int below = shared(*first, by_id_upto(region, index, high));
+    int below = xid_common_prefix(*first, by_id_upto(region, index, high));
     uint32_t own = depth + 1 < ID_BYTES ? 2 : 1;
     if (below == depth)
         return own;
-    int above = shared_around(region, index, id, low, high);
+    int above = xid_common_prefix_with_neighbours(region, index, id, low, high);
     return own + (depth > above + 1) + (below > depth + 1);
 }
 
@@ -127,7 +130,7 @@ void *by_id_add(struct region *region, struct by_id *index, struct xid id, uint3
 {
     index->items.item_bytes = item_bytes;
     index->branches += branches_for(region, index, id);
-    struct sequence_place place = seek(region, &index->items, id_is_before, &id);
+    struct sequence_place place = sorted_lower_bound(region, &index->items, id_is_before, &id);
     struct xid *item = sequence_insert(region, &index->items, &place, PIECE_ITEMS);
     if (item != NULL)
         *item = id;
@@ -136,7 +139,8 @@ void *by_id_add(struct region *region, struct by_id *index, struct xid id, uint3
 
 void by_id_remove(struct region *region, struct by_id *index, struct xid id)
 {
-    sequence_remove(region, &index->items, seek(region, &index->items, id_is_before, &id));
+    sequence_remove(region, &index->items,
+                    sorted_lower_bound(region, &index->items, id_is_before, &id));
     index->branches -= branches_for(region, index, id);
 }
 
@@ -150,7 +154,8 @@ static bool name_is_before(const struct region *region, const void *item, const 
 
 void *by_name_find(const struct region *region, const struct sequence *index, struct string name)
 {
-    const ref *item = item_or_none(region, index, seek(region, index, name_is_before, &name));
+    const ref *item =
+        item_or_none(region, index, sorted_lower_bound(region, index, name_is_before, &name));
     struct named *named = item == NULL ? NULL : arena_at(region, *item);
     return named != NULL && string_equals(named_word(region, named), name) ? named : NULL;
 }
@@ -161,7 +166,7 @@ void *by_name_next(const struct region *region, const struct sequence *index,
     struct sequence_place place = {0};
     if (named != NULL) {
         const struct string name = named_word(region, named);
-        place = seek(region, index, name_is_before, &name);
+        place = sorted_lower_bound(region, index, name_is_before, &name);
         sequence_next(region, index, &place);
     }
     const ref *item = item_or_none(region, index, place);
@@ -170,30 +175,31 @@ void *by_name_next(const struct region *region, const struct sequence *index,
 
 void *by_name_add(struct region *region, struct sequence *index, struct string name, uint32_t bytes)
 {
-    ref at = arena_take(region, bytes), letters = arena_take(region, (uint64_t)name.bytes + 1);
-    struct sequence_place place = seek(region, index, name_is_before, &name);
+    ref at = arena_take(region, bytes), name_copy = arena_take(region, (uint64_t)name.bytes + 1);
+    struct sequence_place place = sorted_lower_bound(region, index, name_is_before, &name);
     index->item_bytes = sizeof(ref);
     ref *item =
-        at == 0 || letters == 0 ? NULL : sequence_insert(region, index, &place, PIECE_ITEMS);
+        at == 0 || name_copy == 0 ? NULL : sequence_insert(region, index, &place, PIECE_ITEMS);
     if (item == NULL)
         return NULL;
     *item = at;
-    memcpy(arena_at(region, letters), name.at, name.bytes);
+    memcpy(arena_at(region, name_copy), name.at, name.bytes);
     struct named *named = arena_at(region, at);
-    *named = (struct named){letters, name.bytes};
+    *named = (struct named){name_copy, name.bytes};
     return named;
 }
 
 ref by_name_get_ref(const struct region *region, const struct sequence *index, struct string name)
 {
-    return *(ref *)sequence_item(region, index, seek(region, index, name_is_before, &name));
+    return *(ref *)sequence_item(region, index,
+                                 sorted_lower_bound(region, index, name_is_before, &name));
 }
 
 void by_name_remove(struct region *region, struct sequence *index, const struct named *named,
                     uint32_t bytes)
 {
     const struct string name = named_word(region, named);
-    struct sequence_place place = seek(region, index, name_is_before, &name);
+    struct sequence_place place = sorted_lower_bound(region, index, name_is_before, &name);
     ref at = *(ref *)sequence_item(region, index, place);
     sequence_remove(region, index, place);
     arena_give(region, named->at, (uint64_t)named->bytes + 1);

@@ -40,7 +40,7 @@ struct by_id {
  * this ID, respectively. They return NULL if there is no such item. */
 void *by_id_from(const struct region *region, const struct by_id *index, struct xid id);
 void *by_id_upto(const struct region *region, const struct by_id *index, struct xid id);
-void *by_id_behind(const struct region *region, const struct by_id *index, struct xid id);
+void *by_id_after(const struct region *region, const struct by_id *index, struct xid id);
 void *by_id_find(const struct region *region, const struct by_id *index, struct xid id);
 /* Adds an item whose ID is not in the index yet. Other items may move. Returns NULL if the
  * region is full. */

@@ -79,7 +79,8 @@ struct xentry *xentry_find(const struct region *region, const struct object *obj
 struct xid xstream_first(const struct region *region, const struct object *object);
 
 /* Returns whether an entry whose fields and values total `bytes` fits into the last node. */
-bool xentry_joins(const struct region *region, const struct object *object, uint64_t bytes);
+bool xentry_fits_last_node(const struct region *region, const struct object *object,
+                           uint64_t bytes);
 void xentry_add(struct region *region, struct object *object, struct xid id, const char *words,
                 const char *end);
 void xentry_delete(struct region *region, struct object *object, struct xid id);
@@ -87,9 +88,9 @@ void xentries_trim(struct region *region, struct object *object, uint64_t length
 
 /* xnode_memory returns the memory of a node's listpack, and xnode_elements passes each of its
  * elements to a callback. */
-typedef void xelement_taker(void *user, struct string element);
+typedef void xelement_callback(void *user, struct string element);
 uint64_t xnode_memory(const struct xnode *node);
-void xnode_elements(const struct region *region, const struct xnode *node, xelement_taker *take,
+void xnode_elements(const struct region *region, const struct xnode *node, xelement_callback *emit,
                     void *user);
 
 /* --- xstream_groups.c ------------------------------------------------------------------------- */
@@ -117,7 +118,7 @@ struct xsizes {
 };
 #define XBRANCH_BYTES 24u /* Average size of a radix tree node. */
 #define XTREE_BYTES   48u /* Size of an empty radix tree. */
-void xsizes_count(struct object *object, struct xsizes sizes, bool in);
+void xsizes_account(struct object *object, struct xsizes sizes, bool add);
 uint64_t xid_rdb_bytes(struct xid id);
 uint64_t xid_resp_bytes(struct xid id);
 
@@ -137,8 +138,8 @@ void xcommand_claim(struct xcommand *command, struct string group, struct string
 void xcommand_group(struct xcommand *command, enum edit_op op, struct string group, struct xid last,
                     int64_t read);
 /* xstream_commands passes the edits that recreate a stream to this callback. XSETID comes last. */
-typedef void xcommand_taker(void *user, const struct xcommand *command);
+typedef void xcommand_callback(void *user, const struct xcommand *command);
 void xstream_commands(const struct region *region, const struct object *object,
-                      xcommand_taker *take, void *user);
+                      xcommand_callback *emit, void *user);
 
 #endif

@@ -4,8 +4,8 @@
 #include "sim/redis/object/xstream.h"
 
 #define NODE_SPARE_BYTES 4096u
-#define NODE_MOST_BYTES  (1u << 30)
-#define ID_LETTERS_MOST  127u
+#define XNODE_MAX_BYTES  (1u << 30)
+#define XID_MAX_LENGTH   127u
 
 enum { FLAG_DELETED = 1, FLAG_SAME_FIELDS = 2 };
 
@@ -30,7 +30,7 @@ struct string xnumber_word(int64_t number, char room[XID_BYTES])
 }
 
 /* Parses one half of an ID. As with strtoull, whitespace, a plus sign and zeros may come first. */
-static bool half_read(const char *at, const char *end, uint64_t *half)
+static bool xid_parse_half(const char *at, const char *end, uint64_t *half)
 {
     while (at < end && (*at == ' ' || (*at >= '\t' && *at <= '\r')))
         at++;
@@ -47,9 +47,9 @@ bool xid_read(struct string word, uint64_t seq, struct xid *id)
 {
     const char *end = word.at + word.bytes, *dash = memchr(word.at, '-', word.bytes);
     id->seq = seq;
-    return word.bytes <= ID_LETTERS_MOST &&
-           half_read(word.at, dash == NULL ? end : dash, &id->ms) &&
-           (dash == NULL || half_read(dash + 1, end, &id->seq));
+    return word.bytes <= XID_MAX_LENGTH &&
+           xid_parse_half(word.at, dash == NULL ? end : dash, &id->ms) &&
+           (dash == NULL || xid_parse_half(dash + 1, end, &id->seq));
 }
 
 /* --- Lookup ----------------------------------------------------------------------------------- */
@@ -61,13 +61,13 @@ static struct xentry *entry_at(const struct region *region, const struct xnode *
 
 /* Counts the node's entries that precede an ID. With `inclusive`, an equal ID counts too. */
 static uint32_t entries_before(const struct region *region, const struct xnode *node, struct xid id,
-                               bool with)
+                               bool inclusive)
 {
     uint32_t low = 0, high = node->entries.count;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        struct xid there = entry_at(region, node, middle)->id;
-        if (with ? !xid_before(id, there) : xid_before(there, id))
+        struct xid entry_id = entry_at(region, node, middle)->id;
+        if (inclusive ? !xid_before(id, entry_id) : xid_before(entry_id, id))
             low = middle + 1;
         else
             high = middle;
@@ -80,7 +80,7 @@ struct xentry *xentry_from(const struct region *region, const struct object *obj
     const struct by_id *nodes = &xstream_of(region, object)->nodes;
     const struct xnode *node = by_id_upto(region, nodes, id);
     node = node != NULL ? node : by_id_from(region, nodes, id);
-    for (; node != NULL; node = by_id_behind(region, nodes, node->id))
+    for (; node != NULL; node = by_id_after(region, nodes, node->id))
         for (uint32_t i = entries_before(region, node, id, false); i < node->entries.count; i++)
             if (entry_at(region, node, i)->deleted == 0)
                 return entry_at(region, node, i);
@@ -132,50 +132,50 @@ static bool fields_are_same(const struct region *region, const struct xentry *a,
     return a->count == b->count;
 }
 
-static void number_give(uint64_t number, xelement_taker *take, void *user)
+static void xnode_emit_number(uint64_t number, xelement_callback *emit, void *user)
 {
     char room[XID_BYTES];
-    take(user, xnumber_word((int64_t)number, room));
+    emit(user, xnumber_word((int64_t)number, room));
 }
 
 /* Emits the field names of a node's first entry. Entries with the same fields omit them. */
-static void fields_give(const struct region *region, const struct xentry *first,
-                        xelement_taker *take, void *user)
+static void xnode_emit_fields(const struct region *region, const struct xentry *first,
+                              xelement_callback *emit, void *user)
 {
     struct string pair[2];
-    number_give(first->count / 2, take, user);
+    xnode_emit_number(first->count / 2, emit, user);
     for (const char *at = NULL; pair_next(region, first, &at, pair);)
-        take(user, pair[0]);
-    number_give(0, take, user);
+        emit(user, pair[0]);
+    xnode_emit_number(0, emit, user);
 }
 
-static void entry_give(const struct region *region, const struct xnode *node,
-                       const struct xentry *entry, xelement_taker *take, void *user)
+static void xnode_emit_entry(const struct region *region, const struct xnode *node,
+                             const struct xentry *entry, xelement_callback *emit, void *user)
 {
     struct string pair[2];
     bool same = fields_are_same(region, entry_at(region, node, 0), entry);
-    number_give((entry->deleted != 0 ? FLAG_DELETED : 0u) | (same ? FLAG_SAME_FIELDS : 0u), take,
-                user);
-    number_give(entry->id.ms - node->id.ms, take, user);
-    number_give(entry->id.seq - node->id.seq, take, user);
+    xnode_emit_number((entry->deleted != 0 ? FLAG_DELETED : 0u) | (same ? FLAG_SAME_FIELDS : 0u),
+                      emit, user);
+    xnode_emit_number(entry->id.ms - node->id.ms, emit, user);
+    xnode_emit_number(entry->id.seq - node->id.seq, emit, user);
     if (!same)
-        number_give(entry->count / 2, take, user);
+        xnode_emit_number(entry->count / 2, emit, user);
     for (const char *at = NULL; pair_next(region, entry, &at, pair);) {
         if (!same)
-            take(user, pair[0]);
-        take(user, pair[1]);
+            emit(user, pair[0]);
+        emit(user, pair[1]);
     }
-    number_give(same ? 3 + entry->count / 2 : 4 + entry->count, take, user);
+    xnode_emit_number(same ? 3 + entry->count / 2 : 4 + entry->count, emit, user);
 }
 
-void xnode_elements(const struct region *region, const struct xnode *node, xelement_taker *take,
+void xnode_elements(const struct region *region, const struct xnode *node, xelement_callback *emit,
                     void *user)
 {
-    number_give(node->live, take, user);
-    number_give(node->entries.count - node->live, take, user);
-    fields_give(region, entry_at(region, node, 0), take, user);
+    xnode_emit_number(node->live, emit, user);
+    xnode_emit_number(node->entries.count - node->live, emit, user);
+    xnode_emit_fields(region, entry_at(region, node, 0), emit, user);
     for (uint32_t i = 0; i < node->entries.count; i++)
-        entry_give(region, node, entry_at(region, node, i), take, user);
+        xnode_emit_entry(region, node, entry_at(region, node, i), emit, user);
 }
 
 static void bytes_add(void *user, struct string element)
@@ -186,8 +186,8 @@ static void bytes_add(void *user, struct string element)
 static uint64_t xnode_bytes(const struct xnode *node)
 {
     uint64_t bytes = node->bytes;
-    number_give(node->live, bytes_add, &bytes);
-    number_give(node->entries.count - node->live, bytes_add, &bytes);
+    xnode_emit_number(node->live, bytes_add, &bytes);
+    xnode_emit_number(node->entries.count - node->live, bytes_add, &bytes);
     return bytes;
 }
 
@@ -199,16 +199,16 @@ uint64_t xnode_memory(const struct xnode *node)
 
 /* --- Modifications ---------------------------------------------------------------------------- */
 
-static void node_count(struct object *object, const struct xnode *node, bool in)
+static void xnode_account(struct object *object, const struct xnode *node, bool add)
 {
     uint64_t bytes = xnode_bytes(node);
     const struct xsizes sizes = {.memory = xnode_memory(node),
                                  .rdb = 1 + sizeof node->id + rdb_length_bytes(bytes) + bytes};
-    xsizes_count(object, sizes, in);
+    xsizes_account(object, sizes, add);
 }
 
-static void entry_count(const struct region *region, struct object *object,
-                        const struct xentry *entry, bool in)
+static void xentry_account(const struct region *region, struct object *object,
+                           const struct xentry *entry, bool add)
 {
     struct string pair[2];
     struct xsizes sizes = {.aof = 3 + resp_digits(3 + (uint64_t)entry->count) + resp_bulk_bytes(4) +
@@ -216,16 +216,16 @@ static void entry_count(const struct region *region, struct object *object,
                            .commands = 1};
     for (const char *at = NULL; pair_next(region, entry, &at, pair);)
         sizes.aof += resp_bulk_bytes(pair[0].bytes) + resp_bulk_bytes(pair[1].bytes);
-    xsizes_count(object, sizes, in);
-    object->length += in ? 1 : UINT32_MAX;
+    xsizes_account(object, sizes, add);
+    object->length += add ? 1 : UINT32_MAX;
 }
 
-bool xentry_joins(const struct region *region, const struct object *object, uint64_t bytes)
+bool xentry_fits_last_node(const struct region *region, const struct object *object, uint64_t bytes)
 {
     const struct xnode *node = by_id_upto(region, &xstream_of(region, object)->nodes, XID_LAST);
-    uint32_t most = object->value_most;
-    most = most == 0 || most > NODE_MOST_BYTES ? NODE_MOST_BYTES : most;
-    return node != NULL && xnode_bytes(node) + bytes < most &&
+    uint32_t max_bytes = object->value_most;
+    max_bytes = max_bytes == 0 || max_bytes > XNODE_MAX_BYTES ? XNODE_MAX_BYTES : max_bytes;
+    return node != NULL && xnode_bytes(node) + bytes < max_bytes &&
            (object->entries_most == 0 || node->entries.count < object->entries_most);
 }
 
@@ -237,19 +237,19 @@ static struct xnode *node_for(struct region *region, struct object *object,
     struct by_id *nodes = &xstream_of(region, object)->nodes;
     struct xnode *node = by_id_upto(region, nodes, XID_LAST);
     if (node != NULL) {
-        node_count(object, node, false);
-        if (xentry_joins(region, object, bytes))
+        xnode_account(object, node, false);
+        if (xentry_fits_last_node(region, object, bytes))
             return node;
         node->spare = 0;
-        node_count(object, node, true);
+        xnode_account(object, node, true);
     }
     node = by_id_add(region, nodes, entry->id, sizeof *node);
     if (node == NULL)
         return NULL;
-    uint32_t most = object->value_most;
-    node->spare = most != 0 && most < NODE_SPARE_BYTES ? most : NODE_SPARE_BYTES;
+    uint32_t max_bytes = object->value_most;
+    node->spare = max_bytes != 0 && max_bytes < NODE_SPARE_BYTES ? max_bytes : NODE_SPARE_BYTES;
     node->bytes = LISTPACK_EMPTY;
-    fields_give(region, entry, bytes_add, &node->bytes);
+    xnode_emit_fields(region, entry, bytes_add, &node->bytes);
     return node;
 }
 
@@ -267,14 +267,14 @@ void xentry_add(struct region *region, struct object *object, struct xid id, con
         return;
     memcpy(arena_at(region, entry.words), words, entry.bytes);
     struct xnode *node = node_for(region, object, &entry, bytes);
-    struct xentry *place = node == NULL ? NULL : vector_push(region, &node->entries, sizeof entry);
-    if (place == NULL)
+    struct xentry *slot = node == NULL ? NULL : vector_push(region, &node->entries, sizeof entry);
+    if (slot == NULL)
         return;
-    *place = entry;
+    *slot = entry;
     node->live++;
-    entry_give(region, node, place, bytes_add, &node->bytes);
-    node_count(object, node, true);
-    entry_count(region, object, place, true);
+    xnode_emit_entry(region, node, slot, bytes_add, &node->bytes);
+    xnode_account(object, node, true);
+    xentry_account(region, object, slot, true);
     stream->last = id;
     stream->added++;
 }
@@ -283,18 +283,18 @@ void xentry_add(struct region *region, struct object *object, struct xid id, con
 static void entries_delete(struct region *region, struct object *object, struct xnode *node,
                            uint32_t i, uint64_t count)
 {
-    node_count(object, node, false);
+    xnode_account(object, node, false);
     for (; count > 0 && i < node->entries.count; i++) {
         struct xentry *entry = entry_at(region, node, i);
         if (entry->deleted != 0)
             continue;
         entry->deleted = 1;
-        entry_count(region, object, entry, false);
+        xentry_account(region, object, entry, false);
         node->live--;
         count--;
     }
     if (node->live != 0) {
-        node_count(object, node, true);
+        xnode_account(object, node, true);
         return;
     }
     for (i = 0; i < node->entries.count; i++)

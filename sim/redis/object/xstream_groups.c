@@ -65,7 +65,7 @@ bool xgroup_lag(const struct region *region, const struct object *object,
 
 /* --- Size accounting -------------------------------------------------------------------------- */
 
-static void group_count(struct object *object, const struct xgroup *group, bool in)
+static void xgroup_account(struct object *object, const struct xgroup *group, bool add)
 {
     char room[XID_BYTES];
     uint64_t pending = group->pending.items.count, name = group->name.bytes;
@@ -78,11 +78,11 @@ static void group_count(struct object *object, const struct xgroup *group, bool 
         .aof = CREATE_RESP_BYTES + resp_bulk_bytes(name) + xid_resp_bytes(group->last) +
                resp_bulk_bytes(xnumber_word(group->read, room).bytes),
         .commands = 1};
-    xsizes_count(object, sizes, in);
+    xsizes_account(object, sizes, add);
 }
 
-static void consumer_count(struct object *object, const struct xgroup *group,
-                           const struct xconsumer *consumer, bool in)
+static void xconsumer_account(struct object *object, const struct xgroup *group,
+                              const struct xconsumer *consumer, bool add)
 {
     uint32_t pending = consumer->pending.items.count, name = consumer->name.bytes;
     uint64_t names = resp_bulk_bytes(group->name.bytes) + resp_bulk_bytes(name);
@@ -94,7 +94,7 @@ static void consumer_count(struct object *object, const struct xgroup *group,
                                                      : pending * (CLAIM_RESP_BYTES + names) +
                                                            consumer->id_bytes,
                                  .commands = pending == 0 ? 1 : pending};
-    xsizes_count(object, sizes, in);
+    xsizes_account(object, sizes, add);
 }
 
 /* --- Modifications, during which the group is subtracted from the totals ---------------------- */
@@ -105,7 +105,7 @@ struct change {
     struct xgroup *group;
 };
 
-static struct xconsumer *consumer_need(const struct change *change, struct string name)
+static struct xconsumer *xconsumer_find_or_create(const struct change *change, struct string name)
 {
     struct sequence *consumers = &change->group->consumers;
     struct xconsumer *consumer = by_name_find(change->region, consumers, name);
@@ -115,20 +115,20 @@ static struct xconsumer *consumer_need(const struct change *change, struct strin
     if (consumer == NULL)
         return NULL;
     consumer->self = by_name_get_ref(change->region, consumers, name);
-    consumer_count(change->object, change->group, consumer, true);
+    xconsumer_account(change->object, change->group, consumer, true);
     return consumer;
 }
 
-static void consumer_hold(const struct change *change, struct xconsumer *consumer, struct xid id,
-                          bool holds)
+static void xconsumer_set_pending(const struct change *change, struct xconsumer *consumer,
+                                  struct xid id, bool is_pending)
 {
-    consumer_count(change->object, change->group, consumer, false);
-    if (holds)
+    xconsumer_account(change->object, change->group, consumer, false);
+    if (is_pending)
         by_id_add(change->region, &consumer->pending, id, sizeof id);
     else
         by_id_remove(change->region, &consumer->pending, id);
-    consumer->id_bytes += holds ? xid_resp_bytes(id) : 0 - xid_resp_bytes(id);
-    consumer_count(change->object, change->group, consumer, true);
+    consumer->id_bytes += is_pending ? xid_resp_bytes(id) : 0 - xid_resp_bytes(id);
+    xconsumer_account(change->object, change->group, consumer, true);
 }
 
 static void acknowledge(const struct change *change, struct xid id)
@@ -136,7 +136,7 @@ static void acknowledge(const struct change *change, struct xid id)
     const struct xpending *pending = by_id_find(change->region, &change->group->pending, id);
     if (pending == NULL)
         return;
-    consumer_hold(change, arena_at(change->region, pending->consumer), id, false);
+    xconsumer_set_pending(change, arena_at(change->region, pending->consumer), id, false);
     by_id_remove(change->region, &change->group->pending, id);
 }
 
@@ -145,7 +145,7 @@ static void consumer_remove(const struct change *change, struct xconsumer *consu
     const struct xid *id;
     while ((id = by_id_upto(change->region, &consumer->pending, XID_LAST)) != NULL)
         acknowledge(change, *id);
-    consumer_count(change->object, change->group, consumer, false);
+    xconsumer_account(change->object, change->group, consumer, false);
     sequence_clear(change->region, &consumer->pending.items);
     by_name_remove(change->region, &change->group->consumers, &consumer->name, sizeof *consumer);
 }
@@ -161,7 +161,7 @@ static int64_t number_of(struct string word)
 static void claim(const struct change *change, const struct string *words, uint32_t count)
 {
     struct xgroup *group = change->group;
-    struct xconsumer *consumer = consumer_need(change, words[1]);
+    struct xconsumer *consumer = xconsumer_find_or_create(change, words[1]);
     struct xid id, last;
     if (consumer == NULL || !xid_read(words[3], 0, &id))
         return;
@@ -172,7 +172,7 @@ static void claim(const struct change *change, const struct string *words, uint3
     pending->time_ms = (uint64_t)number_of(words[5]);
     pending->deliveries = (uint64_t)number_of(words[7]);
     pending->consumer = consumer->self;
-    consumer_hold(change, consumer, id, true);
+    xconsumer_set_pending(change, consumer, id, true);
     if (pending->time_ms > consumer->seen_ms)
         consumer->seen_ms = pending->time_ms;
     if (count == XCOMMAND_WORDS && xid_read(words[11], 0, &last) && xid_before(group->last, last)) {
@@ -185,7 +185,7 @@ void xgroup_destroy(struct region *region, struct object *object, struct xgroup 
 {
     const struct change change = {region, object, group};
     struct xconsumer *consumer;
-    group_count(object, group, false);
+    xgroup_account(object, group, false);
     while ((consumer = by_name_next(region, &group->consumers, NULL)) != NULL)
         consumer_remove(&change, consumer);
     sequence_clear(region, &group->consumers);
@@ -207,7 +207,7 @@ static void group_change(const struct change *change, const struct edit *edit,
             if (xid_read(word, 0, &id))
                 acknowledge(change, id);
     } else if (edit->op == EDIT_XGROUP_CREATECONSUMER) {
-        consumer = consumer_need(change, words[1]);
+        consumer = xconsumer_find_or_create(change, words[1]);
         if (consumer != NULL)
             consumer->seen_ms = (uint64_t)number_of(words[2]);
     } else if (edit->op == EDIT_XGROUP_DELCONSUMER) {
@@ -231,11 +231,11 @@ void xgroup_edit(struct region *region, struct object *object, const struct edit
         return;
     }
     if (group != NULL)
-        group_count(object, group, false);
+        xgroup_account(object, group, false);
     else if (edit->op == EDIT_XGROUP_CREATE)
         group = by_name_add(region, &xstream_of(region, object)->groups, words[0], sizeof *group);
     if (group == NULL)
         return;
     group_change(&(struct change){region, object, group}, edit, words, count);
-    group_count(object, group, true);
+    xgroup_account(object, group, true);
 }

@@ -282,7 +282,7 @@ static void note_fsync(struct world *world, uint32_t id, const struct event *eve
         if (length > to->mark[INCR_CURSOR_BYTES] && length <= to->length && position != 0 &&
             length == to->durable) {
             uint64_t end;
-            to->mark[INCR_CURSOR_POSITION] = aof_reaches(world, file, length, &end);
+            to->mark[INCR_CURSOR_POSITION] = aof_last_complete_position(world, file, length, &end);
             to->mark[INCR_CURSOR_BYTES] = end;
         }
     }
@@ -324,6 +324,7 @@ void aof_advance(struct world *world, uint32_t id)
     if (file->durable <= file->mark[INCR_CURSOR_BYTES])
         return;
     uint64_t end;
-    file->mark[INCR_CURSOR_POSITION] = aof_reaches(world, aof->file, file->durable, &end);
+    file->mark[INCR_CURSOR_POSITION] =
+        aof_last_complete_position(world, aof->file, file->durable, &end);
     file->mark[INCR_CURSOR_BYTES] = end;
 }

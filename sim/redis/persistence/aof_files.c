@@ -176,8 +176,8 @@ static uint64_t segment_before(const struct world *world, const struct file *fil
     return low;
 }
 
-uint64_t aof_reaches(const struct world *world, uint32_t file_id, uint64_t length,
-                     uint64_t *end_bytes)
+uint64_t aof_last_complete_position(const struct world *world, uint32_t file_id, uint64_t length,
+                                    uint64_t *end_bytes)
 {
     const struct file *file = file_at(world, file_id);
     uint64_t position = file->mark[INCR_CURSOR_POSITION], end = file->mark[INCR_CURSOR_BYTES];

@@ -48,7 +48,7 @@ void aof_segment_write(struct world *world, uint32_t file, struct aof_segment ru
 void aof_segment_cut(struct world *world, uint32_t file, uint64_t position);
 /* Returns the last position whose command fits completely in the first `length` bytes.
  * *end_bytes is the offset at which that command ends. */
-uint64_t aof_reaches(const struct world *world, uint32_t file, uint64_t length,
-                     uint64_t *end_bytes);
+uint64_t aof_last_complete_position(const struct world *world, uint32_t file, uint64_t length,
+                                    uint64_t *end_bytes);
 
 #endif

@@ -45,7 +45,7 @@ static uint64_t incr_restores(const struct world *world, uint32_t id, uint32_t i
         file->damage.count == 0)
         reached = aof_segment(world, file, file->mark[INCR_SEGMENTS] - 1)->to;
     else
-        reached = aof_reaches(world, incr, kept, &end);
+        reached = aof_last_complete_position(world, incr, kept, &end);
     for (uint64_t i = 0; pieces != NULL && i < file->mark[INCR_SEGMENTS];) {
         const struct aof_segment run = aof_run(world, file, &i);
         piece_add(pieces, run.from, run.to < reached ? run.to : reached, run.writer);
@@ -206,7 +206,7 @@ uint64_t store_at_risk_next(struct world *world, uint32_t id)
     bool power = component_at(world, component_at(world, id)->machine)->up;
     if (is_down(world, id))
         return store_at_risk(world, id, power ? STAGE_KILL : STAGE_POWER);
-    switch (next_fault_fault(world, id)) {
+    switch (next_fault_for_component(world, id)) {
     case NEXT_FAULT_KILL:
         return store_at_risk(world, id, STAGE_KILL);
     case NEXT_FAULT_CUT:

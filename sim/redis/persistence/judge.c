@@ -106,7 +106,7 @@ static bool hits_payload(const struct world *world, uint32_t id, uint32_t file_i
                          const struct file_damage *damage)
 {
     uint64_t start, length = damage->length == 0 ? 1 : damage->length;
-    uint64_t position = aof_reaches(world, file_id, damage->offset, &start) + 1;
+    uint64_t position = aof_last_complete_position(world, file_id, damage->offset, &start) + 1;
     while (position <= journal_end_position(world, id) && !journal_holds(world, id, position))
         position++;
     if (position > journal_end_position(world, id))
@@ -163,7 +163,7 @@ static void judge_incr(struct world *world, uint32_t id, uint32_t file_id, bool 
     const struct file *file = file_at(world, file_id);
     uint64_t end;
     file_plan(world, store, file_id);
-    uint64_t reached = aof_reaches(world, file_id, file->length, &end);
+    uint64_t reached = aof_last_complete_position(world, file_id, file->length, &end);
     if (log_damaged(world, id, file_id))
         return;
     aof_segment_cut(world, file_id, reached); /* what power took is not in the file any more */

@@ -368,7 +368,7 @@ bool aof_open(struct world *world, uint32_t id)
     if (aof->file == 0)
         return false;
     uint64_t end, length = file_at(world, aof->file)->length;
-    aof_segment_cut(world, aof->file, aof_reaches(world, aof->file, length, &end));
+    aof_segment_cut(world, aof->file, aof_last_complete_position(world, aof->file, length, &end));
     aof->state = AOF_ON;
     aof->fsync_offset = file_at(world, aof->file)->length;
     aof->last_fsync_s = clock_s(world);

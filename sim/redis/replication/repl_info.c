@@ -84,8 +84,8 @@ static void link_add(const struct query *query, struct text *text)
 }
 
 static const char *const takeover_words[] = {[TAKEOVER_NONE] = "no-failover",
-                                             [TAKEOVER_WAITS] = "waiting-for-sync",
-                                             [TAKEOVER_RUNS] = "failover-in-progress"};
+                                             [TAKEOVER_WAITING] = "waiting-for-sync",
+                                             [TAKEOVER_RUNNING] = "failover-in-progress"};
 
 void repl_info_add(struct query *query, struct text *text)
 {
@@ -147,7 +147,7 @@ void redis_replicaof(struct query *query)
     bool none = query_is(query, 1, "NO") && query_is(query, 2, "ONE");
     int64_t port = 0; /* here a name says enough */
     if (query->count > 3) {
-        reply_wrong_number(query);
+        reply_wrong_arity(query);
         return;
     }
     if (store_at(world, query->id)->tools.takeover.state != TAKEOVER_NONE) {

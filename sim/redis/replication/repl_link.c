@@ -30,7 +30,8 @@ void repl_connect(struct world *world, uint32_t id)
 static void ask(struct world *world, uint32_t id, enum resp_type type, uint64_t replid,
                 uint64_t offset)
 {
-    bool takes = type == RESP_PSYNC && store_at(world, id)->tools.takeover.state == TAKEOVER_RUNS;
+    bool takes =
+        type == RESP_PSYNC && store_at(world, id)->tools.takeover.state == TAKEOVER_RUNNING;
     const struct message message = {.bytes = resp_request_bytes(type, offset, 0),
                                     .type = (uint16_t)type,
                                     .flags = takes, /* PSYNC ... FAILOVER */
@@ -240,7 +241,7 @@ static void stream_heard(struct world *world, uint32_t id, const struct message 
     if (item.kind == REPL_PING)
         store_at(world, id)->tools.calls.heard[RESP_PING]++;
     if (item.kind == REPL_POST)
-        pubsub_hear(world, id, post);
+        pubsub_deliver_local(world, id, post);
     if (item.kind == REPL_GETACK)
         repl_send_ack(world, id);
     repl_push(world, id, &item);

@@ -64,7 +64,7 @@ static bool ring_grow(struct world *world, struct repl_backlog *backlog)
 static void item_forget(struct world *world, struct repl_item *item)
 {
     if (item->kind == REPL_POST && item->from != 0)
-        bus_message_leave(world, item->from);
+        bus_message_release(world, item->from);
     *item = (struct repl_item){0};
 }
 

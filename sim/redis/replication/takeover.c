@@ -14,7 +14,8 @@ static struct takeover *takeover_of(const struct world *world, uint32_t id)
 }
 
 /* Logs "FAILOVER to 10.0.0.2:6379" or "FAILOVER to any replica", followed by `words` and `why`. */
-static void say(struct world *world, uint32_t id, const char *words, const char *why)
+static void log_takeover_progress(struct world *world, uint32_t id, const char *words,
+                                  const char *why)
 {
     uint32_t target = takeover_of(world, id)->target;
     log_printf(world, id, "FAILOVER to %s%s%s",
@@ -29,8 +30,8 @@ static void takeover_end(struct world *world, uint32_t id)
 
 static void takeover_abort(struct world *world, uint32_t id, const char *why)
 {
-    say(world, id, " aborted: ", why);
-    if (takeover_of(world, id)->state == TAKEOVER_RUNS)
+    log_takeover_progress(world, id, " aborted: ", why);
+    if (takeover_of(world, id)->state == TAKEOVER_RUNNING)
         repl_order(world, id, 0, false);
     takeover_end(world, id);
 }
@@ -40,12 +41,12 @@ static void takeover_abort(struct world *world, uint32_t id, const char *why)
 static void takeover_run(struct world *world, uint32_t id)
 {
     struct takeover *takeover = takeover_of(world, id);
-    takeover->state = TAKEOVER_RUNS;
+    takeover->state = TAKEOVER_RUNNING;
     repl_order(world, id, takeover->target, false);
 }
 
 /* Returns an eligible replica that has acknowledged the master's offset, or 0. */
-static uint32_t caught_up(const struct world *world, uint32_t id)
+static uint32_t find_caught_up_replica(const struct world *world, uint32_t id)
 {
     const struct repl *repl = &store_at(world, id)->repl;
     uint32_t target = takeover_of(world, id)->target;
@@ -60,18 +61,18 @@ static uint32_t caught_up(const struct world *world, uint32_t id)
 void takeover_check(struct world *world, uint32_t id)
 {
     struct takeover *takeover = takeover_of(world, id);
-    if (takeover->state != TAKEOVER_WAITS)
+    if (takeover->state != TAKEOVER_WAITING)
         return;
     if (takeover->until_ns != 0 && takeover->until_ns <= world->now_ns) {
         if (takeover->force == 0) {
             takeover_abort(world, id, "Replica never caught up before timeout");
             return;
         }
-        say(world, id, " time out exceeded, failing over.", "");
+        log_takeover_progress(world, id, " time out exceeded, failing over.", "");
         takeover_run(world, id);
         return;
     }
-    uint32_t target = caught_up(world, id);
+    uint32_t target = find_caught_up_replica(world, id);
     if (target == 0)
         return;
     takeover->target = target;
@@ -80,11 +81,11 @@ void takeover_check(struct world *world, uint32_t id)
     takeover_run(world, id);
 }
 
-void takeover_answered(struct world *world, uint32_t id, bool taken)
+void takeover_answered(struct world *world, uint32_t id, bool accepted)
 {
-    if (takeover_of(world, id)->state != TAKEOVER_RUNS)
+    if (takeover_of(world, id)->state != TAKEOVER_RUNNING)
         return;
-    if (taken)
+    if (accepted)
         takeover_end(world, id);
     else
         takeover_abort(world, id, "Failover target rejected psync request");
@@ -104,29 +105,29 @@ bool takeover_asked(struct world *world, uint32_t id, uint64_t replid)
 
 /* --- The FAILOVER command --------------------------------------------------------------------- */
 
-struct wanted {
+struct failover_options {
     int64_t timeout_ms;
     int64_t port;
     const char *host; /* NULL means any replica. */
     bool force;
 };
 
-static bool words_read(struct query *query, struct wanted *wanted)
+static bool parse_failover_options(struct query *query, struct failover_options *failover_options)
 {
     for (uint32_t i = 1; i < query->count; i++) {
         uint32_t more = query->count - 1 - i;
-        if (query_is(query, i, "TIMEOUT") && more > 0 && wanted->timeout_ms == 0) {
-            if (!query_number(query, ++i, &wanted->timeout_ms))
+        if (query_is(query, i, "TIMEOUT") && more > 0 && failover_options->timeout_ms == 0) {
+            if (!query_number(query, ++i, &failover_options->timeout_ms))
                 return false;
-            if (wanted->timeout_ms <= 0)
+            if (failover_options->timeout_ms <= 0)
                 return query_refuse(query, "ERR FAILOVER timeout must be greater than 0");
-        } else if (query_is(query, i, "TO") && more > 1 && wanted->host == NULL) {
-            if (!query_number(query, i + 2, &wanted->port))
+        } else if (query_is(query, i, "TO") && more > 1 && failover_options->host == NULL) {
+            if (!query_number(query, i + 2, &failover_options->port))
                 return false;
-            wanted->host = query->words[i + 1].at;
+            failover_options->host = query->words[i + 1].at;
             i += 2;
-        } else if (query_is(query, i, "FORCE") && !wanted->force) {
-            wanted->force = true;
+        } else if (query_is(query, i, "FORCE") && !failover_options->force) {
+            failover_options->force = true;
         } else {
             return query_refuse(query, syntax_error);
         }
@@ -135,8 +136,9 @@ static bool words_read(struct query *query, struct wanted *wanted)
 }
 
 /* Returns the error that prevents the failover from starting, or NULL. */
-static const char *refused(const struct world *world, uint32_t id, const struct wanted *wanted,
-                           uint32_t target)
+static const char *check_failover_preconditions(const struct world *world, uint32_t id,
+                                                const struct failover_options *failover_options,
+                                                uint32_t target)
 {
     const struct repl *repl = &store_at(world, id)->repl;
     const struct replica *replica = NULL;
@@ -146,12 +148,13 @@ static const char *refused(const struct world *world, uint32_t id, const struct 
         return "ERR FAILOVER is not valid when server is a replica.";
     if (repl->replicas.count == 0)
         return "ERR FAILOVER requires connected replicas.";
-    if (wanted->force && (wanted->timeout_ms == 0 || wanted->host == NULL))
+    if (failover_options->force &&
+        (failover_options->timeout_ms == 0 || failover_options->host == NULL))
         return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
-    for (uint32_t i = 0; i < repl->replicas.count && wanted->host != NULL; i++)
+    for (uint32_t i = 0; i < repl->replicas.count && failover_options->host != NULL; i++)
         if (replica_at(world, repl, i)->component == target)
             replica = replica_at(world, repl, i);
-    if (wanted->host != NULL && replica == NULL)
+    if (failover_options->host != NULL && replica == NULL)
         return "ERR FAILOVER target HOST and PORT is not a replica.";
     if (replica != NULL && replica->state != REPLICA_ONLINE)
         return "ERR FAILOVER target replica is not online.";
@@ -171,7 +174,7 @@ static void failover_abort(struct query *query)
 void redis_failover(struct query *query)
 {
     struct world *world = query->world;
-    struct wanted wanted = {0};
+    struct failover_options failover_options = {0};
     if (store_at(world, query->id)->cluster != 0) {
         reply_error(query->reply,
                     "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command "
@@ -182,20 +185,22 @@ void redis_failover(struct query *query)
         failover_abort(query);
         return;
     }
-    if (!words_read(query, &wanted))
+    if (!parse_failover_options(query, &failover_options))
         return;
-    uint32_t target = wanted.host == NULL ? 0 : repl_called(query, wanted.host, wanted.port);
-    const char *why = refused(world, query->id, &wanted, target);
+    uint32_t target = failover_options.host == NULL
+                          ? 0
+                          : repl_called(query, failover_options.host, failover_options.port);
+    const char *why = check_failover_preconditions(world, query->id, &failover_options, target);
     if (why != NULL) {
         reply_error(query->reply, why);
         return;
     }
-    uint64_t timeout_ns = (uint64_t)wanted.timeout_ms * MS_NS;
+    uint64_t timeout_ns = (uint64_t)failover_options.timeout_ms * MS_NS;
     *takeover_of(world, query->id) =
-        (struct takeover){.state = TAKEOVER_WAITS,
+        (struct takeover){.state = TAKEOVER_WAITING,
                           .target = target,
-                          .force = wanted.force,
+                          .force = failover_options.force,
                           .until_ns = timeout_ns == 0 ? 0 : world->now_ns + timeout_ns};
-    say(world, query->id, " requested.", "");
+    log_takeover_progress(world, query->id, " requested.", "");
     reply_status(query->reply, "OK");
 }

@@ -25,7 +25,7 @@ static void evict_oldest(struct world *world, struct broker_cache *cache)
 {
     const uint32_t entry = row_queue_pop(entry_links(world, cache), &cache->order);
     const struct cache_entry *oldest = entry_at(world, cache, entry);
-    *connected_users_word(world, &cache->rooms, oldest->audience, oldest->first_seat) = 0;
+    *connected_users_entry(world, &cache->rooms, oldest->audience, oldest->first_seat) = 0;
     rows_give(&world->region, &cache->entries, sizeof(struct cache_entry), entry);
     cache->count--;
 }
@@ -34,12 +34,12 @@ bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws
                       uint64_t max_rooms)
 {
     const uint32_t audience = connected_users_need(world, &cache->rooms, room);
-    if (audience == 0 || *connected_users_word(world, &cache->rooms, audience, room.number) != 0)
+    if (audience == 0 || *connected_users_entry(world, &cache->rooms, audience, room.number) != 0)
         return false;
     const uint32_t entry = rows_take(&world->region, &cache->entries, sizeof(struct cache_entry));
     if (entry == 0)
         return false; /* The region is full, so the simulation stops. */
-    *connected_users_word(world, &cache->rooms, audience, room.number) = 1;
+    *connected_users_entry(world, &cache->rooms, audience, room.number) = 1;
     *entry_at(world, cache, entry) =
         (struct cache_entry){.audience = audience, .first_seat = room.number};
     row_queue_push(entry_links(world, cache), &cache->order, entry);

@@ -32,7 +32,7 @@ bool bus_subscribes(const struct world *world, uint32_t id)
     return is_set(world, id, SERVER_BUS) || is_set(world, id, SERVER_SUBSCRIBE);
 }
 
-bool bus_takes(const struct world *world, uint32_t id)
+bool bus_is_used(const struct world *world, uint32_t id)
 {
     return bus_publishes(world, id) || bus_subscribes(world, id);
 }
@@ -61,11 +61,11 @@ static bool names_check(struct world *world, uint32_t id, const uint64_t *values
 
 bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
-    bool both = string_at(world, (ref)values[SERVER_BUS])[0] != 0;
-    bool hears = string_at(world, (ref)values[SERVER_SUBSCRIBE])[0] != 0;
-    uint16_t beside = hears ? SERVER_SUBSCRIBE : SERVER_PUBLISH;
-    if (both && string_at(world, (ref)values[beside])[0] != 0)
-        return error_set(error, ERROR_BUS_TWICE, beside, server_parameters[beside].name);
+    bool has_bus = string_at(world, (ref)values[SERVER_BUS])[0] != 0;
+    bool has_subscribe = string_at(world, (ref)values[SERVER_SUBSCRIBE])[0] != 0;
+    uint16_t conflicting = has_subscribe ? SERVER_SUBSCRIBE : SERVER_PUBLISH;
+    if (has_bus && string_at(world, (ref)values[conflicting])[0] != 0)
+        return error_set(error, ERROR_BUS_TWICE, conflicting, server_parameters[conflicting].name);
     return names_check(world, id, values, SERVER_BUS, error) &&
            names_check(world, id, values, SERVER_SUBSCRIBE, error) &&
            names_check(world, id, values, SERVER_PUBLISH, error);

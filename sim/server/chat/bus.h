@@ -16,9 +16,9 @@
 
 enum subscription_state {
     SUBSCRIPTION_NONE,
-    SUBSCRIPTION_RESTS, /* Waiting before the next connection attempt. */
-    SUBSCRIPTION_LOOKS, /* Finding the master, connecting or subscribing. */
-    SUBSCRIPTION_STANDS
+    SUBSCRIPTION_BACKING_OFF, /* Waiting before the next connection attempt. */
+    SUBSCRIPTION_CONNECTING,  /* Finding the master, connecting or subscribing. */
+    SUBSCRIPTION_ACTIVE
 };
 struct subscription {
     union {
@@ -50,7 +50,7 @@ const char *bus_via(const struct world *world, const char *names);
 bool bus_publishes(const struct world *world, uint32_t id);
 bool bus_subscribes(const struct world *world, uint32_t id);
 /* Returns whether chat messages go through a bus instead of directly to the server's own users. */
-bool bus_takes(const struct world *world, uint32_t id);
+bool bus_is_used(const struct world *world, uint32_t id);
 bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 void bus_publish_job(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
 bool bus_read_sent(struct world *world, uint32_t id, struct value *value);
@@ -77,7 +77,7 @@ void bus_monitor_socket(struct world *world, uint32_t id, uint32_t socket, enum 
 bool bus_is_topic(const struct world *world, const char *names);
 /* Called when the server starts listening or a parameter changes. */
 void bus_topic_begin(struct world *world, uint32_t id);
-void bus_topic_look(struct world *world, uint32_t id); /* Sends the requests that are due. */
+void bus_topic_poll(struct world *world, uint32_t id); /* Sends the requests that are due. */
 void bus_topic_due(struct world *world, uint32_t id);  /* Handles the periodic timer. */
 void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 /* Publishes the first waiting message. Returns true if it made progress. */
@@ -91,9 +91,9 @@ void bus_topic_end(struct world *world, uint32_t id); /* The process has exited.
 
 /* Returns the names of the bus that the server subscribes to, or "". */
 const char *subscription_names(const struct world *world, uint32_t id);
-void subscription_stands(struct world *world, uint32_t id, uint32_t at);
+void subscription_established(struct world *world, uint32_t id, uint32_t at);
 /* Returns whether the server is running and has detected that its bus is unavailable. */
-bool subscription_is_away(const struct world *world, uint32_t id);
+bool subscription_is_down(const struct world *world, uint32_t id);
 /* Called when the server starts listening or a parameter changes. */
 void subscription_begin(struct world *world, uint32_t id);
 void subscription_due(struct world *world, uint32_t id); /* Handles the subscription's timer. */
@@ -105,7 +105,7 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
 /* Reads the next message or handles the end of the connection. Returns true if it made progress. */
 bool subscription_settle(struct world *world, uint32_t id);
 /* The job has finished or is waiting for a slow reader, so the next message may be read. */
-void subscription_goes_on(struct world *world, uint32_t id, uint32_t job);
+void subscription_job_done(struct world *world, uint32_t id, uint32_t job);
 void subscription_end(struct world *world, uint32_t id); /* The process has exited. */
 
 #endif

@@ -25,12 +25,13 @@ static enum state connection_state(const struct world *world, uint32_t socket)
 }
 
 /* A Kafka consumer needs the leader of every partition. */
-static enum state topic_state(const struct world *world, const struct log_view *view)
+static enum state topic_state(const struct world *world, const struct kafka_view *view)
 {
     enum state state = SUBSCRIBED;
-    for (uint32_t place = 1; state == SUBSCRIBED && place <= view_partitions(view); place++)
-        state =
-            connection_state(world, view_socket_to(world, view, view_leader(world, view, place)));
+    for (uint32_t partition = 1; state == SUBSCRIBED && partition <= view_partitions(view);
+         partition++)
+        state = connection_state(world,
+                                 view_socket_to(world, view, view_leader(world, view, partition)));
     return state;
 }
 
@@ -49,7 +50,7 @@ static bool was_replaced(const struct world *world, const char *sentinels, uint3
 static enum state state_of(const struct world *world, uint32_t id)
 {
     const struct server *v = server_of(world, id);
-    if (v->subscription.state != SUBSCRIPTION_STANDS)
+    if (v->subscription.state != SUBSCRIPTION_ACTIVE)
         return DISCONNECTED;
     if (v->topic.reads != 0)
         return topic_state(world, &v->topic.producer.view);
@@ -63,7 +64,7 @@ enum server_bus server_bus_now(const struct world *world, uint32_t id)
     const struct server *v = server_of(world, id);
     if (!bus_subscribes(world, id))
         return BUS_NONE;
-    if (v->topic.reads != 0 && v->subscription.state == SUBSCRIPTION_STANDS)
+    if (v->topic.reads != 0 && v->subscription.state == SUBSCRIPTION_ACTIVE)
         return BUS_HEARS; /* A Kafka consumer catches up after an outage. */
     enum state state = state_of(world, id);
     if (state == UNREACHABLE && component_at(world, v->subscription.on.to)->paused)

@@ -17,8 +17,8 @@ bool bus_is_topic(const struct world *world, const char *names)
 
 static const char *topic_names(const struct world *world, uint32_t id)
 {
-    const char *hears = subscription_names(world, id);
-    return hears[0] != 0 ? hears : bus_names(world, id);
+    const char *subscribed = subscription_names(world, id);
+    return subscribed[0] != 0 ? subscribed : bus_names(world, id);
 }
 
 static void tick_later(struct world *world, uint32_t id)
@@ -30,26 +30,27 @@ static void tick_later(struct world *world, uint32_t id)
 
 /* The subscription is active once the position in every partition is known, because no later
  * message can be missed. */
-void bus_topic_look(struct world *world, uint32_t id)
+void bus_topic_poll(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
     const char *names = topic_names(world, id);
-    topic_look(world, id, &v->topic, names);
-    if (v->topic.reads != 0 && v->subscription.state != SUBSCRIPTION_STANDS &&
-        topic_stands(world, &v->topic))
-        subscription_stands(world, id, component_named(world, names, 0));
+    topic_poll(world, id, &v->topic, names);
+    if (v->topic.reads != 0 && v->subscription.state != SUBSCRIPTION_ACTIVE &&
+        topic_is_ready(world, &v->topic))
+        subscription_established(world, id, component_named(world, names, 0));
 }
 
 /* Records that every server that reads the topic is due to receive the message. */
-static void all_will_read(struct world *world, uint32_t id, const struct topic_owed *what)
+static void expect_delivery_to_readers(struct world *world, uint32_t id,
+                                       const struct topic_owed *what)
 {
     uint32_t root = kafka_broker_root(world, component_named(world, topic_names(world, id), 0));
     for (uint32_t other = 0; (other = component_next(world, other, KIND_SERVER)) != 0;) {
-        uint32_t hears = component_named(world, subscription_names(world, other), 0);
+        uint32_t subscribed = component_named(world, subscription_names(world, other), 0);
         struct server *v = server_of(world, other);
-        if (v->subscription.state == SUBSCRIPTION_STANDS && v->topic.reads != 0 && hears != 0 &&
-            kafka_broker_root(world, hears) == root)
-            topic_owes(world, &v->topic, what);
+        if (v->subscription.state == SUBSCRIPTION_ACTIVE && v->topic.reads != 0 &&
+            subscribed != 0 && kafka_broker_root(world, subscribed) == root)
+            topic_expect_record(world, &v->topic, what);
     }
 }
 
@@ -61,8 +62,9 @@ static void records_ended(const struct sender *sender, struct producer_result *r
         if (result->error != 0)
             bus_message_fails(world, record.post, MISSED_BUS);
         else
-            all_will_read(world, sender->id,
-                          &(struct topic_owed){index, record.place, result->end, world->now_ns});
+            expect_delivery_to_readers(
+                world, sender->id,
+                &(struct topic_owed){index, record.place, result->end, world->now_ns});
         bus_message_drop(world, record.post);
     }
 }
@@ -91,7 +93,7 @@ void bus_topic_begin(struct world *world, uint32_t id)
         return;
     topic_begin(world, id, &v->topic, bus_subscribes(world, id));
     tick_later(world, id);
-    bus_topic_look(world, id);
+    bus_topic_poll(world, id);
 }
 
 void bus_topic_due(struct world *world, uint32_t id)
@@ -99,7 +101,7 @@ void bus_topic_due(struct world *world, uint32_t id)
     tick_later(world, id);
     if (server_stands(world, id))
         return;
-    bus_topic_look(world, id);
+    bus_topic_poll(world, id);
     flush(world, id);
 }
 
@@ -111,7 +113,7 @@ void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum so
         return;
     if (what == SOCKET_READABLE)
         topic_receive(&sender, &v->topic, socket);
-    bus_topic_look(world, id);
+    bus_topic_poll(world, id);
     if (what != SOCKET_READABLE)
         flush(world, id);
 }
@@ -145,7 +147,7 @@ bool bus_topic_settle(struct world *world, uint32_t id)
         bus_publish_job(world, id, job_pop(world, v, &v->publishing));
         return true;
     }
-    bool fits = topic_takes(world, id, j->post);
+    bool fits = topic_accepts_message(world, id, j->post);
     if (fits && (v->topic_event == 0 || !buffer_post(world, id, j->post)))
         return false;
     server_target(world, id, POOL_BUS)->sent += fits;

@@ -24,8 +24,8 @@ uint32_t connected_users_need(struct world *world, struct rows *audiences, struc
 uint32_t connected_users_find(const struct world *world, const struct rows *audiences,
                               uint32_t client);
 /* Returns NULL if there is no such entry. */
-uint32_t *connected_users_word(const struct world *world, const struct rows *audiences,
-                               uint32_t audience, uint32_t number);
+uint32_t *connected_users_entry(const struct world *world, const struct rows *audiences,
+                                uint32_t audience, uint32_t number);
 void audiences_clear(struct world *world, struct rows *audiences);
 
 /* --- sessions.c: login sessions --------------------------------------------------------------- */
@@ -36,8 +36,8 @@ const char *sessions_store(const struct world *world, uint32_t id);
 bool sessions_wanted(const struct job *job); /* Only call this if the server keeps sessions. */
 /* Looks up the session in this server's memory and returns 200 or 401. Returns 0 if Redis must
  * be queried. */
-uint32_t sessions_look(struct world *world, uint32_t id, struct job *job);
-void sessions_ask(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
+uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job);
+void sessions_query_redis(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
 /* Converts the Redis reply into the status 200 or 401. */
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response);

@@ -167,7 +167,7 @@ static void job_blocks(struct world *world, uint32_t id, uint32_t job, uint32_t 
                            SERVER_EVENT_STUCK, &payload);
     job_push(world, v, &s->writing, job);
     trace(world, id, TRACE_MESSAGE_BLOCKED, j->number, s->member);
-    subscription_goes_on(world, id, job); /* other messages have other threads */
+    subscription_job_done(world, id, job); /* other messages have other threads */
 }
 
 /* What came by a bus may have reached somebody before, on another way: then it counts for nobody.
@@ -186,7 +186,7 @@ static struct message frame_of(const struct world *world, const struct job *j,
 static void frame_over(struct world *world, const struct job *j, const struct channel *s)
 {
     if (j->post != 0)
-        bus_message_reaches(world, j->post, s->member);
+        bus_message_mark_delivered(world, j->post, s->member);
 }
 
 /* To one of the room; false: the job waits for it. */

@@ -22,8 +22,8 @@ uint32_t connected_users_find(const struct world *world, const struct rows *audi
     return 0;
 }
 
-uint32_t *connected_users_word(const struct world *world, const struct rows *audiences,
-                               uint32_t audience, uint32_t number)
+uint32_t *connected_users_entry(const struct world *world, const struct rows *audiences,
+                                uint32_t audience, uint32_t number)
 {
     const struct connected_users *row = audience == 0 ? NULL : row_of(world, audiences, audience);
     return row == NULL || number > row->limit
@@ -81,7 +81,7 @@ void room_join(struct world *world, uint32_t id, uint32_t channel, struct ws_who
     struct channel *s = channel_at(world, v, channel);
     s->audience = audience;
     s->member = who.number;
-    uint32_t *seat = connected_users_word(world, &v->audiences, audience, who.number);
+    uint32_t *seat = connected_users_entry(world, &v->audiences, audience, who.number);
     s->earlier = *seat;
     *seat = channel;
 }
@@ -92,7 +92,7 @@ void room_leave(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
     const struct channel *s = channel_at(world, v, channel);
-    uint32_t *seat = connected_users_word(world, &v->audiences, s->audience, s->member);
+    uint32_t *seat = connected_users_entry(world, &v->audiences, s->audience, s->member);
     while (seat != NULL && *seat != 0 && *seat != channel)
         seat = &channel_at(world, v, *seat)->earlier;
     if (seat != NULL && *seat == channel)
@@ -102,7 +102,7 @@ void room_leave(struct world *world, uint32_t id, uint32_t channel)
 uint32_t room_channel(const struct world *world, const struct server *v, uint32_t row,
                       uint32_t number)
 {
-    const uint32_t *seat = connected_users_word(world, &v->audiences, row, number);
+    const uint32_t *seat = connected_users_entry(world, &v->audiences, row, number);
     return seat == NULL ? 0 : *seat;
 }
 
@@ -136,5 +136,5 @@ void server_holds(const struct world *world, uint32_t id, uint32_t client, uint6
 
 bool server_passes_on(const struct world *world, uint32_t id)
 {
-    return bus_takes(world, id);
+    return bus_is_used(world, id);
 }

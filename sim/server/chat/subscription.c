@@ -12,7 +12,7 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
-#define REST_NS (100 * MS_NS)
+#define RECONNECT_DELAY_NS (100 * MS_NS)
 
 static struct subscription *subscription_of(const struct world *world, uint32_t id)
 {
@@ -54,20 +54,20 @@ static uint64_t subscription_reconnect_delay(const struct world *world, uint32_t
                                              uint32_t attempt)
 {
     if (!subscribes_with_lettuce(world, id))
-        return REST_NS;
+        return RECONNECT_DELAY_NS;
     /* The timer's phase is arbitrary, so buffered messages may be published before this attempt. */
     struct stream phase = stream_of(world->seed, component_at(world, id)->name, "timer");
     return lettuce_reconnect_delay(world, id, attempt, stream_below(&phase, SECOND_NS));
 }
 
-bool subscription_is_away(const struct world *world, uint32_t id)
+bool subscription_is_down(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->up && subscription_of(world, id)->away != 0;
 }
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
-static void wait_for(struct world *world, uint32_t id, uint64_t delay_ns)
+static void subscription_set_timer(struct world *world, uint32_t id, uint64_t delay_ns)
 {
     static const struct payload nothing;
     struct subscription *s = subscription_of(world, id);
@@ -76,26 +76,27 @@ static void wait_for(struct world *world, uint32_t id, uint64_t delay_ns)
     s->event = delay_ns == 0 ? 0 : world_after(world, delay_ns, id, SERVER_EVENT_BUS, &nothing);
 }
 
-static void subscription_rest(struct world *world, uint32_t id)
+static void subscription_back_off(struct world *world, uint32_t id)
 {
     struct subscription *s = subscription_of(world, id);
-    if (s->state == SUBSCRIPTION_STANDS)
+    if (s->state == SUBSCRIPTION_ACTIVE)
         trace(world, id, TRACE_BUS_LOST, s->on.to, 0);
     else
         call_skip_broker(world, subscription_names(world, id), &s->route, s->on.to);
     s->on.socket = 0;
-    s->state = SUBSCRIPTION_RESTS;
+    s->state = SUBSCRIPTION_BACKING_OFF;
     s->away = 1;
     s->readable = s->ended = 0;
-    wait_for(world, id, subscription_reconnect_delay(world, id, (uint32_t)++s->attempts));
+    subscription_set_timer(world, id,
+                           subscription_reconnect_delay(world, id, (uint32_t)++s->attempts));
 }
 
-static void subscription_look(struct world *world, uint32_t id)
+static void subscription_connect(struct world *world, uint32_t id)
 {
     const struct connecting by = connecting_of(world, id);
     struct subscription *s = subscription_of(world, id);
-    s->state = SUBSCRIPTION_LOOKS;
-    wait_for(world, id, subscription_connect_timeout(world, id));
+    s->state = SUBSCRIPTION_CONNECTING;
+    subscription_set_timer(world, id, subscription_connect_timeout(world, id));
     if (call_is_exchange(world, component_named(world, by.to, 0)))
         exchange_open(world, &by, CALL_EXCHANGE, true, &s->link);
     else
@@ -115,7 +116,7 @@ void subscription_begin(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     struct subscription *s = &v->subscription;
     subscription_close(world, id);
-    wait_for(world, id, 0);
+    subscription_set_timer(world, id, 0);
     s->state = SUBSCRIPTION_NONE;
     s->away = 0;
     s->readable = s->ended = 0;
@@ -132,7 +133,7 @@ void subscription_begin(struct world *world, uint32_t id)
             (struct channel){.state = CHANNEL_OPEN, .flags = CHANNEL_BUS};
     }
     if (!bus_is_topic(world, subscription_names(world, id)))
-        subscription_look(world, id);
+        subscription_connect(world, id);
 }
 
 void subscription_follow(struct world *world, uint32_t id, uint32_t master)
@@ -146,10 +147,10 @@ void subscription_follow(struct world *world, uint32_t id, uint32_t master)
                 component_at(world, master)->name);
     component_log(world, id, line);
     subscription_close(world, id);
-    subscription_rest(world, id);
-    s->state = SUBSCRIPTION_LOOKS;
+    subscription_back_off(world, id);
+    s->state = SUBSCRIPTION_CONNECTING;
     s->route.told = master;
-    wait_for(world, id, subscription_connect_timeout(world, id));
+    subscription_set_timer(world, id, subscription_connect_timeout(world, id));
     connector_redirect(world, &by, &s->on, master);
 }
 
@@ -161,12 +162,12 @@ void subscription_due(struct world *world, uint32_t id)
         s->late = 1;
         return;
     }
-    if (s->state == SUBSCRIPTION_RESTS) {
-        subscription_look(world, id);
-    } else if (s->state == SUBSCRIPTION_LOOKS) {
-        connector_silent(&s->on, &s->route);
+    if (s->state == SUBSCRIPTION_BACKING_OFF) {
+        subscription_connect(world, id);
+    } else if (s->state == SUBSCRIPTION_CONNECTING) {
+        connector_skip_discovery_node(&s->on, &s->route);
         subscription_close(world, id);
-        subscription_rest(world, id);
+        subscription_back_off(world, id);
     }
 }
 
@@ -181,18 +182,18 @@ void subscription_thaw(struct world *world, uint32_t id)
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-static void subscription_ask(struct world *world, uint32_t id)
+static void subscription_send_psubscribe(struct world *world, uint32_t id)
 {
-    const struct message ask = {.bytes = resp_request_bytes(RESP_PSUBSCRIBE, 0, 0),
-                                .type = RESP_PSUBSCRIBE};
-    tcp_send(world, subscription_of(world, id)->on.socket, id, &ask);
+    const struct message command = {.bytes = resp_request_bytes(RESP_PSUBSCRIBE, 0, 0),
+                                    .type = RESP_PSUBSCRIBE};
+    tcp_send(world, subscription_of(world, id)->on.socket, id, &command);
 }
 
-void subscription_stands(struct world *world, uint32_t id, uint32_t at)
+void subscription_established(struct world *world, uint32_t id, uint32_t at)
 {
     struct subscription *s = subscription_of(world, id);
-    wait_for(world, id, 0);
-    s->state = SUBSCRIPTION_STANDS;
+    subscription_set_timer(world, id, 0);
+    s->state = SUBSCRIPTION_ACTIVE;
     s->away = 0;
     s->attempts = 0;
     s->readable = 1;
@@ -201,7 +202,7 @@ void subscription_stands(struct world *world, uint32_t id, uint32_t at)
 }
 
 /* After an error such as -LOADING or too many clients, the server reconnects. */
-static void subscription_answered(struct world *world, uint32_t id)
+static void subscription_handle_reply(struct world *world, uint32_t id)
 {
     struct subscription *s = subscription_of(world, id);
     struct message answer;
@@ -209,10 +210,10 @@ static void subscription_answered(struct world *world, uint32_t id)
         return;
     if (answer.type != RESP_SUBSCRIBED) {
         subscription_close(world, id);
-        subscription_rest(world, id);
+        subscription_back_off(world, id);
         return;
     }
-    subscription_stands(world, id, s->on.to);
+    subscription_established(world, id, s->on.to);
 }
 
 /* Handles a socket event for RabbitMQ. Messages after the handshake are read later, by
@@ -220,15 +221,15 @@ static void subscription_answered(struct world *world, uint32_t id)
 static void subscription_exchange(struct world *world, uint32_t id, enum socket_event what)
 {
     struct subscription *s = subscription_of(world, id);
-    struct exchange_news news;
-    if (what == SOCKET_CLOSED && s->state == SUBSCRIPTION_STANDS) {
+    struct exchange_link_event news;
+    if (what == SOCKET_CLOSED && s->state == SUBSCRIPTION_ACTIVE) {
         s->ended = 1;
     } else if (!exchange_socket(world, id, &s->link, what)) {
-        subscription_rest(world, id);
-    } else if (s->state == SUBSCRIPTION_STANDS) {
+        subscription_back_off(world, id);
+    } else if (s->state == SUBSCRIPTION_ACTIVE) {
         s->readable = 1;
-    } else if (exchange_hear(world, id, &s->link, &news)) {
-        subscription_stands(world, id, s->on.to);
+    } else if (exchange_receive(world, id, &s->link, &news)) {
+        subscription_established(world, id, s->on.to);
         if (parameter_text(world, id, SERVER_BUS)[0] != 0) /* Publish to the same node. */
             server_target(world, id, POOL_BUS)->discovery.turn = s->route.turn;
         bus_monitor_arm(world, id, exchange_heartbeat_due(&s->link));
@@ -245,8 +246,8 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
     }
     if (s->on.asks != 0) {
         const struct connecting by = connecting_of(world, id);
-        if (!connector_asking(world, &by, &s->on, what))
-            subscription_rest(world, id);
+        if (!connector_handle_discovery(world, &by, &s->on, what))
+            subscription_back_off(world, id);
         return;
     }
     if (call_is_exchange(world, s->on.to)) {
@@ -255,11 +256,11 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
     }
     switch (what) {
     case SOCKET_CONNECTED:
-        subscription_ask(world, id);
+        subscription_send_psubscribe(world, id);
         break;
     case SOCKET_READABLE:
-        if (s->state == SUBSCRIPTION_LOOKS)
-            subscription_answered(world, id);
+        if (s->state == SUBSCRIPTION_CONNECTING)
+            subscription_handle_reply(world, id);
         s->readable = 1;
         break;
     case SOCKET_CLOSED:
@@ -267,7 +268,7 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        subscription_rest(world, id);
+        subscription_back_off(world, id);
         break;
     default:
         break;
@@ -276,7 +277,7 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-static void subscription_take(struct world *world, uint32_t id, ref post)
+static void subscription_queue_message(struct world *world, uint32_t id, ref post)
 {
     struct server *v = server_of(world, id);
     uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
@@ -303,10 +304,10 @@ static void subscription_take(struct world *world, uint32_t id, ref post)
 
 /* Reads the next message, and returns false if there is none. *post is 0 for a message from an
  * operator, which has no recipients. */
-static bool subscription_hear(struct world *world, uint32_t id, ref *post)
+static bool subscription_receive(struct world *world, uint32_t id, ref *post)
 {
     struct subscription *s = subscription_of(world, id);
-    struct exchange_news news;
+    struct exchange_link_event news;
     struct message message = {0};
     if (server_of(world, id)->topic.reads != 0) {
         if (!topic_read(world, &server_of(world, id)->topic, post))
@@ -314,17 +315,17 @@ static bool subscription_hear(struct world *world, uint32_t id, ref *post)
         bus_message_carry(&message, *post);
         payload_drop(world, &message); /* The message stays valid until this event ends. */
         if (server_of(world, id)->topic.records.count == 0) /* poll() fetches again at once. */
-            bus_topic_look(world, id);
+            bus_topic_poll(world, id);
         return true;
     }
     if (call_is_exchange(world, s->on.to)) {
-        bool heard = exchange_hear(world, id, &s->link, &news);
-        *post = heard ? news.word.post : 0;
-        return heard;
+        bool received = exchange_receive(world, id, &s->link, &news);
+        *post = received ? news.word.post : 0;
+        return received;
     }
-    bool heard = tcp_receive(world, s->on.socket, id, &message);
-    *post = heard ? bus_message_of(&message) : 0;
-    return heard;
+    bool received = tcp_receive(world, s->on.socket, id, &message);
+    *post = received ? bus_message_of(&message) : 0;
+    return received;
 }
 
 bool subscription_settle(struct world *world, uint32_t id)
@@ -333,23 +334,23 @@ bool subscription_settle(struct world *world, uint32_t id)
     struct subscription *s = &v->subscription;
     ref post;
     bool waits = s->readable != 0 || s->ended != 0 || v->topic.records.count != 0;
-    if (s->state != SUBSCRIPTION_STANDS || s->job != 0 || !waits)
+    if (s->state != SUBSCRIPTION_ACTIVE || s->job != 0 || !waits)
         return false;
-    if (subscription_hear(world, id, &post)) {
+    if (subscription_receive(world, id, &post)) {
         v->bus_received++;
         if (post != 0)
-            subscription_take(world, id, post);
+            subscription_queue_message(world, id, post);
         return true;
     }
     s->readable = 0;
     if (s->ended == 0)
         return false;
     subscription_close(world, id);
-    subscription_rest(world, id);
+    subscription_back_off(world, id);
     return true;
 }
 
-void subscription_goes_on(struct world *world, uint32_t id, uint32_t job)
+void subscription_job_done(struct world *world, uint32_t id, uint32_t job)
 {
     struct subscription *s = subscription_of(world, id);
     if (s->job == job)
@@ -359,7 +360,7 @@ void subscription_goes_on(struct world *world, uint32_t id, uint32_t job)
 void subscription_end(struct world *world, uint32_t id)
 {
     struct subscription *s = subscription_of(world, id);
-    wait_for(world, id, 0);
+    subscription_set_timer(world, id, 0);
     if (s->monitor_event != 0)
         world_cancel(world, s->monitor_event);
     vector_clear(&world->region, &s->sentinels);

@@ -11,7 +11,7 @@
 static bool has_indicator(const struct world *world, const char *names)
 {
     uint32_t to = component_named(world, names, 0);
-    return to != 0 && (pools_can_ask(world, to) || resp_is_target(world, to) ||
+    return to != 0 && (pools_accepts_sql(world, to) || resp_is_target(world, to) ||
                        call_is_exchange(world, to) || bus_via(world, names)[0] != 0);
 }
 
@@ -58,7 +58,7 @@ static uint32_t next_target(struct world *world, uint32_t id, struct job *j)
         uint32_t target = call_target(world, id, names);
         if (target != 0) {
             struct call_settings *settings = &call_target_at(world, id, target)->settings;
-            settings->sql = pools_can_ask(world, component_find(world, names));
+            settings->sql = pools_accepts_sql(world, component_find(world, names));
             if (!settings->lettuce)
                 settings->timeout_ns = runs_of(world, id)->timeout_ns;
             if (call_names_are_redis(world, names, settings->lookup))

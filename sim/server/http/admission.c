@@ -42,7 +42,7 @@ bool admit_request(struct world *world, uint32_t id, struct job *job)
     return true;
 }
 
-void admit_over(struct world *world, uint32_t id, const struct job *job)
+void admit_request_finished(struct world *world, uint32_t id, const struct job *job)
 {
     struct admission *a = &server_of(world, id)->admission;
     if (job->in_flight == 0)
@@ -52,7 +52,7 @@ void admit_over(struct world *world, uint32_t id, const struct job *job)
         gradient_sample(&a->gradient, world->now_ns - job->since_ns, job->in_flight);
 }
 
-static void look_again(struct world *world, uint32_t id, uint64_t at_ns)
+static void arm_queue_timer(struct world *world, uint32_t id, uint64_t at_ns)
 {
     static const struct payload nothing;
     struct admission *a = &server_of(world, id)->admission;
@@ -64,7 +64,7 @@ static void look_again(struct world *world, uint32_t id, uint64_t at_ns)
     a->timer = world_at(world, at_ns, id, SERVER_EVENT_QUEUE, &nothing);
 }
 
-bool admit_expires(struct world *world, uint32_t id, struct job_queue *queue)
+bool admit_expire_first(struct world *world, uint32_t id, struct job_queue *queue)
 {
     struct server *v = server_of(world, id);
     uint64_t timeout_ns = parameter_get(world, id, SERVER_QUEUE_TIMEOUT);
@@ -75,7 +75,7 @@ bool admit_expires(struct world *world, uint32_t id, struct job_queue *queue)
         (channel_at(world, v, j->channel)->flags & (CHANNEL_WS | CHANNEL_BUS)) != 0)
         return false;
     if (world->now_ns < j->since_ns + timeout_ns) {
-        look_again(world, id, j->since_ns + timeout_ns);
+        arm_queue_timer(world, id, j->since_ns + timeout_ns);
         return false;
     }
     v->queued--;
@@ -93,8 +93,8 @@ uint64_t warmup_cost(struct world *world, uint32_t id, uint64_t cost_ns)
     uint64_t nth = ++server_of(world, id)->admission.worked;
     if (parameter_get(world, id, SERVER_WARMUP) == 0)
         return cost_ns;
-    uint64_t most_ns = 86400 * SECOND_NS; /* Prevents overflow. */
-    for (size_t i = 0; i < sizeof stages / sizeof stages[0] && cost_ns < most_ns; i++)
+    uint64_t max_cost_ns = 86400 * SECOND_NS; /* Prevents overflow. */
+    for (size_t i = 0; i < sizeof stages / sizeof stages[0] && cost_ns < max_cost_ns; i++)
         if (nth <= stages[i].until)
             return cost_ns * stages[i].tenths / 10;
     return cost_ns;

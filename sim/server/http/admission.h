@@ -21,7 +21,7 @@ struct gradient {
 void gradient_begin(struct gradient *gradient);
 /* Records a response time. `in_flight` is the number of requests in progress when the request
  * arrived, including itself. */
-void gradient_sample(struct gradient *gradient, uint64_t took_ns, uint64_t in_flight);
+void gradient_sample(struct gradient *gradient, uint64_t latency_ns, uint64_t in_flight);
 uint64_t gradient_limit(const struct gradient *gradient);
 
 struct admission {
@@ -51,18 +51,18 @@ void admit_end(struct world *world, uint32_t id);
 uint64_t admit_limit(const struct world *world, uint32_t id);
 /* Returns false if the request is shed. */
 bool admit_request(struct world *world, uint32_t id, struct job *job);
-void admit_over(struct world *world, uint32_t id, const struct job *job);
+void admit_request_finished(struct world *world, uint32_t id, const struct job *job);
 /* Responds with 503 to the first queued request if it has waited for queue_timeout, and returns
  * true if so. */
-bool admit_expires(struct world *world, uint32_t id, struct job_queue *queue);
+bool admit_expire_first(struct world *world, uint32_t id, struct job_queue *queue);
 /* Returns the CPU time of the next request, given that a warm process needs `cost_ns`. */
 uint64_t warmup_cost(struct world *world, uint32_t id, uint64_t cost_ns);
 
 /* --- injected_faults.c ------------------------------------------------------------------------ */
 
 /* Returns the status for a response that would otherwise be 200. */
-uint32_t spoiled_status(struct world *world, uint32_t id);
-uint64_t spoiled_delay(struct world *world, uint32_t id);
-const struct spoiled *spoiled_of(const struct world *world, uint32_t id);
+uint32_t injected_fault_status(struct world *world, uint32_t id);
+uint64_t injected_fault_delay(struct world *world, uint32_t id);
+const struct spoiled *injected_faults_of(const struct world *world, uint32_t id);
 
 #endif

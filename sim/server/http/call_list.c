@@ -11,9 +11,9 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"
 
-#define TIMEOUT_USUAL_NS SECOND_NS
-#define KEYS_USUAL       1000u
-#define VALUE_USUAL      100u
+#define CALL_TIMEOUT_DEFAULT_NS  SECOND_NS
+#define CALL_KEYS_DEFAULT        1000u
+#define CALL_VALUE_BYTES_DEFAULT 100u
 
 struct call_list {
     struct call_settings at[CALLS_MOST];
@@ -52,7 +52,7 @@ static struct call_settings *list_add(const struct world *world, struct call_lis
     struct call_settings *call = &list->at[list->too_many ? CALLS_MOST - 1 : list->count++];
     memset(call, 0, sizeof *call);
     memcpy(call->name, name, strlen(name));
-    call->sql = pools_can_ask(world, component_find(world, name));
+    call->sql = pools_accepts_sql(world, component_find(world, name));
     return call;
 }
 
@@ -103,7 +103,7 @@ static bool names_check(const struct world *world, uint32_t id, const uint64_t *
         if (to == 0)
             return error_set(error, ERROR_NOTHING_NAMED, row, name);
         if (kind != KIND_STORE && kind != KIND_SERVER && kind != KIND_BALANCER &&
-            !pools_can_ask(world, to))
+            !pools_accepts_sql(world, to))
             return error_set(error, ERROR_SERVER_CALLS, row, name, catalog[kind]->name);
     }
     return true;
@@ -121,9 +121,9 @@ static bool optional_check(const struct world *world, uint32_t id, const char *n
 {
     char name[NAME_BYTES];
     uint32_t count = names_count(names);
-    bool was = strcmp(names, parameter_text(world, id, SERVER_CALLS_OPTIONAL)) == 0;
+    bool is_unchanged = strcmp(names, parameter_text(world, id, SERVER_CALLS_OPTIONAL)) == 0;
     while (text_list_next(&names, name, sizeof name)) {
-        bool known = was || is_yes_or_no(name);
+        bool known = is_unchanged || is_yes_or_no(name);
         if (is_yes_or_no(name) && count > 1 && count != list->listed)
             return length_error(SERVER_CALLS_OPTIONAL, list->listed, error);
         for (uint32_t i = 0; i < list->count; i++)
@@ -159,8 +159,8 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
     struct call_list list;
     uint64_t item;
     if (strcmp(via, parameter_text(world, id, SERVER_VIA)) != 0 &&
-        !(slots_are_asked(world, via) ? slots_check_names(world, via, SERVER_VIA, error)
-                                      : sentinel_check_names(world, via, SERVER_VIA, error)))
+        !(slots_via_is_cluster(world, via) ? slots_check_names(world, via, SERVER_VIA, error)
+                                           : sentinel_check_names(world, via, SERVER_VIA, error)))
         return false;
     if (!names_check(world, id, values, SERVER_CALLS, error) ||
         !names_check(world, id, values, SERVER_CALLS_AT_START, error))
@@ -190,12 +190,12 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
 /* Returns a setting's value for call i. A call that has no entry in a list gets `default_value`,
  * and a single value applies to all calls. */
 static uint64_t value_for(const struct world *world, uint32_t id, unsigned row,
-                          const struct call_list *list, uint32_t i, uint64_t usual)
+                          const struct call_list *list, uint32_t i, uint64_t default_value)
 {
     uint64_t value = parameter_get(world, id, row), item;
     if (parameter_is_list(value) && i >= list->listed)
-        return usual;
-    return parameter_item(world, value, i, list->listed, &item) ? item : usual;
+        return default_value;
+    return parameter_item(world, value, i, list->listed, &item) ? item : default_value;
 }
 
 static bool is_optional(const char *names, const struct call_settings *call, uint32_t i)
@@ -212,11 +212,11 @@ static void call_values(const struct world *world, uint32_t id, const struct cal
                         uint32_t i, struct call_settings *call)
 {
     call->op = (uint8_t)value_for(world, id, SERVER_CALLS_OP, list, i, CALL_OP_GET);
-    call->keys = value_for(world, id, SERVER_CALLS_KEYS, list, i, KEYS_USUAL);
-    call->value_bytes = value_for(world, id, SERVER_CALLS_VALUE, list, i, VALUE_USUAL);
+    call->keys = value_for(world, id, SERVER_CALLS_KEYS, list, i, CALL_KEYS_DEFAULT);
+    call->value_bytes = value_for(world, id, SERVER_CALLS_VALUE, list, i, CALL_VALUE_BYTES_DEFAULT);
     call->connections =
         (uint32_t)value_for(world, id, SERVER_CALLS_CONNECTIONS, list, i, CALL_CONNECTIONS_DEFAULT);
-    call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, TIMEOUT_USUAL_NS);
+    call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, CALL_TIMEOUT_DEFAULT_NS);
     call->optional = is_optional(parameter_text(world, id, SERVER_CALLS_OPTIONAL), call, i) ||
                      (!call->at_start && parameter_get(world, id, SERVER_FALLBACK) != 0);
     if (call->at_start && i >= list->listed)
@@ -234,12 +234,13 @@ static void call_values(const struct world *world, uint32_t id, const struct cal
 /* The cache is in front of the first database, or else of the first call. */
 static void list_cached(struct call_list *list)
 {
-    const struct call_settings *behind = NULL;
+    const struct call_settings *cached_call = NULL;
     for (uint32_t i = 0; i < list->listed; i++)
-        if (!list->at[i].at_start && (behind == NULL || list->at[i].sql > behind->sql))
-            behind = &list->at[i];
-    for (uint32_t i = 0; i < list->listed && behind != NULL; i++)
-        list->at[i].cached = !list->at[i].at_start && strcmp(list->at[i].name, behind->name) == 0;
+        if (!list->at[i].at_start && (cached_call == NULL || list->at[i].sql > cached_call->sql))
+            cached_call = &list->at[i];
+    for (uint32_t i = 0; i < list->listed && cached_call != NULL; i++)
+        list->at[i].cached =
+            !list->at[i].at_start && strcmp(list->at[i].name, cached_call->name) == 0;
 }
 
 static void databases_use(struct world *world, uint32_t id, const struct call_list *list)
@@ -266,8 +267,9 @@ static void client_choose(const struct world *world, uint32_t id, const char *na
 
 /* Configures the bus, the session store or the cache, which share the settings that are not
  * lists. */
-static void place_read(struct world *world, uint32_t id, const struct call_list *list,
-                       enum server_pool pool, const char *names)
+static void configure_auxiliary_target(struct world *world, uint32_t id,
+                                       const struct call_list *list, enum server_pool pool,
+                                       const char *names)
 {
     struct call_settings call = {.lookup = server_target(world, id, pool)->settings.lookup};
     call_values(world, id, list, CALLS_MOST, &call);
@@ -292,12 +294,12 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
 static void list_read(struct world *world, uint32_t id, struct call_list *list)
 {
     /* Calls may still be waiting for a target that is no longer in the list. */
-    static const struct call_settings nobody = {.connections = CALL_CONNECTIONS_DEFAULT,
-                                                .timeout_ns = TIMEOUT_USUAL_NS};
+    static const struct call_settings unused_target = {.connections = CALL_CONNECTIONS_DEFAULT,
+                                                       .timeout_ns = CALL_TIMEOUT_DEFAULT_NS};
     const char *via = parameter_text(world, id, SERVER_VIA);
     bool reads_later = false;
     for (uint32_t i = list->count; i < CALLS_MOST; i++)
-        call_target_set(world, id, i + 1, "", &nobody);
+        call_target_set(world, id, i + 1, "", &unused_target);
     for (uint32_t i = list->count; i-- > 0;) {
         /* The copy avoids a false -Wstringop-overread from gcc 12 with sanitizers. */
         const struct call_settings previous = call_target_at(world, id, i + 1)->settings;
@@ -330,7 +332,7 @@ static void steps_compile(struct world *world, uint32_t id, const struct call_li
         .cold = parameter_get(world, id, SERVER_COLD),
         .single_flight = parameter_get(world, id, SERVER_SINGLE_FLIGHT) != 0,
         .cache_breaker = cached &&
-                         parameter_get(world, id, SERVER_CURES + MITIGATION_BREAKER) != 0 &&
+                         parameter_get(world, id, SERVER_MITIGATIONS + MITIGATION_BREAKER) != 0 &&
                          parameter_get(world, id, SERVER_CACHE_BREAKER) != 0};
     bool to_queue =
         bus_is_topic(world, publish) || call_is_exchange(world, component_named(world, publish, 0));
@@ -359,9 +361,9 @@ void calls_read(struct world *world, uint32_t id)
                            parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
                                ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
                                : 0);
-    place_read(world, id, &list, POOL_BUS, bus_names(world, id));
-    place_read(world, id, &list, POOL_SESSIONS, sessions_store(world, id));
-    place_read(world, id, &list, POOL_CACHE, cache);
+    configure_auxiliary_target(world, id, &list, POOL_BUS, bus_names(world, id));
+    configure_auxiliary_target(world, id, &list, POOL_SESSIONS, sessions_store(world, id));
+    configure_auxiliary_target(world, id, &list, POOL_CACHE, cache);
     list_read(world, id, &list);
     v->calls_end = POOL_CALLS + list.count;
     steps_compile(world, id, &list);
@@ -373,7 +375,7 @@ void calls_read(struct world *world, uint32_t id)
                                         : UINT32_MAX;
     call_configure_idle_eviction(world, id, SERVER_HTTP_POOL);
     v->runs.timeout_ns =
-        value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, TIMEOUT_USUAL_NS);
+        value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, CALL_TIMEOUT_DEFAULT_NS);
     v->runs.sql_timeout_ns =
         parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? v->runs.timeout_ns : 0;
     server_schedule(world, id);
@@ -391,10 +393,11 @@ void server_schedule(struct world *world, uint32_t id)
 
 void calls_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    bool moves = parameter == SERVER_CALLS || parameter == SERVER_VIA;
-    if (moves)
+    bool changes_targets = parameter == SERVER_CALLS || parameter == SERVER_VIA;
+    if (changes_targets)
         ledger_left(world, id);
-    for (uint32_t i = 1; i <= CALLS_MOST && (moves || parameter == SERVER_CALLS_AT_START); i++)
+    for (uint32_t i = 1; i <= CALLS_MOST && (changes_targets || parameter == SERVER_CALLS_AT_START);
+         i++)
         call_target_reconnect(world, id, i);
     if (parameter == SERVER_CACHE || parameter == SERVER_SESSIONS)
         call_target_reconnect(

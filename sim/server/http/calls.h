@@ -10,8 +10,8 @@
 #include "sim/server/server.h"
 
 /* Traces record a parameter's index, so new parameters come last to keep existing digests. */
-#define SERVER_CURES              (SERVER_POOL + POOL_PARAMETERS)
-#define SERVER_RETRY              (SERVER_CURES + MITIGATION_PARAMETERS)
+#define SERVER_MITIGATIONS        (SERVER_POOL + POOL_PARAMETERS)
+#define SERVER_RETRY              (SERVER_MITIGATIONS + MITIGATION_PARAMETERS)
 #define SERVER_RETRY_ATTEMPTS     (SERVER_RETRY + MITIGATION_RETRY_PARAMETERS)
 #define SERVER_CACHE_TIMEOUT      (SERVER_RETRY_ATTEMPTS + 1)
 #define SERVER_CACHE_BREAKER      (SERVER_CACHE_TIMEOUT + 1)

@@ -16,7 +16,7 @@ void server_slow_answers(struct world *world, uint32_t id, uint64_t share, uint6
     server_of(world, id)->spoiled.slow_ns = by_ns;
 }
 
-const struct spoiled *spoiled_of(const struct world *world, uint32_t id)
+const struct spoiled *injected_faults_of(const struct world *world, uint32_t id)
 {
     return &server_of(world, id)->spoiled;
 }
@@ -26,13 +26,13 @@ static bool is_hit(struct spoiled *s, uint64_t share)
     return share != 0 && stream_chance(&s->draws, share, 100 * PERCENT_ONE);
 }
 
-uint32_t spoiled_status(struct world *world, uint32_t id)
+uint32_t injected_fault_status(struct world *world, uint32_t id)
 {
     struct spoiled *s = &server_of(world, id)->spoiled;
     return is_hit(s, s->fail_share) ? (uint32_t)s->status : 200;
 }
 
-uint64_t spoiled_delay(struct world *world, uint32_t id)
+uint64_t injected_fault_delay(struct world *world, uint32_t id)
 {
     struct spoiled *s = &server_of(world, id)->spoiled;
     return is_hit(s, s->slow_share) ? s->slow_ns : 0;

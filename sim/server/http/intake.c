@@ -5,8 +5,8 @@
 #include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
-static void request_got(struct world *world, uint32_t id, struct job *j, struct channel *s,
-                        const struct message *request)
+static void job_init_from_request(struct world *world, uint32_t id, struct job *j,
+                                  struct channel *s, const struct message *request)
 {
     j->number = ws_request_number(request);
     if (message_protocol(request) == PROTOCOL_HTTP) {
@@ -34,8 +34,8 @@ static void request_got(struct world *world, uint32_t id, struct job *j, struct 
     trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, s->socket, id));
 }
 
-COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
-                           const struct message *message)
+COLD static void job_init_from_frame(struct world *world, uint32_t id, struct job *j,
+                                     const struct message *message)
 {
     if (world->history != 0)
         catch_up_frame_read(world, id, j, message);
@@ -97,13 +97,13 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     s->jobs++;
     bool frame = (s->flags & CHANNEL_WS) != 0;
     if (frame) {
-        frame_got(world, id, j, request);
+        job_init_from_frame(world, id, j, request);
         if ((s->flags & CHANNEL_STOMP) != 0) {
             stomp_receive(world, id, job);
             return;
         }
     } else {
-        request_got(world, id, j, s, request);
+        job_init_from_request(world, id, j, s, request);
     }
     if (!frame && work_is_full(world, id, s)) {
         refuse(world, id, job);

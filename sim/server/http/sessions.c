@@ -12,15 +12,15 @@
 
 #define SESSION_BYTES 1000u /* Size of a session in Spring Session. */
 
-static const char *place_of(const struct world *world, uint32_t id)
+static const char *sessions_setting(const struct world *world, uint32_t id)
 {
     return parameter_text(world, id, SERVER_SESSIONS);
 }
 
 const char *sessions_store(const struct world *world, uint32_t id)
 {
-    const char *place = place_of(world, id);
-    return text_same_key(place, "no") || text_same_key(place, "memory") ? "" : place;
+    const char *setting = sessions_setting(world, id);
+    return text_same_key(setting, "no") || text_same_key(setting, "memory") ? "" : setting;
 }
 
 bool sessions_wanted(const struct job *job)
@@ -30,7 +30,7 @@ bool sessions_wanted(const struct job *job)
 }
 
 /* The response to a new login sets a cookie. */
-static void login_begins(struct job *job)
+static void start_login(struct job *job)
 {
     job->flags |= HTTP_FLAG_SESSION;
     job->login = http_login(job->number);
@@ -50,31 +50,31 @@ static uint32_t status_of(struct world *world, uint32_t id, const struct job *jo
 /* A first request that the user abandoned may be served after the request that replaced it, and
  * the server cannot tell which cookie the user received. So each user has two entries: the login
  * that was requested last, and the one that was started last. */
-enum { ASKED_LAST, BEGUN_LAST, LOGINS };
+enum { REQUESTED_LAST, STARTED_LAST, LOGINS };
 
-uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
+uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job)
 {
     struct server *v = server_of(world, id);
     bool begins = job->login == 0;
     if (begins)
-        login_begins(job);
-    if (!text_same_key(place_of(world, id), "memory"))
+        start_login(job);
+    if (!text_same_key(sessions_setting(world, id), "memory"))
         return 0;
     const struct ws_who last = {job->visitor.client, job->visitor.number * LOGINS};
     uint32_t row = begins ? connected_users_need(world, &v->visitors, last)
                           : connected_users_find(world, &v->visitors, last.client);
-    uint32_t *logins = connected_users_word(world, &v->visitors, row, last.number);
+    uint32_t *logins = connected_users_entry(world, &v->visitors, row, last.number);
     if (logins == NULL)
         return status_of(world, id, job, false);
-    logins -= BEGUN_LAST;
+    logins -= STARTED_LAST;
     if (begins) {
-        v->sessions += logins[BEGUN_LAST] == 0;
-        if (logins[BEGUN_LAST] == 0 || job->login - logins[ASKED_LAST] <= INT32_MAX)
-            logins[ASKED_LAST] = job->login;
-        logins[BEGUN_LAST] = job->login;
+        v->sessions += logins[STARTED_LAST] == 0;
+        if (logins[STARTED_LAST] == 0 || job->login - logins[REQUESTED_LAST] <= INT32_MAX)
+            logins[REQUESTED_LAST] = job->login;
+        logins[STARTED_LAST] = job->login;
         return 200;
     }
-    bool known = logins[ASKED_LAST] == job->login || logins[BEGUN_LAST] == job->login;
+    bool known = logins[REQUESTED_LAST] == job->login || logins[STARTED_LAST] == job->login;
     return status_of(world, id, job, known);
 }
 
@@ -85,7 +85,7 @@ static uint64_t key_of_session(const struct job *job)
     return (uint64_t)1 << 62 | ((visitor * 0x9e3779b97f4a7c15u ^ job->login) >> 2);
 }
 
-void sessions_ask(struct world *world, uint32_t id, uint32_t job)
+void sessions_query_redis(struct world *world, uint32_t id, uint32_t job)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     bool begins = (j->flags & HTTP_FLAG_SESSION) != 0;
@@ -109,6 +109,6 @@ bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, st
 {
     const char *name = string_at(world, (ref)values[SERVER_SESSIONS]);
     return text_same_key(name, "no") || text_same_key(name, "memory") ||
-           strcmp(name, place_of(world, id)) == 0 ||
+           strcmp(name, sessions_setting(world, id)) == 0 ||
            calls_check_redis(world, name, SERVER_SESSIONS, ERROR_NO_SESSIONS, error);
 }

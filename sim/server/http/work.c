@@ -163,7 +163,7 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
     if (j->type == HTTP_REQUEST && !server_of(world, id)->usual.publishes)
         bus_message_fails(world, j->post, MISSED_BUS);
     if (j->type != WS_TEXT && status == 200)
-        status = spoiled_status(world, id);
+        status = injected_fault_status(world, id);
     bool upgrades = parameter_get(world, id, SERVER_WEBSOCKET) != 0;
     if (j->type == WS_TEXT && j->post != 0)
         message_over(world, id, job, status);
@@ -212,7 +212,7 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
         bus_publish_job(world, id, job);
         work_away(world, id, job);
     } else if (j->type == HTTP_REQUEST && j->post == 0) {
-        answer_begin(world, id, job, status == 200 ? spoiled_status(world, id) : status);
+        answer_begin(world, id, job, status == 200 ? injected_fault_status(world, id) : status);
     } else {
         job_finish(world, id, job, status);
     }
@@ -222,9 +222,9 @@ static void job_goes_on(struct world *world, uint32_t id, uint32_t job, uint32_t
 COLD static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
 {
     struct job *j = job_at(world, server_of(world, id), job);
-    uint32_t status = sessions_wanted(j) ? sessions_look(world, id, j) : 200;
+    uint32_t status = sessions_wanted(j) ? sessions_lookup(world, id, j) : 200;
     if (status == 0) {
-        sessions_ask(world, id, job);
+        sessions_query_redis(world, id, job);
         work_away(world, id, job);
     } else if (status != 200) {
         answer_begin(world, id, job, status);
@@ -266,7 +266,7 @@ COLD static bool settle_loops(struct world *world, uint32_t id)
         struct loop *loop = (struct loop *)arena_at(&world->region, v->loops) + i;
         if (loop->waiting.jobs.first == 0)
             continue;
-        if (admit_expires(world, id, &loop->waiting))
+        if (admit_expire_first(world, id, &loop->waiting))
             return true;
         if (loop->busy != 0)
             continue;
@@ -283,7 +283,7 @@ bool work_settle(struct world *world, uint32_t id)
         return settle_loops(world, id);
     if (v->waiting.jobs.first == 0)
         return false;
-    if (admit_expires(world, id, &v->waiting))
+    if (admit_expire_first(world, id, &v->waiting))
         return true;
     if (v->threads_busy >= v->usual.threads_most)
         return false;
@@ -383,7 +383,7 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
     }
     uint64_t external_ns = asks_health(j) ? 0 : time_drawn(world, id, SERVER_EXTERNAL);
     if (j->type != WS_TEXT)
-        external_ns += spoiled_delay(world, id);
+        external_ns += injected_fault_delay(world, id);
     struct payload payload = {.u32 = {job}};
     if (external_ns == 0) {
         job_call(world, id, job);
@@ -451,7 +451,7 @@ void work_release_thread(struct world *world, uint32_t id, uint32_t job)
     j->heap_bytes = 0;
     thread_give(world, server_of(world, id), job);
     pools_end_view(world, id, job);
-    subscription_goes_on(world, id, job);
+    subscription_job_done(world, id, job);
 }
 
 void work_over(struct world *world, uint32_t id, uint32_t job)
@@ -462,9 +462,9 @@ void work_over(struct world *world, uint32_t id, uint32_t job)
     ref post = j->post;
     thread_give(world, v, job);
     pools_end_view(world, id, job);
-    admit_over(world, id, j);
+    admit_request_finished(world, id, j);
     heap_worked(world, id, j->heap_bytes);
-    subscription_goes_on(world, id, job);
+    subscription_job_done(world, id, job);
     rows_give(&world->region, &v->jobs, sizeof(struct job), job);
     if (post != 0)
         bus_message_drop(world, post);

@@ -7,16 +7,17 @@
 
 #define LINE_BYTES (COMMAND_BYTES + 2 * COMMAND_WORDS + 1)
 
-struct signal_sent {
+struct pending_signal {
     uint32_t session, pid, terminates;
 };
 
 void console_signal(struct console *tell, uint32_t session, bool terminates)
 {
-    struct signal_sent *signal = vector_push(&tell->world->region, &tell->signals, sizeof *signal);
+    struct pending_signal *signal =
+        vector_push(&tell->world->region, &tell->signals, sizeof *signal);
     uint32_t pid = sql_session(tell->world, sql_of(tell->world, tell->id), session)->pid;
     if (signal != NULL)
-        *signal = (struct signal_sent){session, pid, terminates};
+        *signal = (struct pending_signal){session, pid, terminates};
     tell->has_acted = true;
 }
 
@@ -26,7 +27,7 @@ static void signals_send(struct console *tell)
 {
     struct world *world = tell->world;
     for (uint32_t i = 0; i < tell->signals.count; i++) {
-        const struct signal_sent *signal = vector_at(&world->region, &tell->signals, i);
+        const struct pending_signal *signal = vector_at(&world->region, &tell->signals, i);
         if (sql_session(world, sql_of(world, tell->id), signal->session)->pid != signal->pid)
             continue;
         if (signal->terminates)
@@ -55,7 +56,7 @@ void console_note(struct console *tell, const char *error, const char *advice, c
 static bool select_run(struct console *tell)
 {
     struct query query = {.tell = tell, .limit = UINT64_MAX};
-    return query_read(&query) && query_answer(&query);
+    return console_parse_select(&query) && console_execute_select(&query);
 }
 
 /* Runs SHOW as a SELECT of all columns of a view. LIKE filters on the first column. */
@@ -64,18 +65,18 @@ static bool view_show(struct console *tell, const char *name)
     struct query query = {.tell = tell, .view = console_view(tell, name), .limit = UINT64_MAX};
     if (!query_all_columns(&query))
         return false;
-    if (console_takes(tell, "LIKE") &&
+    if (console_accept(tell, "LIKE") &&
         (tell->token.type == TOKEN_STRING || console_fail_syntax(tell)))
         query.where =
             query_node(&query, NODE_LIKE, query.columns.at[0].node, query_expression(&query));
-    else if (console_takes(tell, "WHERE"))
+    else if (console_accept(tell, "WHERE"))
         query.where = query_expression(&query);
-    if (tell->failed || !console_ends(tell))
+    if (tell->failed || !console_expect_end(tell))
         return false;
     /* These rows are wider than any screen, so administrators always request them with \G. */
     tell->vertical =
         tell->vertical || strcmp(name, "replica status") == 0 || strcmp(name, "slave status") == 0;
-    return query_answer(&query);
+    return console_execute_select(&query);
 }
 
 static bool mysql_show(struct console *tell)
@@ -98,7 +99,7 @@ static bool mysql_show(struct console *tell)
     if (console_is_one_of(tell, "GLOBAL SESSION FULL"))
         console_next(tell);
     for (size_t i = 0; i < sizeof shows / sizeof shows[0]; i++) {
-        if (!console_takes(tell, shows[i].words))
+        if (!console_accept(tell, shows[i].words))
             continue;
         const bool shown = view_show(tell, shows[i].view);
         if (shown && !console_is_in(tell, shows[i].in))
@@ -111,27 +112,27 @@ static bool mysql_show(struct console *tell)
 static bool postgres_show(struct console *tell)
 {
     struct query query = {.tell = tell, .limit = UINT64_MAX, .columns.count = 1};
-    if (console_takes(tell, "ALL"))
+    if (console_accept(tell, "ALL"))
         return view_show(tell, "pg_settings");
     query.columns.at[0].node = query_node(&query, NODE_SETTING, 0, 0);
-    return console_name(tell, query.columns.at[0].name) && console_ends(tell) &&
-           query_answer(&query);
+    return console_name(tell, query.columns.at[0].name) && console_expect_end(tell) &&
+           console_execute_select(&query);
 }
 
 static bool kill_run(struct console *tell)
 {
     struct datum id = {.type = DATUM_TEXT};
-    bool only_query = console_takes(tell, "QUERY");
+    bool only_query = console_accept(tell, "QUERY");
     if (!only_query)
-        console_takes(tell, "CONNECTION");
+        console_accept(tell, "CONNECTION");
     char typed[CONSOLE_NAME_BYTES];
     token_text(&tell->token, typed, sizeof typed);
     datum_put_text(&id, typed);
-    if (tell->token.type != TOKEN_NUMBER || !datum_as(&id, DATUM_NUMBER))
+    if (tell->token.type != TOKEN_NUMBER || !datum_convert(&id, DATUM_NUMBER))
         return console_fail_syntax(tell);
     console_next(tell);
     uint32_t session = console_session_of(tell, (uint64_t)id.number);
-    if (!console_ends(tell))
+    if (!console_expect_end(tell))
         return false;
     if ((uint64_t)id.number == tell->pid)
         return console_fail(tell, NULL, "", "1317 (70100): Query execution was interrupted", NULL,
@@ -144,7 +145,7 @@ static bool kill_run(struct console *tell)
 
 static bool checkpoint_run(struct console *tell)
 {
-    if (!console_ends(tell))
+    if (!console_expect_end(tell))
         return false;
     sql_checkpoint(tell->world, tell->id);
     return console_done(tell, "CHECKPOINT");
@@ -161,25 +162,25 @@ static bool table_change(struct console *tell, enum sql_type type)
         return console_fail_syntax(tell);
     uint16_t lock = 0;
     while (type == SQL_ALTER && tell->token.type != TOKEN_END && !console_is(tell, ";")) {
-        if (console_takes(tell, "LOCK = SHARED") || console_takes(tell, "ALGORITHM = COPY"))
+        if (console_accept(tell, "LOCK = SHARED") || console_accept(tell, "ALGORITHM = COPY"))
             lock = lock != LOCK_EXCLUSIVE ? LOCK_NO_WRITE : lock;
-        else if (console_takes(tell, "LOCK = NONE") || console_takes(tell, "ALGORITHM = INPLACE"))
+        else if (console_accept(tell, "LOCK = NONE") || console_accept(tell, "ALGORITHM = INPLACE"))
             lock = lock == 0 ? LOCK_UPGRADABLE : lock;
-        else if (console_takes(tell, "LOCK = EXCLUSIVE"))
+        else if (console_accept(tell, "LOCK = EXCLUSIVE"))
             lock = LOCK_EXCLUSIVE;
         else
             console_next(tell);
     }
-    const struct admin_session_wish wish = {
+    const struct admin_session_request request = {
         .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0,
         .lock_timeout_ns = tell->lock_timeout_ns,
         .lock = lock,
         .type = (uint16_t)type,
-        .table = console_ends(tell) ? console_table(tell, name, NULL) : 0};
+        .table = console_expect_end(tell) ? console_table(tell, name, NULL) : 0};
     if (tell->failed)
         return false;
     tell->has_acted = true;
-    uint32_t pid = admin_session_begin(tell->world, tell->id, &wish, tell->answer);
+    uint32_t pid = admin_session_begin(tell->world, tell->id, &request, tell->answer);
     if (pid != 0)
         text_printf(tell->answer, "-- runs in session %u\n", pid);
     return pid != 0;
@@ -216,10 +217,10 @@ static bool statement_run(struct console *tell)
     char word[CONSOLE_NAME_BYTES];
     tell->statement = tell->token.at;
     for (size_t i = 0; i < sizeof statements / sizeof statements[0]; i++)
-        if (console_is_in(tell, statements[i].in) && console_takes(tell, statements[i].words))
+        if (console_is_in(tell, statements[i].in) && console_accept(tell, statements[i].words))
             return statements[i].run(tell);
     token_text(&tell->token, word, sizeof word);
-    if (console_is_one_of(tell, "BEGIN LOCK") || console_takes(tell, "START TRANSACTION"))
+    if (console_is_one_of(tell, "BEGIN LOCK") || console_accept(tell, "START TRANSACTION"))
         return console_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, word);
     if (console_is_one_of(tell, "DROP RESET STOP") || (console_is(tell, "ALTER") && !tell->mysql))
         return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, word);
@@ -229,7 +230,7 @@ static bool statement_run(struct console *tell)
 /* Reconstructs the line as it was typed. The command parser has removed double quotes. Quotes
  * around the whole statement (also after psql -c or mysql -e) were not part of the SQL, but
  * quotes around a value were, so those are restored. */
-static void line_make(const struct command *words, struct text *line)
+static void reconstruct_sql_line(const struct command *words, struct text *line)
 {
     const char *first = command_word(words, 0), *option = command_word(words, 1);
     bool tool = (strcmp(first, "psql") == 0 && strcmp(option, "-c") == 0) ||
@@ -285,7 +286,7 @@ bool sql_tell(struct world *world, uint32_t id, const struct command *words, str
     if (is_refused(world, id, answer))
         return true;
     tell.pid = sql_of(world, id)->pids + 1;
-    line_make(words, &text);
+    reconstruct_sql_line(words, &text);
     for (console_next(&tell); tell.token.type != TOKEN_END; console_next(&tell)) {
         bool done = console_is(&tell, ";") || statement_run(&tell);
         signals_send(&tell);

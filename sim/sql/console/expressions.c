@@ -5,11 +5,11 @@
 #define MINUTE_NS (60 * SECOND_NS)
 #define HOUR_NS   (60 * MINUTE_NS)
 
-void datum_put_text(struct datum *datum, const char *words)
+void datum_put_text(struct datum *datum, const char *string)
 {
     struct text text = datum_text(datum);
-    if (words != NULL)
-        text_add(&text, words);
+    if (string != NULL)
+        text_add(&text, string);
     else
         datum->type = DATUM_NULL;
 }
@@ -64,19 +64,19 @@ void datum_add(const struct console *tell, struct text *text, const struct datum
 
 /* Parses up to 18 leading digits. Returns the text after them, or NULL if there are no digits or
  * too many. */
-static const char *digits_read(const char *words, uint64_t *number)
+static const char *digits_read(const char *string, uint64_t *number)
 {
-    size_t count = strspn(words, "0123456789");
+    size_t count = strspn(string, "0123456789");
     *number = 0;
     if (count == 0 || count > 18)
         return NULL;
     for (size_t i = 0; i < count; i++)
-        *number = *number * 10 + (uint64_t)(words[i] - '0');
-    return words + count;
+        *number = *number * 10 + (uint64_t)(string[i] - '0');
+    return string + count;
 }
 
 /* Parses an interval such as `5 seconds`, `1min` or `00:01:30`. */
-static bool interval_read(const char *words, uint64_t *ns)
+static bool interval_read(const char *string, uint64_t *ns)
 {
     static const struct {
         const char *names;
@@ -89,32 +89,33 @@ static bool interval_read(const char *words, uint64_t *ns)
     uint64_t count = 0, part;
     char name[16];
     do {
-        if (count > UINT32_MAX || (words = digits_read(words + (*words == ':'), &part)) == NULL)
+        if (count > UINT32_MAX || (string = digits_read(string + (*string == ':'), &part)) == NULL)
             return false;
         count = count * 60 + part;
-    } while (*words == ':');
-    words += strspn(words, " ");
+    } while (*string == ':');
+    string += strspn(string, " ");
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
         for (const char *names = units[i].names; text_list_next(&names, name, sizeof name);)
-            if (console_same(name, strlen(name), *words != 0 ? words : "s"))
+            if (console_equals_nocase(name, strlen(name), *string != 0 ? string : "s"))
                 return !__builtin_mul_overflow(count, units[i].ns, ns) && *ns <= INT64_MAX;
     return false;
 }
 
-bool datum_as(struct datum *datum, enum datum_type type)
+bool datum_convert(struct datum *datum, enum datum_type type)
 {
     uint64_t number = 0;
-    const char *words = datum->text;
+    const char *string = datum->text;
     if (datum->type != DATUM_TEXT || type == DATUM_TEXT || type == DATUM_NULL)
         return true;
     if (type == DATUM_TIME || type == DATUM_INTERVAL) {
-        if (!interval_read(words, &number))
+        if (!interval_read(string, &number))
             return false;
     } else if (type == DATUM_BOOLEAN) {
-        number = console_same("true", 4, words) || console_same("t", 1, words);
-        if (number == 0 && !console_same("false", 5, words) && !console_same("f", 1, words))
+        number = console_equals_nocase("true", 4, string) || console_equals_nocase("t", 1, string);
+        if (number == 0 && !console_equals_nocase("false", 5, string) &&
+            !console_equals_nocase("f", 1, string))
             return false;
-    } else if ((words = digits_read(words, &number)) == NULL || *words != 0) {
+    } else if ((string = digits_read(string, &number)) == NULL || *string != 0) {
         return false;
     }
     datum_put(datum, type, number);
@@ -136,22 +137,22 @@ int datum_compare(const struct console *tell, const struct datum *a, const struc
     return (unsigned char)ascii_lower(a->text[i]) - (unsigned char)ascii_lower(b->text[i]);
 }
 
-bool console_like(const char *words, const char *pattern, bool any_case)
+bool console_like(const char *string, const char *pattern, bool any_case)
 {
     /* The pattern after the last %, and the end of the text that this % has matched so far. */
     const char *star = NULL, *tried = NULL;
-    while (*words != 0) {
+    while (*string != 0) {
         const char *letter = pattern + (pattern[0] == '\\' && pattern[1] != 0);
         if (*pattern == '%') {
             star = ++pattern;
-            tried = words;
-        } else if (*pattern == '_' || *letter == *words ||
-                   (any_case && ascii_lower(*letter) == ascii_lower(*words))) {
+            tried = string;
+        } else if (*pattern == '_' || *letter == *string ||
+                   (any_case && ascii_lower(*letter) == ascii_lower(*string))) {
             pattern = letter + 1;
-            words++;
+            string++;
         } else if (star != NULL) {
             pattern = star;
-            words = ++tried;
+            string = ++tried;
         } else {
             return false;
         }
@@ -160,11 +161,11 @@ bool console_like(const char *words, const char *pattern, bool any_case)
 }
 
 /* Converts a value to `type`. Invalid text is an error in PostgreSQL, but MySQL treats it as 0. */
-static void must_be(struct console *tell, struct datum *datum, enum datum_type type)
+static void datum_coerce(struct console *tell, struct datum *datum, enum datum_type type)
 {
     static const char *const names[] = {"",          "text",     "integer", "boolean",
                                         "timestamp", "interval", "pg_lsn"};
-    if (datum_as(datum, type))
+    if (datum_convert(datum, type))
         return;
     if (!tell->mysql)
         console_fail(tell, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
@@ -172,10 +173,10 @@ static void must_be(struct console *tell, struct datum *datum, enum datum_type t
     datum_put(datum, type, 0);
 }
 
-static void aggregate_value(struct query *query, const struct node *node, struct datum *datum)
+static void evaluate_aggregate(struct query *query, const struct node *node, struct datum *datum)
 {
     const struct group group = query->group;
-    struct datum one;
+    struct datum row_value;
     datum_put(datum, node->type == NODE_COUNT ? DATUM_NUMBER : DATUM_NULL, 0);
     if (node->left == 0 || query->counted) {
         datum->number = (int64_t)(query->counted ? query->count : group.count);
@@ -184,25 +185,26 @@ static void aggregate_value(struct query *query, const struct node *node, struct
     for (uint32_t i = 0; i < group.count; i++) {
         query->group =
             *(struct group *)vector_at(&query->tell->world->region, &query->rows, group.first + i);
-        query_value(query, node->left, &one);
-        if (one.type == DATUM_NULL)
+        query_value(query, node->left, &row_value);
+        if (row_value.type == DATUM_NULL)
             continue;
-        int order = datum_compare(query->tell, &one, datum);
+        int order = datum_compare(query->tell, &row_value, datum);
         if (node->type == NODE_COUNT)
             datum->number++;
         else if (datum->type == DATUM_NULL || (node->type == NODE_MIN && order < 0) ||
                  (node->type == NODE_MAX && order > 0))
-            *datum = one;
+            *datum = row_value;
         else if (node->type == NODE_SUM)
-            datum->number = (int64_t)((uint64_t)datum->number + (uint64_t)one.number);
+            datum->number = (int64_t)((uint64_t)datum->number + (uint64_t)row_value.number);
     }
     query->group = group;
 }
 
-static void sum_value(struct console *tell, bool minus, struct datum *a, struct datum *b)
+static void evaluate_add_or_subtract(struct console *tell, bool minus, struct datum *a,
+                                     struct datum *b)
 {
-    must_be(tell, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
-    must_be(tell, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
+    datum_coerce(tell, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
+    datum_coerce(tell, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
     uint64_t left = (uint64_t)a->number, right = (uint64_t)b->number;
     enum datum_type type = a->type;
     if (minus && a->type == b->type && (type == DATUM_TIME || type == DATUM_LSN))
@@ -211,8 +213,8 @@ static void sum_value(struct console *tell, bool minus, struct datum *a, struct 
 }
 
 /* Applies a binary operator and stores the result in `a`. */
-static void pair_value(struct console *tell, const struct node *node, struct datum *a,
-                       struct datum *b)
+static void evaluate_binary_operator(struct console *tell, const struct node *node, struct datum *a,
+                                     struct datum *b)
 {
     bool unknown = a->type == DATUM_NULL || b->type == DATUM_NULL;
     if (node->type == NODE_OR || node->type == NODE_AND) {
@@ -223,20 +225,21 @@ static void pair_value(struct console *tell, const struct node *node, struct dat
     } else if (unknown) {
         datum_put(a, DATUM_NULL, 0);
     } else if (node->type == NODE_LIKE) {
-        char words[CONSOLE_TEXT_BYTES];
-        datum_add(tell, &TEXT_CLEARED(words), a);
-        datum_put(a, DATUM_BOOLEAN, console_like(words, b->text, tell->mysql || node->number != 0));
+        char string[CONSOLE_TEXT_BYTES];
+        datum_add(tell, &TEXT_CLEARED(string), a);
+        datum_put(a, DATUM_BOOLEAN,
+                  console_like(string, b->text, tell->mysql || node->number != 0));
     } else if (node->type == NODE_COMPARE) {
-        must_be(tell, a, b->type);
-        must_be(tell, b, a->type);
+        datum_coerce(tell, a, b->type);
+        datum_coerce(tell, b, a->type);
         int order = datum_compare(tell, a, b);
         datum_put(a, DATUM_BOOLEAN, node->number >> ((order >= 0) + (order > 0)) & 1);
     } else {
-        sum_value(tell, node->type == NODE_MINUS, a, b);
+        evaluate_add_or_subtract(tell, node->type == NODE_MINUS, a, b);
     }
 }
 
-static void leaf_value(struct query *query, const struct node *node, struct datum *datum)
+static void evaluate_leaf(struct query *query, const struct node *node, struct datum *datum)
 {
     char name[CONSOLE_NAME_BYTES];
     if (node->type == NODE_COLUMN) {
@@ -248,7 +251,7 @@ static void leaf_value(struct query *query, const struct node *node, struct datu
     } else if (node->number != DATUM_NULL) {
         datum->type = DATUM_TEXT;
         token_text(&node->token, datum->text, sizeof datum->text);
-        must_be(query->tell, datum, (enum datum_type)node->number);
+        datum_coerce(query->tell, datum, (enum datum_type)node->number);
     }
 }
 
@@ -259,7 +262,7 @@ void query_value(struct query *query, uint8_t index, struct datum *datum)
     if (index == 0 || query->tell->failed)
         return;
     if (node->type < NODE_CALL) {
-        leaf_value(query, node, datum);
+        evaluate_leaf(query, node, datum);
     } else if (node->act != 0) {
         *datum = query->acted[node->act - 1];
     } else if (node->type == NODE_CALL) {
@@ -268,7 +271,7 @@ void query_value(struct query *query, uint8_t index, struct datum *datum)
         query_value(query, node->right, &arguments[1]);
         node->function->call(query, arguments, datum);
     } else if (node->type <= NODE_SUM) {
-        aggregate_value(query, node, datum);
+        evaluate_aggregate(query, node, datum);
     } else if (node->type == NODE_NOT || node->type == NODE_IS_NULL) {
         query_value(query, node->left, datum);
         if (node->type == NODE_IS_NULL || datum->type != DATUM_NULL)
@@ -283,6 +286,6 @@ void query_value(struct query *query, uint8_t index, struct datum *datum)
         query_value(query, decided ? 0 : node->right, &right);
         if (node->left == 0) /* Unary minus. */
             datum_put(datum, DATUM_NUMBER, 0);
-        pair_value(query->tell, node, datum, &right);
+        evaluate_binary_operator(query->tell, node, datum, &right);
     }
 }

@@ -30,22 +30,23 @@ static void table_cell(struct console *tell, uint64_t row, unsigned field, struc
         datum_put(datum, DATUM_NUMBER, table_rows(tell, (uint32_t)row - 1));
 }
 
-static const struct view_column shown[] = {{"Tables_in_app", 0, false}, {0}};
-static const struct view_column listed[] = {{"table_name", 0, false}, {0}};
+static const struct view_column show_tables_columns[] = {{"Tables_in_app", 0, false}, {0}};
+static const struct view_column table_name_columns[] = {{"table_name", 0, false}, {0}};
 static const struct view_column counted[] = {{"relname", 0, false}, {"n_live_tup", 1, false}, {0}};
 static const struct view table_views[] = {
-    {"all tables", IN_INNODB, shown, table_next, table_cell},
-    {"tables", IN_ALL, listed, table_next, table_cell},
+    {"all tables", IN_INNODB, show_tables_columns, table_next, table_cell},
+    {"tables", IN_ALL, table_name_columns, table_next, table_cell},
     {"pg_stat_user_tables", IN_POSTGRES, counted, table_next, table_cell},
     {0}};
 
 const struct view *console_view(const struct console *tell, const char *name)
 {
     static const struct view *const lists[] = {console_session_views, console_setting_views,
-                                               console_copy_views, table_views};
+                                               console_replication_views, table_views};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         for (const struct view *view = lists[i]; view->name != NULL; view++)
-            if (console_is_in(tell, view->in) && console_same(name, strlen(name), view->name))
+            if (console_is_in(tell, view->in) &&
+                console_equals_nocase(name, strlen(name), view->name))
                 return view;
     return NULL;
 }
@@ -82,7 +83,7 @@ static void row_cell(struct console *tell, uint64_t row, unsigned field, struct 
 }
 
 /* Recognizes WHERE id = NUMBER. */
-static bool key_sought(struct query *query, int64_t *key)
+static bool match_key_lookup(struct query *query, int64_t *key)
 {
     const struct node *where = &query->nodes[query->where];
     const struct node *column = &query->nodes[where->left], *value = &query->nodes[where->right];
@@ -117,7 +118,7 @@ bool query_plan(struct query *query)
         query->counted &= query->nodes[i].left == 0;
     if (query->counted) {
         tell->last_row = 0;
-    } else if (key_sought(query, &key)) {
+    } else if (match_key_lookup(query, &key)) {
         tell->last_row = rows_count(&view, INT64_MIN, key);
         tell->first_row = tell->last_row + 1 - rows_count(&view, key, key);
     } else if (unfiltered && !query->aggregates && query->order.count == 0 &&
@@ -135,10 +136,10 @@ bool query_from_table(struct query *query, const char *name, const char *at)
     if (table == SQL_NO_NUMBER)
         return false;
     const struct lock_set set = lock_set_of(tell->world, tell->id);
-    uint32_t locked = thing_find(&set, table, WHOLE_TABLE, 0);
-    if (locked != 0 &&
-        ((thing_at(&set, locked)->waiters.modes | thing_at(&set, locked)->holders.modes) &
-         lock_conflicts[LOCK_READ]) != 0)
+    uint32_t locked = lock_object_find(&set, table, WHOLE_TABLE, 0);
+    if (locked != 0 && ((lock_object_at(&set, locked)->waiters.modes |
+                         lock_object_at(&set, locked)->holders.modes) &
+                        lock_conflicts[LOCK_READ]) != 0)
         return console_fail_lab(tell, ERROR_SQL_WOULD_WAIT, name);
     static const struct view_column columns[] = {{"id", 0, false}, {"value", 1, false}, {0}};
     query->table_view =

@@ -2,8 +2,8 @@
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/console/internal.h"
 
-#define BLOCKERS_SHOWN 16u
-#define SHOWN_MOST     10240 /* pg_size_pretty switches to the next unit at this value. */
+#define BLOCKERS_SHOWN    16u
+#define SIZE_PRETTY_LIMIT 10240 /* pg_size_pretty switches to the next unit at this value. */
 
 static void now_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
@@ -34,7 +34,7 @@ static void setting_call(struct query *query, const struct datum *arguments, str
 static uint64_t number_of(const struct datum *argument)
 {
     struct datum number = *argument;
-    return datum_as(&number, DATUM_NUMBER) ? (uint64_t)number.number : 0;
+    return datum_convert(&number, DATUM_NUMBER) ? (uint64_t)number.number : 0;
 }
 
 static void signal_send(struct query *query, const struct datum *pid, struct datum *result,
@@ -126,7 +126,7 @@ static void reload_call(struct query *query, const struct datum *arguments, stru
     datum_put(result, DATUM_BOOLEAN, 1);
 }
 
-static bool slot_is_done(struct console *tell, enum slot_result result, const char *name)
+static bool check_slot_result(struct console *tell, enum slot_result result, const char *name)
 {
     static const char *const errors[] = {
         [SLOT_BAD_NAME] = "replication slot name \"{0}\" contains invalid character\n"
@@ -147,7 +147,7 @@ static void slot_create_call(struct query *query, const struct datum *arguments,
     const char *name = arguments[0].text;
     struct console *tell = query->tell;
     struct text text = datum_text(result);
-    if (!slot_is_done(tell, replication_slot_create(tell->world, tell->id, name), name))
+    if (!check_slot_result(tell, replication_slot_create(tell->world, tell->id, name), name))
         return;
     text_printf(&text, "(%s,)", name);
 }
@@ -156,8 +156,8 @@ static void slot_drop_call(struct query *query, const struct datum *arguments, s
 {
     struct console *tell = query->tell;
     datum_put_text(result, "");
-    slot_is_done(tell, replication_slot_drop(tell->world, tell->id, arguments[0].text),
-                 arguments[0].text);
+    check_slot_result(tell, replication_slot_drop(tell->world, tell->id, arguments[0].text),
+                      arguments[0].text);
 }
 
 static void lsn_call(struct query *query, const struct datum *arguments, struct datum *result)
@@ -221,7 +221,7 @@ static void pretty_call(struct query *query, const struct datum *arguments, stru
     (void)query;
     if (arguments[0].type != DATUM_NUMBER)
         return;
-    for (; number >= SHOWN_MOST && unit + 1 < sizeof units / sizeof units[0]; unit++)
+    for (; number >= SIZE_PRETTY_LIMIT && unit + 1 < sizeof units / sizeof units[0]; unit++)
         number = (number / 512 + 1) / 2;
     struct text text = datum_text(result);
     text_printf(&text, "%" PRId64 "%s", number, units[unit]);
@@ -254,7 +254,7 @@ const struct function *console_function(const struct console *tell, const char *
         {"pg_wal_lsn_diff", IN_POSTGRES, 2, 2, false, difference_call}};
     for (size_t i = 0; i < sizeof functions / sizeof functions[0]; i++)
         if (console_is_in(tell, functions[i].in) &&
-            console_same(name, strlen(name), functions[i].name))
+            console_equals_nocase(name, strlen(name), functions[i].name))
             return &functions[i];
     return NULL;
 }

@@ -7,11 +7,11 @@
 
 #include "sim/engine/world.h"
 
-#define CONSOLE_NAME_BYTES 64u
-#define CONSOLE_TEXT_BYTES 256u
-#define CONSOLE_NODES      128u /* Maximum expression nodes in one statement. */
-#define CONSOLE_COLUMNS    32u
-#define CONSOLE_ACTS       4u /* Maximum calls with side effects in one statement. */
+#define CONSOLE_NAME_BYTES       64u
+#define CONSOLE_TEXT_BYTES       256u
+#define CONSOLE_NODES            128u /* Maximum expression nodes in one statement. */
+#define CONSOLE_COLUMNS          32u
+#define CONSOLE_MAX_SIDE_EFFECTS 4u /* Maximum calls with side effects in one statement. */
 
 enum token_type {
     TOKEN_END,
@@ -19,7 +19,7 @@ enum token_type {
     TOKEN_NAME, /* A quoted identifier. */
     TOKEN_NUMBER,
     TOKEN_STRING,
-    TOKEN_OPEN, /* An unterminated quoted string. */
+    TOKEN_UNTERMINATED, /* An unterminated quoted string. */
     TOKEN_SIGN
 };
 
@@ -61,8 +61,8 @@ void console_note(struct console *tell, const char *error, const char *advice, c
 bool console_done(struct console *tell, const char *tag);
 
 /* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
-bool console_same(const char *a, size_t bytes, const char *b); /* Ignores case. */
-size_t console_width(const char *words, size_t bytes);         /* Counts UTF-8 characters. */
+bool console_equals_nocase(const char *a, size_t bytes, const char *b); /* Ignores case. */
+size_t console_width(const char *words, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
 void token_text(const struct token *token, char *to, size_t room);
 void console_next(struct console *tell);
@@ -70,9 +70,9 @@ bool console_is(const struct console *tell, const char *word);
 bool console_is_listed(const char *name, const char *words); /* `words` is separated by spaces. */
 bool console_is_one_of(const struct console *tell, const char *words);
 /* Consumes all of the words, or none. */
-bool console_takes(struct console *tell, const char *words);
-bool console_needs(struct console *tell, const char *words);
-bool console_ends(struct console *tell); /* Fails unless the statement ends here. */
+bool console_accept(struct console *tell, const char *words);
+bool console_expect(struct console *tell, const char *words);
+bool console_expect_end(struct console *tell); /* Fails unless the statement ends here. */
 bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
 /* Reads a.b.c and keeps c. */
 bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
@@ -117,7 +117,7 @@ void datum_put_text(struct datum *datum, const char *words); /* A null pointer y
 void datum_add(const struct console *tell, struct text *text, const struct datum *datum);
 /* Converts a text datum to `type` and leaves other datums unchanged. Returns false if the text
  * is not a valid value of that type. */
-bool datum_as(struct datum *datum, enum datum_type type);
+bool datum_convert(struct datum *datum, enum datum_type type);
 int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b);
 bool console_like(const char *words, const char *pattern, bool any_case);
 
@@ -154,7 +154,8 @@ struct function {
 };
 
 /* Each array ends with a NULL name. */
-extern const struct view console_session_views[], console_setting_views[], console_copy_views[];
+extern const struct view console_session_views[], console_setting_views[],
+    console_replication_views[];
 extern const struct view_column console_variable_columns[];
 
 /* Returns the session with this pid, or 0 if there is none or the pid is the console's own. */
@@ -227,18 +228,18 @@ struct query {
     uint64_t count, limit;
     struct vector rows; /* The matching rows, each as a struct group of one row. */
     struct group group; /* The group that is being evaluated. */
-    struct datum acted[CONSOLE_ACTS];
+    struct datum acted[CONSOLE_MAX_SIDE_EFFECTS];
 };
 
 /* select_parser.c. Functions that return a node return 0 after an error. */
 uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8_t right);
 uint8_t query_expression(struct query *query);
 bool query_all_columns(struct query *query);
-bool query_read(struct query *query); /* Parses what follows the keyword SELECT. */
+bool console_parse_select(struct query *query); /* Parses what follows the keyword SELECT. */
 /* expressions.c */
 void query_value(struct query *query, uint8_t index, struct datum *datum);
 /* select_executor.c: executes the query and prints the result. */
-bool query_answer(struct query *query);
+bool console_execute_select(struct query *query);
 /* result_format.c */
 void query_print(struct query *query, const struct group *groups, uint32_t count);
 

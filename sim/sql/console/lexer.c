@@ -9,7 +9,7 @@ static bool is_letter(char c)
     return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || c == '_' || (unsigned char)c >= 0x80;
 }
 
-bool console_same(const char *a, size_t bytes, const char *b)
+bool console_equals_nocase(const char *a, size_t bytes, const char *b)
 {
     for (size_t i = 0; i < bytes; i++)
         if (b[i] == 0 || ascii_lower(a[i]) != ascii_lower(b[i]))
@@ -40,7 +40,7 @@ static struct token token_at(const struct console *tell, const char *at)
     } else if (*at == '\'' || *at == '"' || (*at == '`' && tell->mysql)) {
         size_t bytes = quoted_bytes(at);
         token.type = *at == '\'' || (*at == '"' && tell->mysql) ? TOKEN_STRING : TOKEN_NAME;
-        token.type = bytes != 0 ? token.type : TOKEN_OPEN;
+        token.type = bytes != 0 ? token.type : TOKEN_UNTERMINATED;
         token.bytes = bytes != 0 ? bytes : strlen(at);
     }
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++)
@@ -61,7 +61,7 @@ void console_next(struct console *tell)
 
 bool console_is(const struct console *tell, const char *word)
 {
-    return console_same(tell->token.at, tell->token.bytes, word);
+    return console_equals_nocase(tell->token.at, tell->token.bytes, word);
 }
 
 bool console_is_listed(const char *name, const char *words)
@@ -82,7 +82,7 @@ bool console_is_one_of(const struct console *tell, const char *words)
     return false;
 }
 
-bool console_takes(struct console *tell, const char *words)
+bool console_accept(struct console *tell, const char *words)
 {
     const struct token first = tell->token;
     const char *behind = tell->behind;
@@ -101,23 +101,23 @@ bool console_takes(struct console *tell, const char *words)
     return true;
 }
 
-bool console_needs(struct console *tell, const char *words)
+bool console_expect(struct console *tell, const char *words)
 {
-    return console_takes(tell, words) || console_fail_syntax(tell);
+    return console_accept(tell, words) || console_fail_syntax(tell);
 }
 
-bool console_ends(struct console *tell)
+bool console_expect_end(struct console *tell)
 {
     tell->vertical = tell->mysql && tell->token.bytes == 2 && memcmp(tell->token.at, "\\G", 2) == 0;
     return tell->token.type == TOKEN_END || console_is(tell, ";") || console_is(tell, "\\g") ||
            console_fail_syntax(tell);
 }
 
-void token_text(const struct token *token, char *to, size_t room)
+void token_text(const struct token *token, char *to, size_t capacity)
 {
     bool quoted = token->type == TOKEN_STRING || token->type == TOKEN_NAME;
     size_t used = 0, i = quoted, end = token->bytes - quoted;
-    for (; i < end && used + 1 < room; i++) {
+    for (; i < end && used + 1 < capacity; i++) {
         to[used++] = token->at[i];
         i += quoted && token->at[i] == token->at[0];
     }
@@ -142,7 +142,7 @@ bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES])
     do {
         if (!console_name(tell, name))
             return false;
-    } while (console_takes(tell, "."));
+    } while (console_accept(tell, "."));
     return true;
 }
 
@@ -155,7 +155,7 @@ size_t console_width(const char *words, size_t bytes)
 }
 
 /* psql prints the line, with a caret under the error's position. */
-static void place_add(const struct console *tell, const char *at)
+static void append_error_position(const struct console *tell, const char *at)
 {
     text_printf(tell->answer, "LINE 1: %s\n        ", tell->line);
     for (size_t i = console_width(tell->line, (size_t)(at - tell->line)); i != 0; i--)
@@ -174,7 +174,7 @@ bool console_fail(struct console *tell, const char *at, const char *postgres, co
     text_add_template(tell->answer, tell->mysql ? mysql : postgres, arguments);
     text_add_char(tell->answer, '\n');
     if (at != NULL && !tell->mysql)
-        place_add(tell, at);
+        append_error_position(tell, at);
     return false;
 }
 
@@ -190,22 +190,22 @@ bool console_fail_syntax(struct console *tell)
 {
     /* These keywords probably indicate valid SQL, so they are reported as not simulated instead
      * of as a syntax error. */
-    static const char real[] =
+    static const char unsupported_keywords[] =
         "ANALYZE BETWEEN BINARY CALL CASE CHANGE COLUMNS COMMIT COPY CREATE DATABASES DELETE "
         "DESCRIBE DISTINCT ENGINE GRANTS INDEX WARNINGS "
         "EXCEPT EXISTS EXPLAIN FILTER FLUSH FOR GRANT HAVING INNER INSERT JOIN LEFT OFFSET OVER "
         "PURGE REINDEX RIGHT ROLLBACK SELECT START TRUNCATE UNION UPDATE USE VACUUM WITH";
     char near[NEAR_BYTES + 1];
     struct token word = tell->token;
-    bool is_real = console_is_one_of(tell, real);
+    bool is_unsupported = console_is_one_of(tell, unsupported_keywords);
     word.type = TOKEN_SIGN;
-    word.bytes = tell->mysql && !is_real ? strlen(word.at) : word.bytes;
-    token_text(&word, near, is_real ? CONSOLE_NAME_BYTES : sizeof near);
-    if (is_real)
+    word.bytes = tell->mysql && !is_unsupported ? strlen(word.at) : word.bytes;
+    token_text(&word, near, is_unsupported ? CONSOLE_NAME_BYTES : sizeof near);
+    if (is_unsupported)
         return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, near);
     return console_fail(tell, tell->token.at,
                         tell->token.type == TOKEN_END ? "syntax error at end of input"
-                        : tell->token.type == TOKEN_OPEN
+                        : tell->token.type == TOKEN_UNTERMINATED
                             ? "unterminated quoted string at or near \"{0}\""
                             : "syntax error at or near \"{0}\"",
                         "1064 (42000): You have an error in your SQL syntax; check the manual that "

@@ -42,7 +42,7 @@ static const char *host_of(const struct world *world, uint32_t id)
     return id != 0 ? component_at(world, component_at(world, id)->machine)->name : "";
 }
 
-static uint64_t only_next(struct console *tell, uint64_t row)
+static uint64_t single_row_next(struct console *tell, uint64_t row)
 {
     (void)tell;
     return row == 0;
@@ -140,13 +140,13 @@ static void receiver_cell(struct console *tell, uint64_t row, unsigned field, st
     (void)row;
     if (!replication_receiver(tell->world, tell->id, &r))
         return;
-    const char *waits =
+    const char *waiting_state =
         tell->mariadb ? "Waiting for master to send event" : "Waiting for source to send event";
-    const char *connects = tell->mariadb ? "Connecting to master" : "Connecting to source";
+    const char *connecting_state = tell->mariadb ? "Connecting to master" : "Connecting to source";
     const struct item items[] = {
-        WORDS(r.streaming ? waits
+        WORDS(r.streaming ? waiting_state
               : r.stopped ? ""
-                          : connects),
+                          : connecting_state),
         WORDS(host_of(tell->world, r.source)),
         NUMBER(r.received_lsn),
         WORDS(r.streaming ? "Yes"
@@ -167,13 +167,13 @@ static bool threads_set_running(struct console *tell, bool running)
 {
     const bool is_removed = !tell->mariadb && console_is(tell, "SLAVE");
     bool io = false, sql = false;
-    if (!console_takes(tell, "REPLICA") && !console_takes(tell, "SLAVE"))
+    if (!console_accept(tell, "REPLICA") && !console_accept(tell, "SLAVE"))
         return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, running ? "START" : "STOP");
     do {
-        io = console_takes(tell, "IO_THREAD") || io;
-        sql = console_takes(tell, "SQL_THREAD") || sql;
-    } while (console_takes(tell, ","));
-    if (!console_ends(tell))
+        io = console_accept(tell, "IO_THREAD") || io;
+        sql = console_accept(tell, "SQL_THREAD") || sql;
+    } while (console_accept(tell, ","));
+    if (!console_expect_end(tell))
         return false;
     if (sql_of(tell->world, tell->id)->replication.standby != 0)
         replication_set_running(tell->world, tell->id, io || !sql, sql || !io, running);
@@ -192,7 +192,7 @@ static bool threads_set_running(struct console *tell, bool running)
 
 bool console_start(struct console *tell)
 {
-    return console_takes(tell, "TRANSACTION")
+    return console_accept(tell, "TRANSACTION")
                ? console_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, "START")
                : threads_set_running(tell, true);
 }
@@ -309,12 +309,12 @@ static void status_cell(struct console *tell, uint64_t row, unsigned field, stru
 }
 
 /* Views whose names contain a space are reachable only through SHOW. */
-const struct view console_copy_views[] = {
+const struct view console_replication_views[] = {
     {"pg_stat_replication", IN_POSTGRES, replicas, replica_next, replica_cell},
     {"pg_replication_slots", IN_POSTGRES, slots, slot_next, slot_cell},
     {"pg_stat_wal_receiver", IN_POSTGRES, receiver, receiver_next, receiver_cell},
-    {"pg_stat_archiver", IN_POSTGRES, archiver, only_next, archiver_cell},
-    {"pg_stat_database", IN_POSTGRES, database, only_next, database_cell},
+    {"pg_stat_archiver", IN_POSTGRES, archiver, single_row_next, archiver_cell},
+    {"pg_stat_database", IN_POSTGRES, database, single_row_next, database_cell},
     {"global_status", IN_INNODB, console_variable_columns, status_next, status_cell},
     {"replica hosts", IN_INNODB, replica_hosts, replica_next, replica_cell},
     {"replica status", IN_MYSQL, replica_status, receiver_next, receiver_cell},

@@ -34,8 +34,8 @@ static size_t name_width(const struct query *query, unsigned column)
 
 /* Computes the column widths. This pass evaluates each value exactly once, so it is also the
  * pass that sends signals. */
-static void measure(struct query *query, const struct group *groups, uint32_t count,
-                    struct layout *layout)
+static void measure_result_columns(struct query *query, const struct group *groups, uint32_t count,
+                                   struct layout *layout)
 {
     struct cell cell;
     query->signals = true;
@@ -53,7 +53,7 @@ static void measure(struct query *query, const struct group *groups, uint32_t co
     query->signals = false;
 }
 
-static void repeat(struct text *text, char c, size_t count)
+static void append_repeated_char(struct text *text, char c, size_t count)
 {
     while (count-- != 0)
         text_add_char(text, c);
@@ -64,20 +64,20 @@ static void rule_add(const struct query *query, const struct layout *layout)
     struct text *text = query->tell->answer;
     for (unsigned c = 0; c < query->columns.count; c++) {
         text_add(text, c != 0 || query->tell->mysql ? "+" : "");
-        repeat(text, '-', layout->widths[c] + 2);
+        append_repeated_char(text, '-', layout->widths[c] + 2);
     }
     text_add(text, query->tell->mysql ? "+\n" : "\n");
 }
 
-static void place(const struct query *query, unsigned column, const char *words, size_t before,
-                  size_t behind)
+static void append_padded_cell(const struct query *query, unsigned column, const char *words,
+                               size_t before, size_t after)
 {
     struct text *text = query->tell->answer;
     bool last = column + 1 == query->columns.count, mysql = query->tell->mysql;
     text_add(text, column != 0 ? " | " : mysql ? "| " : " ");
-    repeat(text, ' ', before);
+    append_repeated_char(text, ' ', before);
     text_add(text, words);
-    repeat(text, ' ', last && !mysql ? 0 : behind);
+    append_repeated_char(text, ' ', last && !mysql ? 0 : after);
     text_add(text, !last ? "" : mysql ? " |\n" : "\n");
 }
 
@@ -88,17 +88,18 @@ static void table_add(struct query *query, const struct group *groups, uint32_t 
     if (query->tell->mysql)
         rule_add(query, layout);
     for (unsigned c = 0; c < query->columns.count; c++) {
-        size_t room = layout->widths[c] - name_width(query, c);
-        size_t before = query->tell->mysql ? 0 : room / 2;
-        place(query, c, query->columns.at[c].name, before, room - before);
+        size_t padding = layout->widths[c] - name_width(query, c);
+        size_t before = query->tell->mysql ? 0 : padding / 2;
+        append_padded_cell(query, c, query->columns.at[c].name, before, padding - before);
     }
     rule_add(query, layout);
     for (uint32_t i = 0; i < count && !query->tell->answer->cut; i++)
         for (unsigned c = 0; c < query->columns.count; c++) {
             query->group = groups[i];
             cell_read(query, c, &cell);
-            size_t room = layout->widths[c] > cell.width ? layout->widths[c] - cell.width : 0;
-            place(query, c, cell.words, layout->right[c] ? room : 0, layout->right[c] ? 0 : room);
+            size_t padding = layout->widths[c] > cell.width ? layout->widths[c] - cell.width : 0;
+            append_padded_cell(query, c, cell.words, layout->right[c] ? padding : 0,
+                               layout->right[c] ? 0 : padding);
         }
     if (query->tell->mysql)
         rule_add(query, layout);
@@ -116,7 +117,7 @@ static void vertical_add(struct query *query, const struct group *groups, uint32
         for (unsigned c = 0; c < query->columns.count; c++) {
             query->group = groups[i];
             cell_read(query, c, &cell);
-            repeat(text, ' ', layout->widest_name - name_width(query, c));
+            append_repeated_char(text, ' ', layout->widest_name - name_width(query, c));
             text_printf(text, "%s: %s\n", query->columns.at[c].name, cell.words);
         }
     }
@@ -126,7 +127,7 @@ void query_print(struct query *query, const struct group *groups, uint32_t count
 {
     const struct console *tell = query->tell;
     struct layout layout = {0};
-    measure(query, groups, count, &layout);
+    measure_result_columns(query, groups, count, &layout);
     if (tell->own_signal != SQL_FINE)
         admin_session_error_add(tell->answer, tell->world, tell->id,
                                 (enum sql_error)tell->own_signal, 0);

@@ -11,20 +11,21 @@ static bool is_aggregate(const struct node *node)
     return node->type >= NODE_COUNT && node->type <= NODE_SUM;
 }
 
-static bool is_same(const struct query *query, uint8_t a, uint8_t b)
+static bool expressions_equal(const struct query *query, uint8_t a, uint8_t b)
 {
     const struct node *x = &query->nodes[a], *y = &query->nodes[b];
     if (a == 0 || b == 0 || a == b)
         return a == b;
     return x->type == y->type && x->number == y->number && x->function == y->function &&
-           is_same(query, x->left, y->left) && is_same(query, x->right, y->right);
+           expressions_equal(query, x->left, y->left) &&
+           expressions_equal(query, x->right, y->right);
 }
 
 static bool column_find(struct query *query, struct node *node)
 {
     /* The real views have these columns, so they are reported as not simulated instead of as
      * unknown. */
-    static const char left_out[] =
+    static const char unsupported_columns[] =
         "pid usename client_port backend_start backend_xid backend_xmin query_id write_lag "
         "flush_lag "
         "active_pid safe_wal_size confirmed_flush_lsn transactionid virtualxid unit n_dead_tup "
@@ -33,11 +34,11 @@ static bool column_find(struct query *query, struct node *node)
     token_text(&node->token, name, sizeof name);
     const struct view_column *column = query->view != NULL ? query->view->columns : NULL;
     for (; column != NULL && column->name != NULL; column++)
-        if (console_same(name, strlen(name), column->name)) {
+        if (console_equals_nocase(name, strlen(name), column->name)) {
             node->number = column->field;
             return true;
         }
-    if (query->view != NULL && console_is_listed(name, left_out))
+    if (query->view != NULL && console_is_listed(name, unsupported_columns))
         return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
     return console_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
                         "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
@@ -45,19 +46,19 @@ static bool column_find(struct query *query, struct node *node)
 
 /* Checks the use of aggregates and ungrouped columns in an expression. `per_group` is true if
  * the expression is evaluated for a group, and false if for a single row. */
-static bool fits(struct query *query, uint8_t index, bool of_group)
+static bool check_grouping(struct query *query, uint8_t index, bool per_group)
 {
     const struct node *node = &query->nodes[index];
     char name[CONSOLE_NAME_BYTES];
     if (index == 0)
         return true;
-    for (unsigned i = 0; of_group && i < query->groups.count; i++)
-        if (is_same(query, index, query->groups.at[i].node))
+    for (unsigned i = 0; per_group && i < query->groups.count; i++)
+        if (expressions_equal(query, index, query->groups.at[i].node))
             return true;
-    if (is_aggregate(node) && !of_group)
+    if (is_aggregate(node) && !per_group)
         return console_fail(query->tell, node->token.at, "aggregate functions are not allowed here",
                             "1111 (HY000): Invalid use of group function", NULL, NULL);
-    if (node->type == NODE_COLUMN && of_group && !query->tell->mariadb) {
+    if (node->type == NODE_COLUMN && per_group && !query->tell->mariadb) {
         token_text(&node->token, name, sizeof name);
         return console_fail(
             query->tell, NULL,
@@ -68,14 +69,16 @@ static bool fits(struct query *query, uint8_t index, bool of_group)
             "sql_mode=only_full_group_by",
             name, query->view->name);
     }
-    of_group = of_group && !is_aggregate(node);
-    return fits(query, node->left, of_group) && fits(query, node->right, of_group);
+    per_group = per_group && !is_aggregate(node);
+    return check_grouping(query, node->left, per_group) &&
+           check_grouping(query, node->right, per_group);
 }
 
-static bool all_fit(struct query *query, const struct outputs *outputs, bool of_group)
+static bool check_outputs_grouping(struct query *query, const struct outputs *outputs,
+                                   bool per_group)
 {
     for (unsigned i = 0; i < outputs->count; i++)
-        if (!fits(query, outputs->at[i].node, of_group))
+        if (!check_grouping(query, outputs->at[i].node, per_group))
             return false;
     return true;
 }
@@ -92,12 +95,13 @@ static bool query_check(struct query *query)
             return false;
     }
     query->aggregates = query->aggregates || query->groups.count != 0;
-    return fits(query, query->where, false) && all_fit(query, &query->groups, false) &&
-           all_fit(query, &query->columns, query->aggregates) &&
-           all_fit(query, &query->order, query->aggregates);
+    return check_grouping(query, query->where, false) &&
+           check_outputs_grouping(query, &query->groups, false) &&
+           check_outputs_grouping(query, &query->columns, query->aggregates) &&
+           check_outputs_grouping(query, &query->order, query->aggregates);
 }
 
-static bool acts_do(struct query *query)
+static bool run_side_effect_calls(struct query *query)
 {
     for (unsigned i = 1; i <= query->node_count && !query->tell->failed; i++) {
         const struct node *node = &query->nodes[i];
@@ -163,13 +167,13 @@ static void group_add(struct query *query, struct vector *groups, struct group g
 static void rows_gather(struct query *query)
 {
     const struct view *view = query->view;
-    struct datum holds;
+    struct datum matches;
     query->signals = true;
     for (uint64_t row = view != NULL ? view->next(query->tell, 0) : 1; row != 0;
          row = view != NULL ? view->next(query->tell, row) : 0) {
         query->group = (struct group){row, 0, 1};
-        query_value(query, query->where, &holds);
-        if (query->where == 0 || holds.number != 0)
+        query_value(query, query->where, &matches);
+        if (query->where == 0 || matches.number != 0)
             group_add(query, &query->rows, query->group);
     }
     query->signals = false;
@@ -190,11 +194,12 @@ static void groups_gather(struct query *query, struct vector *groups)
         group_add(query, groups, (struct group){0, 0, 0});
 }
 
-bool query_answer(struct query *query)
+bool console_execute_select(struct query *query)
 {
     struct region *region = &query->tell->world->region;
     struct vector groups = {0};
-    if (query->tell->failed || !query_check(query) || !query_plan(query) || !acts_do(query))
+    if (query->tell->failed || !query_check(query) || !query_plan(query) ||
+        !run_side_effect_calls(query))
         return false;
     rows_gather(query);
     groups_gather(query, &groups);

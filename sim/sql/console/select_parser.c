@@ -2,7 +2,7 @@
 #include "sim/engine/ascii.h"
 #include "sim/sql/console/internal.h"
 
-#define DEPTH_MOST 24u
+#define MAX_EXPRESSION_DEPTH 24u
 
 static const char reserved[] =
     "AND AS ASC BETWEEN BY CASE DESC DISTINCT EXCEPT EXISTS FILTER FOR FROM "
@@ -11,13 +11,13 @@ static const char reserved[] =
 
 enum level { LEVEL_OR, LEVEL_AND, LEVEL_COMPARE, LEVEL_SUM, LEVEL_SINGLE };
 
-static const struct sign {
+static const struct sql_operator {
     const char *words;
     enum level level;
     enum node_type type;
     unsigned number;
     bool negated;
-} signs[] = {
+} sql_operators[] = {
     {"OR", LEVEL_OR, NODE_OR, 0, false},
     {"AND", LEVEL_AND, NODE_AND, 0, false},
     {"=", LEVEL_COMPARE, NODE_COMPARE, EQUAL, false},
@@ -39,7 +39,7 @@ static const struct sign {
     {"-", LEVEL_SUM, NODE_MINUS, 0, false},
 };
 
-static uint8_t too_long(struct query *query)
+static uint8_t fail_query_too_long(struct query *query)
 {
     console_fail_lab(query->tell, ERROR_SQL_TOO_LONG, NULL);
     return 0;
@@ -50,22 +50,22 @@ uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8
     if (query->tell->failed)
         return 0;
     if (query->node_count == CONSOLE_NODES)
-        return too_long(query);
+        return fail_query_too_long(query);
     query->nodes[++query->node_count] = (struct node){
         .type = (uint8_t)type, .left = left, .right = right, .token = query->tell->token};
     return (uint8_t)query->node_count;
 }
 
 /* Sets the node's `number`. After an error `node` is 0, a dummy node that absorbs the write. */
-static uint8_t numbered(struct query *query, uint8_t node, unsigned number)
+static uint8_t node_set_number(struct query *query, uint8_t node, unsigned number)
 {
     query->nodes[node].number = number;
     return node;
 }
 
-static uint8_t literal(struct query *query, enum datum_type type)
+static uint8_t parse_sql_literal(struct query *query, enum datum_type type)
 {
-    uint8_t node = numbered(query, query_node(query, NODE_VALUE, 0, 0), type);
+    uint8_t node = node_set_number(query, query_node(query, NODE_VALUE, 0, 0), type);
     struct datum datum;
     if (node != 0)
         query_value(query, node, &datum); /* Reports an invalid literal. */
@@ -73,39 +73,39 @@ static uint8_t literal(struct query *query, enum datum_type type)
     return node;
 }
 
-static uint8_t aggregate(struct query *query, enum node_type type)
+static uint8_t parse_aggregate_call(struct query *query, enum node_type type)
 {
     struct console *tell = query->tell;
-    uint8_t of = type == NODE_COUNT && console_takes(tell, "*") ? 0 : query_expression(query);
-    console_needs(tell, ")");
+    uint8_t of = type == NODE_COUNT && console_accept(tell, "*") ? 0 : query_expression(query);
+    console_expect(tell, ")");
     query->aggregates = true;
     return query_node(query, type, of, 0);
 }
 
-static uint8_t call(struct query *query, const char *name, const char *at)
+static uint8_t parse_function_call(struct query *query, const char *name, const char *at)
 {
     static const char *const aggregates[] = {"count", "min", "max", "sum"};
-    static const char left_out[] =
+    static const char unsupported_functions[] =
         "avg coalesce concat database date_trunc length lower pg_database_size "
         "pg_sleep pg_switch_wal round sleep substr substring upper";
     struct console *tell = query->tell;
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
     for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
-        if (console_same(name, strlen(name), aggregates[i]))
-            return aggregate(query, (enum node_type)(NODE_COUNT + i));
-    while (!tell->failed && !console_is(tell, ")") && (count == 0 || console_needs(tell, ",")))
+        if (console_equals_nocase(name, strlen(name), aggregates[i]))
+            return parse_aggregate_call(query, (enum node_type)(NODE_COUNT + i));
+    while (!tell->failed && !console_is(tell, ")") && (count == 0 || console_expect(tell, ",")))
         arguments[count++ != 0] = query_expression(query);
-    console_needs(tell, ")");
+    console_expect(tell, ")");
     const struct function *function = console_function(tell, name);
-    if (function == NULL && console_is_listed(name, left_out))
+    if (function == NULL && console_is_listed(name, unsupported_functions))
         return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
     if (function == NULL || count < function->least || count > function->most)
         return console_fail(tell, at, "function {0}({1}) does not exist",
                             "1305 (42000): FUNCTION app.{0} does not exist", name,
                             count == 0 ? "" : "unknown");
-    if (function->acts && query->act_count == CONSOLE_ACTS)
-        return too_long(query);
+    if (function->acts && query->act_count == CONSOLE_MAX_SIDE_EFFECTS)
+        return fail_query_too_long(query);
     uint8_t node = query_node(query, NODE_CALL, arguments[0], arguments[1]);
     query->nodes[node].function = function;
     query->nodes[node].act = (uint8_t)(function->acts ? ++query->act_count : 0);
@@ -113,7 +113,7 @@ static uint8_t call(struct query *query, const char *name, const char *at)
 }
 
 /* Parses a column, a function call or a setting. The node's token is the last part of a.b.c. */
-static uint8_t named(struct query *query, enum node_type type)
+static uint8_t parse_qualified_name(struct query *query, enum node_type type)
 {
     struct console *tell = query->tell;
     char name[CONSOLE_NAME_BYTES];
@@ -122,78 +122,85 @@ static uint8_t named(struct query *query, enum node_type type)
         last = tell->token;
         if (!console_name(tell, name))
             return 0;
-    } while (console_takes(tell, "."));
-    uint8_t node = type == NODE_COLUMN && console_takes(tell, "(") ? call(query, name, last.at)
-                                                                   : query_node(query, type, 0, 0);
+    } while (console_accept(tell, "."));
+    uint8_t node = type == NODE_COLUMN && console_accept(tell, "(")
+                       ? parse_function_call(query, name, last.at)
+                       : query_node(query, type, 0, 0);
     query->nodes[node].token = last;
     return node;
 }
 
-static uint8_t single(struct query *query)
+static uint8_t parse_sql_primary(struct query *query)
 {
     struct console *tell = query->tell;
-    if (console_takes(tell, "(")) {
+    if (console_accept(tell, "(")) {
         uint8_t node = query_expression(query);
-        return console_needs(tell, ")") ? node : 0;
+        return console_expect(tell, ")") ? node : 0;
     }
-    if (tell->mysql && console_takes(tell, "@@"))
-        return named(query, NODE_SETTING);
+    if (tell->mysql && console_accept(tell, "@@"))
+        return parse_qualified_name(query, NODE_SETTING);
     if (tell->token.type == TOKEN_NUMBER || tell->token.type == TOKEN_STRING)
-        return literal(query, tell->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
+        return parse_sql_literal(query,
+                                 tell->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
     if (console_is_one_of(tell, "TRUE FALSE NULL"))
-        return literal(query, console_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
-    if (console_takes(tell, "INTERVAL"))
+        return parse_sql_literal(query, console_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
+    if (console_accept(tell, "INTERVAL"))
         return tell->token.type == TOKEN_STRING
-                   ? literal(query, DATUM_INTERVAL)
+                   ? parse_sql_literal(query, DATUM_INTERVAL)
                    : console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
     return console_is_one_of(tell, reserved) ? console_fail_syntax(tell)
-                                             : named(query, NODE_COLUMN);
+                                             : parse_qualified_name(query, NODE_COLUMN);
 }
 
 /* Parses `a IN (b, c)` as `a = b OR a = c`. */
-static uint8_t one_of(struct query *query, uint8_t left)
+static uint8_t parse_in_list(struct query *query, uint8_t left)
 {
     uint8_t all = 0;
     if (query->nodes[left].type >= NODE_CALL) /* The left side would be evaluated once per item. */
         return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
     do {
         uint8_t right = query_expression(query);
-        uint8_t same = numbered(query, query_node(query, NODE_COMPARE, left, right), EQUAL);
+        uint8_t same = node_set_number(query, query_node(query, NODE_COMPARE, left, right), EQUAL);
         all = all != 0 ? query_node(query, NODE_OR, all, same) : same;
-    } while (!query->tell->failed && console_takes(query->tell, ","));
-    return console_needs(query->tell, ")") ? all : 0;
+    } while (!query->tell->failed && console_accept(query->tell, ","));
+    return console_expect(query->tell, ")") ? all : 0;
 }
 
-static const struct sign *sign_take(struct console *tell, enum level level)
+static const struct sql_operator *accept_sql_operator(struct console *tell, enum level level)
 {
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0] && !tell->failed; i++)
-        if (signs[i].level == level && console_takes(tell, signs[i].words))
-            return &signs[i];
+    for (size_t i = 0; i < sizeof sql_operators / sizeof sql_operators[0] && !tell->failed; i++)
+        if (sql_operators[i].level == level && console_accept(tell, sql_operators[i].words))
+            return &sql_operators[i];
     return NULL;
 }
 
-static uint8_t at_level(struct query *query, enum level level)
+static uint8_t parse_precedence_level(struct query *query, enum level level)
 {
     struct console *tell = query->tell;
     char type[CONSOLE_NAME_BYTES];
     unsigned nots = 0;
     if (level == LEVEL_SINGLE) {
-        uint8_t node = console_takes(tell, "-") ? query_node(query, NODE_MINUS, 0, single(query))
-                                                : single(query);
-        while (!tell->failed && !tell->mysql && console_takes(tell, "::"))
+        uint8_t node = console_accept(tell, "-")
+                           ? query_node(query, NODE_MINUS, 0, parse_sql_primary(query))
+                           : parse_sql_primary(query);
+        while (!tell->failed && !tell->mysql && console_accept(tell, "::"))
             /* Casts are ignored, because comparisons convert text anyway. */
             console_name(tell, type);
         return node;
     }
-    while (level == LEVEL_COMPARE && console_takes(tell, "NOT"))
+    while (level == LEVEL_COMPARE && console_accept(tell, "NOT"))
         nots++;
-    uint8_t left = at_level(query, level + 1);
-    for (const struct sign *sign; (sign = sign_take(tell, level)) != NULL;) {
-        bool list = level == LEVEL_COMPARE && sign->type == NODE_OR;
-        uint8_t right = list || sign->type == NODE_IS_NULL ? 0 : at_level(query, level + 1);
-        left = list ? one_of(query, left)
-                    : numbered(query, query_node(query, sign->type, left, right), sign->number);
-        nots += sign->negated;
+    uint8_t left = parse_precedence_level(query, level + 1);
+    for (const struct sql_operator *sql_operator;
+         (sql_operator = accept_sql_operator(tell, level)) != NULL;) {
+        bool list = level == LEVEL_COMPARE && sql_operator->type == NODE_OR;
+        uint8_t right = list || sql_operator->type == NODE_IS_NULL
+                            ? 0
+                            : parse_precedence_level(query, level + 1);
+        left = list ? parse_in_list(query, left)
+                    : node_set_number(query, query_node(query, sql_operator->type, left, right),
+                                      sql_operator->number);
+        nots += sql_operator->negated;
         if (level == LEVEL_COMPARE)
             break;
     }
@@ -202,10 +209,10 @@ static uint8_t at_level(struct query *query, enum level level)
 
 uint8_t query_expression(struct query *query)
 {
-    if (query->tell->failed || query->depth == DEPTH_MOST)
-        return too_long(query);
+    if (query->tell->failed || query->depth == MAX_EXPRESSION_DEPTH)
+        return fail_query_too_long(query);
     query->depth++;
-    uint8_t node = at_level(query, LEVEL_OR);
+    uint8_t node = parse_precedence_level(query, LEVEL_OR);
     query->depth--;
     return query->tell->failed ? 0 : node;
 }
@@ -213,7 +220,7 @@ uint8_t query_expression(struct query *query)
 static struct output *output_add(struct query *query, struct outputs *outputs, uint8_t node)
 {
     if (outputs->count == CONSOLE_COLUMNS)
-        too_long(query);
+        fail_query_too_long(query);
     if (query->tell->failed)
         return NULL;
     outputs->at[outputs->count] = (struct output){.node = node};
@@ -230,7 +237,7 @@ bool query_all_columns(struct query *query)
     for (const struct view_column *column = query->view->columns; column->name != NULL; column++) {
         if (column->rare)
             continue;
-        uint8_t node = numbered(query, query_node(query, NODE_COLUMN, 0, 0), column->field);
+        uint8_t node = node_set_number(query, query_node(query, NODE_COLUMN, 0, 0), column->field);
         struct output *output = output_add(query, &query->columns, node);
         if (output == NULL)
             return false;
@@ -242,16 +249,16 @@ bool query_all_columns(struct query *query)
 
 /* Parses an output column. psql uses the column's or function's name as the heading, and mysql
  * uses the text as typed. */
-static bool column_read(struct query *query)
+static bool parse_output_column(struct query *query)
 {
     struct console *tell = query->tell;
     struct token typed = {TOKEN_SIGN, tell->token.at, 0};
-    if (console_takes(tell, "*"))
+    if (console_accept(tell, "*"))
         return query_all_columns(query);
     struct output *output = output_add(query, &query->columns, query_expression(query));
     if (output == NULL)
         return false;
-    if (console_takes(tell, "AS") ||
+    if (console_accept(tell, "AS") ||
         (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
         return console_name(tell, output->name);
     const struct node *node = &query->nodes[output->node];
@@ -268,50 +275,50 @@ static bool column_read(struct query *query)
 }
 
 /* In GROUP BY and ORDER BY, a number or a name may refer to an output column. */
-static uint8_t key_read(struct query *query)
+static uint8_t parse_sort_key(struct query *query)
 {
     uint8_t node = query_expression(query);
     const struct node *key = &query->nodes[node];
-    struct datum place = {0};
+    struct datum position = {0};
     char name[CONSOLE_NAME_BYTES];
     if (node == 0)
         return 0;
     token_text(&key->token, name, sizeof name);
     if (key->type == NODE_VALUE && key->number == DATUM_NUMBER)
-        query_value(query, node, &place);
+        query_value(query, node, &position);
     for (unsigned i = 0; i < query->columns.count; i++)
-        if (place.number == i + 1 ||
+        if (position.number == i + 1 ||
             (key->type == NODE_COLUMN &&
-             console_same(name, strlen(name), query->columns.at[i].name))) {
+             console_equals_nocase(name, strlen(name), query->columns.at[i].name))) {
             query->node_count--;
             return query->columns.at[i].node;
         }
-    if (place.type == DATUM_NULL)
+    if (position.type == DATUM_NULL)
         return node;
     return console_fail(query->tell, key->token.at, "position {0} is not in select list",
                         "1054 (42S22): Unknown column '{0}' in 'order clause'", name, NULL);
 }
 
-static void keys_read(struct query *query, struct outputs *keys)
+static void parse_sort_keys(struct query *query, struct outputs *keys)
 {
     do {
-        struct output *key = output_add(query, keys, key_read(query));
+        struct output *key = output_add(query, keys, parse_sort_key(query));
         if (key == NULL)
             return;
-        if (keys == &query->order && !console_takes(query->tell, "ASC"))
-            key->descending = console_takes(query->tell, "DESC");
-    } while (console_takes(query->tell, ","));
+        if (keys == &query->order && !console_accept(query->tell, "ASC"))
+            key->descending = console_accept(query->tell, "DESC");
+    } while (console_accept(query->tell, ","));
 }
 
 /* Parses the FROM clause. It is parsed before the columns because they depend on it. */
-static bool from_read(struct query *query)
+static bool parse_from_clause(struct query *query)
 {
     struct console *tell = query->tell;
     char name[CONSOLE_NAME_BYTES], alias[CONSOLE_NAME_BYTES];
     const char *at = tell->token.at;
-    if (console_takes(tell, "(") || !console_last_name(tell, name))
+    if (console_accept(tell, "(") || !console_last_name(tell, name))
         return console_fail_syntax(tell);
-    if (console_takes(tell, "AS") ||
+    if (console_accept(tell, "AS") ||
         (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
         console_name(tell, alias);
     if (console_is(tell, ",") || console_is(tell, "("))
@@ -321,7 +328,7 @@ static bool from_read(struct query *query)
     return query->view != NULL || query_from_table(query, name, at);
 }
 
-bool query_read(struct query *query)
+bool console_parse_select(struct query *query)
 {
     struct console *tell = query->tell;
     const struct token first = tell->token;
@@ -329,26 +336,26 @@ bool query_read(struct query *query)
                         (depth != 0 || !console_is(tell, "FROM"));
          console_next(tell))
         depth += console_is(tell, "(") - console_is(tell, ")");
-    bool from = console_takes(tell, "FROM");
-    if (from && !from_read(query))
+    bool from = console_accept(tell, "FROM");
+    if (from && !parse_from_clause(query))
         return false;
     const struct token rest = tell->token;
     tell->token = first;
-    while (column_read(query) && console_takes(tell, ","))
+    while (parse_output_column(query) && console_accept(tell, ","))
         continue;
-    if (from && console_needs(tell, "FROM"))
+    if (from && console_expect(tell, "FROM"))
         tell->token = rest;
-    if (console_takes(tell, "WHERE"))
+    if (console_accept(tell, "WHERE"))
         query->where = query_expression(query);
-    if (console_takes(tell, "GROUP BY"))
-        keys_read(query, &query->groups);
-    if (console_takes(tell, "ORDER BY"))
-        keys_read(query, &query->order);
-    if (console_takes(tell, "LIMIT") &&
+    if (console_accept(tell, "GROUP BY"))
+        parse_sort_keys(query, &query->groups);
+    if (console_accept(tell, "ORDER BY"))
+        parse_sort_keys(query, &query->order);
+    if (console_accept(tell, "LIMIT") &&
         (tell->token.type == TOKEN_NUMBER || console_fail_syntax(tell))) {
         struct datum limit;
-        query_value(query, literal(query, DATUM_NUMBER), &limit);
+        query_value(query, parse_sql_literal(query, DATUM_NUMBER), &limit);
         query->limit = (uint64_t)limit.number;
     }
-    return !tell->failed && console_ends(tell);
+    return !tell->failed && console_expect_end(tell);
 }

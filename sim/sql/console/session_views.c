@@ -49,8 +49,8 @@ static const struct {
     [SESSION_RUNS] = {NULL, NULL, "executing", "Sending data"},
     [SESSION_SLEEPS] = {NULL, NULL, "executing", "Sending data"},
     [SESSION_COMMITS] = {"IO", "WALSync", "waiting for handler commit", "Commit"},
-    [SESSION_WAITS_COPY] = {"IPC", "SyncRep", "Waiting for semi-sync ACK from replica",
-                            "Waiting for semi-sync ACK from slave"},
+    [SESSION_WAITS_STANDBY] = {"IPC", "SyncRep", "Waiting for semi-sync ACK from replica",
+                               "Waiting for semi-sync ACK from slave"},
 };
 
 /* The console's own session is the row after all other sessions. */
@@ -97,7 +97,7 @@ static uint64_t session_next(struct console *tell, uint64_t row)
     return 0;
 }
 
-static bool is_at_work(const struct sql_session *session)
+static bool session_is_active(const struct sql_session *session)
 {
     return session->state > SESSION_IDLE;
 }
@@ -109,13 +109,13 @@ static uint64_t transaction_next(struct console *tell, uint64_t row)
     while (++row < own_row(tell)) {
         const struct sql_session session = session_of(tell, row);
         if (session.state != SESSION_FREE && session.state != SESSION_WAITS_TABLE &&
-            (session.in_transaction || is_at_work(&session)))
+            (session.in_transaction || session_is_active(&session)))
             return row;
     }
     return 0;
 }
 
-static const char *statement_words(unsigned type, bool mysql)
+static const char *statement_sql_template(unsigned type, bool mysql)
 {
     switch (type) {
     case SQL_BEGIN:
@@ -161,7 +161,8 @@ static void query_put(const struct console *tell, const struct sql_session *sess
     if (session->pid != tell->pid) {
         const char *dump = tell->mysql ? "SELECT * FROM {0}" : "COPY {0} TO stdout";
         text_add_template(
-            &text, session->dumps ? dump : statement_words(session->statement.type, tell->mysql),
+            &text,
+            session->dumps ? dump : statement_sql_template(session->statement.type, tell->mysql),
             arguments);
         return;
     }
@@ -171,15 +172,15 @@ static void query_put(const struct console *tell, const struct sql_session *sess
     token_text(&own, datum->text, CONSOLE_NAME_BYTES);
 }
 
-static const char *state_words(const struct sql_session *session)
+static const char *activity_state_name(const struct sql_session *session)
 {
-    return is_at_work(session)       ? "active"
-           : session->aborted        ? "idle in transaction (aborted)"
-           : session->in_transaction ? "idle in transaction"
-                                     : "idle";
+    return session_is_active(session) ? "active"
+           : session->aborted         ? "idle in transaction (aborted)"
+           : session->in_transaction  ? "idle in transaction"
+                                      : "idle";
 }
 
-static const char *wait_words(const struct console *tell, uint32_t row, unsigned state)
+static const char *wait_event_name(const struct console *tell, uint32_t row, unsigned state)
 {
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     if (state == SESSION_WAITS_TABLE &&
@@ -189,11 +190,11 @@ static const char *wait_words(const struct console *tell, uint32_t row, unsigned
     return wanted != 0 && claim_at(&set, wanted)->step == ROW_QUEUED ? "tuple" : states[state].wait;
 }
 
-static const char *words_of(const struct console *tell, const struct sql_session *session,
-                            unsigned field)
+static const char *session_text_field(const struct console *tell, const struct sql_session *session,
+                                      unsigned field)
 {
     const struct component *peer = component_at(tell->world, session->peer);
-    bool person = session->peer == 0;
+    bool is_admin = session->peer == 0;
     if (session->applier != 0 && field == FIELD_BACKEND_TYPE)
         return "startup";
     if (session->applier != 0 && field == FIELD_STATE)
@@ -204,11 +205,11 @@ static const char *words_of(const struct console *tell, const struct sql_session
     case FIELD_DATABASE:
         return "app";
     case FIELD_USER:
-        return !person ? "app" : tell->mysql ? "root" : "postgres";
+        return !is_admin ? "app" : tell->mysql ? "root" : "postgres";
     case FIELD_APPLICATION:
-        return session->dumps ? "pg_dump" : person ? "psql" : peer->name;
+        return session->dumps ? "pg_dump" : is_admin ? "psql" : peer->name;
     case FIELD_HOST:
-        return !person       ? component_at(tell->world, peer->machine)->name
+        return !is_admin     ? component_at(tell->world, peer->machine)->name
                : tell->mysql ? "localhost"
                              : NULL;
     case FIELD_BACKEND_TYPE:
@@ -216,9 +217,11 @@ static const char *words_of(const struct console *tell, const struct sql_session
     case FIELD_WAIT_TYPE:
         return states[session->state].wait_type;
     case FIELD_STATE:
-        return state_words(session);
+        return activity_state_name(session);
     case FIELD_COMMAND:
-        return is_at_work(session) ? "Query" : session->state == SESSION_IDLE ? "Sleep" : "Connect";
+        return session_is_active(session)       ? "Query"
+               : session->state == SESSION_IDLE ? "Sleep"
+                                                : "Connect";
     case FIELD_THREAD_STATE:
         if (session->state == SESSION_WAITS_TABLE && named_lock_is_statement(session))
             return "User lock";
@@ -239,26 +242,26 @@ static void session_cell(struct console *tell, uint64_t row, unsigned field, str
 {
     const struct sql_session session = session_of(tell, row);
     struct lock_claim wait;
-    bool works = is_at_work(&session);
+    bool is_active = session_is_active(&session);
     tell->likely = (uint32_t)row;
     if (field == FIELD_PID)
         datum_put(datum, DATUM_NUMBER, session.pid);
     else if (field == FIELD_OPENED)
         datum_put(datum, DATUM_TIME, session.opened_ns);
-    else if (field == FIELD_TRANSACTION_START && (works || session.in_transaction))
+    else if (field == FIELD_TRANSACTION_START && (is_active || session.in_transaction))
         datum_put(datum, DATUM_TIME,
                   session.in_transaction ? session.transaction_ns : session.statement_ns);
-    else if (field == FIELD_QUERY_START && (works || session.statement.type != 0))
+    else if (field == FIELD_QUERY_START && (is_active || session.statement.type != 0))
         datum_put(datum, DATUM_TIME, session.statement_ns);
     else if (field == FIELD_STATE_CHANGE)
-        datum_put(datum, DATUM_TIME, works ? session.statement_ns : session.state_ns);
+        datum_put(datum, DATUM_TIME, is_active ? session.statement_ns : session.state_ns);
     else if (field == FIELD_TIME)
         datum_put(datum, DATUM_NUMBER,
-                  (tell->world->now_ns - (works ? session.statement_ns : session.state_ns)) /
+                  (tell->world->now_ns - (is_active ? session.statement_ns : session.state_ns)) /
                       SECOND_NS);
     else if (field == FIELD_WAIT)
-        datum_put_text(datum, wait_words(tell, (uint32_t)row, session.state));
-    else if (field == FIELD_QUERY || (field == FIELD_INFO && works))
+        datum_put_text(datum, wait_event_name(tell, (uint32_t)row, session.state));
+    else if (field == FIELD_QUERY || (field == FIELD_INFO && is_active))
         query_put(tell, &session, datum);
     else if (field == FIELD_WAIT_START &&
              locks_wait_of(tell->world, tell->id, (uint32_t)row, &wait))
@@ -268,7 +271,7 @@ static void session_cell(struct console *tell, uint64_t row, unsigned field, str
     else if (field == FIELD_ROWS_CHANGED)
         datum_put(datum, DATUM_NUMBER, query_changes(tell->world, tell->id, (uint32_t)row));
     else
-        datum_put_text(datum, words_of(tell, &session, field));
+        datum_put_text(datum, session_text_field(tell, &session, field));
 }
 
 /* PostgreSQL stores row locks in the row itself, so pg_locks lists only the sessions that wait
@@ -291,21 +294,23 @@ static void claim_cell(struct console *tell, uint64_t row, unsigned field, struc
                                         "AccessExclusiveLock", "ShareLock"};
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     const struct claim *claim = claim_at(&set, (uint32_t)row);
-    const struct lock_thing *thing = thing_at(&set, claim->thing);
+    const struct lock_object *thing = lock_object_at(&set, claim->thing);
     bool waits = locker_at(&set, claim->session)->wanted == row;
-    bool of_row = lock_is_on_rows(claim->mode), tuple = of_row && claim->step == ROW_QUEUED;
+    bool is_row_lock = lock_is_on_rows(claim->mode),
+         tuple = is_row_lock && claim->step == ROW_QUEUED;
     const bool is_named = claim_is_named(&set, (uint32_t)row);
     if (is_named && (field == FIELD_LOCK_TYPE || field == FIELD_RELATION))
         datum_put_text(datum, field == FIELD_LOCK_TYPE ? "advisory" : NULL);
     else if (field == FIELD_LOCK_TYPE)
-        datum_put_text(datum, tuple ? "tuple" : of_row ? "transactionid" : "relation");
+        datum_put_text(datum, tuple ? "tuple" : is_row_lock ? "transactionid" : "relation");
     else if (field == FIELD_RELATION)
-        datum_put_text(datum, of_row && !tuple ? NULL : sql_table_name(tell->world, thing->table));
+        datum_put_text(datum,
+                       is_row_lock && !tuple ? NULL : sql_table_name(tell->world, thing->table));
     else if (field == FIELD_TUPLE)
         datum_put(datum, tuple ? DATUM_NUMBER : DATUM_NULL, tuple ? thing->key : 0);
     else if (field == FIELD_MODE)
         datum_put_text(datum, tuple || is_named ? "ExclusiveLock"
-                                                : modes[of_row ? LOCK_ROW : claim->mode]);
+                                                : modes[is_row_lock ? LOCK_ROW : claim->mode]);
     else if (field == FIELD_GRANTED)
         datum_put(datum, DATUM_BOOLEAN, !waits);
     else if (field != FIELD_WAIT_START || waits)

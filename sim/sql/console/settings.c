@@ -18,13 +18,14 @@ static const struct {
              {"transaction_read_only", NULL, IN_POSTGRES}};
 #define FIXED (sizeof fixed / sizeof fixed[0])
 
-static const char of_the_lab[] =
+static const char lab_only_settings[] =
     "statement_cost connection_memory recovery_speed startup replicaof archive_to "
     "source_connect_retry row_cost";
-static const char at_start[] = "max_connections superuser_reserved_connections archive_mode";
+static const char restart_only_settings[] =
+    "max_connections superuser_reserved_connections archive_mode";
 /* The real servers have these settings, so they are reported as not simulated instead of as
  * unknown. */
-static const char left_out[] =
+static const char unsupported_settings[] =
     "shared_buffers work_mem maintenance_work_mem effective_cache_size wal_buffers wal_keep_size "
     "min_wal_size max_wal_senders max_replication_slots archive_command full_page_writes "
     "autovacuum "
@@ -35,7 +36,7 @@ static const char left_out[] =
     "long_query_time sql_mode autocommit datadir max_execution_time";
 
 /* Appends a time or a size in the largest unit that divides it exactly. */
-static void postgres_add(struct text *text, uint64_t value, bool is_time)
+static void append_postgres_unit(struct text *text, uint64_t value, bool is_time)
 {
     static const struct {
         uint64_t times;
@@ -58,10 +59,10 @@ static const char *const isolation_levels[][2] = {{"read committed", "READ-COMMI
                                                   {"serializable", "SERIALIZABLE"},
                                                   {"read uncommitted", "READ-UNCOMMITTED"}};
 
-static void parameter_show(const struct console *tell, unsigned place, struct datum *datum)
+static void parameter_show(const struct console *tell, unsigned index, struct datum *datum)
 {
-    const struct parameter *row = &component_kind(tell->world, tell->id)->parameters[place];
-    uint64_t value = parameter_get(tell->world, tell->id, place);
+    const struct parameter *row = &component_kind(tell->world, tell->id)->parameters[index];
+    uint64_t value = parameter_get(tell->world, tell->id, index);
     bool is_ns = row->unit == UNIT_SECONDS || row->unit == UNIT_DURATION;
     bool is_size = row->unit == UNIT_BYTES || row->unit == UNIT_MEGABYTES;
     struct text text = datum_text(datum);
@@ -75,7 +76,7 @@ static void parameter_show(const struct console *tell, unsigned place, struct da
     else if (tell->mysql || row->unit == UNIT_COUNT)
         text_add_u64(&text, is_ns ? value / SECOND_NS : value);
     else
-        postgres_add(&text, is_ns ? value / MS_NS : value, !is_size);
+        append_postgres_unit(&text, is_ns ? value / MS_NS : value, !is_size);
 }
 
 static void fixed_show(const struct console *tell, size_t i, struct datum *datum)
@@ -95,28 +96,29 @@ static size_t fixed_find(const struct console *tell, const char *name)
 }
 
 /* Returns the parameter's index. On failure, reports the error and returns -1. */
-static int parameter_need(struct console *tell, const char *name)
+static int require_setting(struct console *tell, const char *name)
 {
-    int place = parameter_find(component_kind(tell->world, tell->id), name);
-    if (place >= (int)restart_first_row(component_kind(tell->world, tell->id)) ||
+    int index = parameter_find(component_kind(tell->world, tell->id), name);
+    if (index >= (int)restart_first_row(component_kind(tell->world, tell->id)) ||
         (!tell->mysql && text_same_key(name, "read_only")))
-        place = -1;
-    if (place < 0 && (console_is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
+        index = -1;
+    if (index < 0 &&
+        (console_is_listed(name, unsupported_settings) || fixed_find(tell, name) != FIXED))
         console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
-    else if (place < 0)
+    else if (index < 0)
         console_fail(tell, NULL, "unrecognized configuration parameter \"{0}\"",
                      "1193 (HY000): Unknown system variable '{0}'", name, NULL);
-    return place;
+    return index;
 }
 
 bool console_setting(struct console *tell, const char *name, struct datum *datum)
 {
     size_t i = fixed_find(tell, name);
-    int place = i == FIXED ? parameter_need(tell, name) : -1;
+    int index = i == FIXED ? require_setting(tell, name) : -1;
     if (i != FIXED)
         fixed_show(tell, i, datum);
-    else if (place >= 0)
-        parameter_show(tell, (unsigned)place, datum);
+    else if (index >= 0)
+        parameter_show(tell, (unsigned)index, datum);
     return !tell->failed;
 }
 
@@ -130,7 +132,7 @@ static const char *setting_name(const struct console *tell, uint64_t row)
                    ? fixed[row - 1 - kind->parameter_count].name
                    : NULL;
     if (row > restart_first_row(kind) ||
-        console_is_listed(kind->parameters[row - 1].name, of_the_lab) ||
+        console_is_listed(kind->parameters[row - 1].name, lab_only_settings) ||
         (tell->mariadb && strcmp(kind->parameters[row - 1].name, WRITER_THREADS) == 0))
         return NULL;
     for (const struct old_name *old = kind->old_names; tell->mariadb && old->name != NULL; old++)
@@ -141,12 +143,13 @@ static const char *setting_name(const struct console *tell, uint64_t row)
 
 static uint64_t setting_next(struct console *tell, uint64_t row)
 {
-    const char *after = row != 0 ? setting_name(tell, row) : "", *least = NULL;
+    const char *after = row != 0 ? setting_name(tell, row) : "", *smallest = NULL;
     uint64_t next = 0;
     for (row = 1; row <= component_kind(tell->world, tell->id)->parameter_count + FIXED; row++) {
         const char *name = setting_name(tell, row);
-        if (name != NULL && strcmp(name, after) > 0 && (least == NULL || strcmp(name, least) < 0)) {
-            least = name;
+        if (name != NULL && strcmp(name, after) > 0 &&
+            (smallest == NULL || strcmp(name, smallest) < 0)) {
+            smallest = name;
             next = row;
         }
     }
@@ -173,17 +176,17 @@ const struct view console_setting_views[] = {
 
 static bool value_read(struct console *tell, char words[CONSOLE_TEXT_BYTES], bool *is_default)
 {
-    if (!console_takes(tell, "=") && !console_takes(tell, ": =") && !console_needs(tell, "TO"))
+    if (!console_accept(tell, "=") && !console_accept(tell, ": =") && !console_expect(tell, "TO"))
         return false;
     *is_default = console_is(tell, "DEFAULT");
     struct token value = tell->token;
-    if (console_takes(tell, "-"))
+    if (console_accept(tell, "-"))
         value.bytes = (size_t)(tell->token.at + tell->token.bytes - value.at);
-    if (tell->token.type == TOKEN_END || tell->token.type >= TOKEN_OPEN)
+    if (tell->token.type == TOKEN_END || tell->token.type >= TOKEN_UNTERMINATED)
         return console_fail_syntax(tell);
     token_text(&value, words, CONSOLE_TEXT_BYTES);
     console_next(tell);
-    return console_ends(tell);
+    return console_expect_end(tell);
 }
 
 static uint64_t *values_of(const struct console *tell, bool file)
@@ -192,15 +195,16 @@ static uint64_t *values_of(const struct console *tell, bool file)
     return arena_at(&tell->world->region, file ? component->file : component->running);
 }
 
-static const struct parameter *row_of(const struct console *tell, unsigned place)
+static const struct parameter *row_of(const struct console *tell, unsigned index)
 {
-    return &component_kind(tell->world, tell->id)->parameters[place];
+    return &component_kind(tell->world, tell->id)->parameters[index];
 }
 
-static bool value_take(struct console *tell, unsigned place, const char *words, uint64_t *value)
+static bool parse_setting_value(struct console *tell, unsigned index, const char *words,
+                                uint64_t *value)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
-    const struct parameter *row = row_of(tell, place);
+    const struct parameter *row = row_of(tell, index);
     uint64_t values[PARAMETERS_MOST];
     char lower[CONSOLE_TEXT_BYTES];
     struct error error;
@@ -214,7 +218,7 @@ static bool value_take(struct console *tell, unsigned place, const char *words, 
     if (parameter_parse(tell->world, row, row->unit == UNIT_CHOICE ? lower : words, value,
                         &error)) {
         memcpy(values, values_of(tell, true), kind->parameter_count * sizeof values[0]);
-        values[place] = *value;
+        values[index] = *value;
         if (kind->check == NULL || kind->check(tell->world, tell->id, values, &error))
             return true;
         if (row->unit == UNIT_TEXT)
@@ -225,41 +229,41 @@ static bool value_take(struct console *tell, unsigned place, const char *words, 
                         row->name, words);
 }
 
-static uint64_t value_copy(const struct console *tell, unsigned place, uint64_t value)
+static uint64_t value_copy(const struct console *tell, unsigned index, uint64_t value)
 {
-    return row_of(tell, place)->unit == UNIT_TEXT
+    return row_of(tell, index)->unit == UNIT_TEXT
                ? string_take(tell->world, string_at(tell->world, (ref)value))
                : value;
 }
 
 /* Stores the value in the configuration file or the running process, which takes ownership of
  * it. */
-static void value_put(struct console *tell, unsigned place, uint64_t value, bool file)
+static void store_setting_value(struct console *tell, unsigned index, uint64_t value, bool file)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
-    bool is_text = row_of(tell, place)->unit == UNIT_TEXT;
+    bool is_text = row_of(tell, index)->unit == UNIT_TEXT;
     if (is_text)
-        string_give(tell->world, (ref)values_of(tell, file)[place]);
-    values_of(tell, file)[place] = value;
-    parameter_mark_written(tell->world, tell->id, place);
+        string_give(tell->world, (ref)values_of(tell, file)[index]);
+    values_of(tell, file)[index] = value;
+    parameter_mark_written(tell->world, tell->id, index);
     if (file)
         return;
-    trace(tell->world, tell->id, TRACE_SET, parameter_number(tell->world, tell->id, place),
+    trace(tell->world, tell->id, TRACE_SET, parameter_number(tell->world, tell->id, index),
           is_text ? 0 : value);
     if (kind->changed != NULL)
-        kind->changed(tell->world, tell->id, place);
+        kind->changed(tell->world, tell->id, index);
 }
 
-static void changes_end(const struct console *tell)
+static void finish_setting_changes(const struct console *tell)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
     if (kind->settled != NULL)
         kind->settled(tell->world, tell->id);
 }
 
-static void change_note(struct console *tell, const char *name, unsigned place)
+static void change_note(struct console *tell, const char *name, unsigned index)
 {
-    const char *own = setting_name(tell, place + 1);
+    const char *own = setting_name(tell, index + 1);
     if (text_same_key(name, "innodb_rollback_on_timeout"))
         console_note(tell, "1238 (HY000)", "edit my.cnf and restart to set", name);
     else if (!tell->mariadb && text_same_key(name, "innodb_log_file_size"))
@@ -270,73 +274,74 @@ static void change_note(struct console *tell, const char *name, unsigned place)
         console_note(tell, "1193 (HY000)", "only MySQL has", name);
 }
 
-static bool change(struct console *tell, bool resets, bool running, bool file)
+static bool change_setting(struct console *tell, bool resets, bool running, bool file)
 {
     char name[CONSOLE_NAME_BYTES], words[CONSOLE_TEXT_BYTES];
     uint64_t value;
     if (!console_name(tell, name) ||
-        !(resets ? console_ends(tell) : value_read(tell, words, &resets)))
+        !(resets ? console_expect_end(tell) : value_read(tell, words, &resets)))
         return false;
-    int found = parameter_need(tell, name);
+    int found = require_setting(tell, name);
     if (found < 0)
         return false;
-    unsigned place = (unsigned)found;
-    const struct parameter *row = row_of(tell, place);
+    unsigned index = (unsigned)found;
+    const struct parameter *row = row_of(tell, index);
     if (running && (!row->running || strcmp(row->name, "log_bin") == 0))
         return console_fail(tell, NULL, "", "1238 (HY000): Variable '{0}' is a read only variable",
                             name, NULL);
-    if (!value_take(tell, place, resets ? row->initial : words, &value))
+    if (!parse_setting_value(tell, index, resets ? row->initial : words, &value))
         return false;
     if (running && file)
-        value_put(tell, place, value_copy(tell, place, value), true);
-    value_put(tell, place, value, !running);
+        store_setting_value(tell, index, value_copy(tell, index, value), true);
+    store_setting_value(tell, index, value, !running);
     if (running)
-        changes_end(tell);
+        finish_setting_changes(tell);
     console_done(tell, "ALTER SYSTEM");
     if (running)
-        change_note(tell, name, place);
+        change_note(tell, name, index);
     return true;
 }
 
 bool console_alter_system(struct console *tell)
 {
-    bool resets = console_takes(tell, "RESET");
-    return (resets || console_needs(tell, "SET")) && change(tell, resets, false, true);
+    bool resets = console_accept(tell, "RESET");
+    return (resets || console_expect(tell, "SET")) && change_setting(tell, resets, false, true);
 }
 
 /* Handles a session-level SET. Only the lock timeout of an ALTER can take effect before the
  * console's session ends, so other settings are refused. */
-static bool session_set(struct console *tell)
+static bool set_session_setting(struct console *tell)
 {
     char name[CONSOLE_NAME_BYTES], words[CONSOLE_TEXT_BYTES];
     bool is_default;
     uint64_t value;
     if (!console_name(tell, name) || !value_read(tell, words, &is_default))
         return false;
-    int place = parameter_need(tell, name);
-    if (place < 0)
+    int index = require_setting(tell, name);
+    if (index < 0)
         return false;
     if (!text_same_key(name, tell->mysql ? "lock_wait_timeout" : "lock_timeout"))
         return console_fail_lab(tell, ERROR_SQL_SESSION_SETTING, name);
-    if (!value_take(tell, (unsigned)place,
-                    is_default ? row_of(tell, (unsigned)place)->initial : words, &value))
+    if (!parse_setting_value(tell, (unsigned)index,
+                             is_default ? row_of(tell, (unsigned)index)->initial : words, &value))
         return false;
-    tell->lock_timeout_ns = row_of(tell, (unsigned)place)->unit == UNIT_MS ? value * MS_NS : value;
+    tell->lock_timeout_ns = row_of(tell, (unsigned)index)->unit == UNIT_MS ? value * MS_NS : value;
     return console_done(tell, "SET");
 }
 
 bool console_set(struct console *tell)
 {
-    bool dotted = tell->mysql && console_takes(tell, "@@");
+    bool dotted = tell->mysql && console_accept(tell, "@@");
     bool global = tell->mysql && console_is(tell, "GLOBAL");
     bool both = console_is_in(tell, IN_MYSQL) && console_is(tell, "PERSIST");
     bool file = console_is_in(tell, IN_MYSQL) && console_is(tell, "PERSIST_ONLY");
     if (global || both || file || console_is_one_of(tell, "SESSION LOCAL")) {
         console_next(tell);
-        if (dotted && !console_needs(tell, "."))
+        if (dotted && !console_expect(tell, "."))
             return false;
     }
-    return global || both || file ? change(tell, false, !file, !global) : session_set(tell);
+    return global || both || file ? change_setting(tell, false, !file, !global)
+                                  : set_session_setting(tell);
 }
 
 static void reload_note(struct console *tell, const char *name, const char *words)
@@ -349,21 +354,21 @@ static void reload_note(struct console *tell, const char *name, const char *word
 void console_reload(struct console *tell)
 {
     sql_note(tell->world, tell->id, "received SIGHUP, reloading configuration files");
-    for (unsigned place = 0; place < restart_first_row(component_kind(tell->world, tell->id));
-         place++) {
-        const struct parameter *row = row_of(tell, place);
-        uint64_t file = values_of(tell, true)[place], running = values_of(tell, false)[place];
+    for (unsigned index = 0; index < restart_first_row(component_kind(tell->world, tell->id));
+         index++) {
+        const struct parameter *row = row_of(tell, index);
+        uint64_t file = values_of(tell, true)[index], running = values_of(tell, false)[index];
         if (row->unit == UNIT_TEXT ? strcmp(string_at(tell->world, (ref)file),
                                             string_at(tell->world, (ref)running)) == 0
                                    : file == running)
             continue;
-        if (!row->running || console_is_listed(row->name, at_start)) {
+        if (!row->running || console_is_listed(row->name, restart_only_settings)) {
             reload_note(tell, row->name,
                         "parameter \"{0}\" cannot be changed without restarting the server");
             continue;
         }
-        value_put(tell, place, value_copy(tell, place, file), false);
+        store_setting_value(tell, index, value_copy(tell, index, file), false);
         reload_note(tell, row->name, "parameter \"{0}\" changed");
     }
-    changes_end(tell);
+    finish_setting_changes(tell);
 }

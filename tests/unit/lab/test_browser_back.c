@@ -32,7 +32,7 @@ static void a_running_incident_warns_first(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_true(on_call_open_night(&lab->model, "1", 0));
+    assert_true(on_call_open_with_seed(&lab->model, "1", 0));
     for (int i = 0; i < 600 && !shows(lab, "You have been paged."); i++) {
         update_time(&lab->model, SECOND_NS / 2);
         while (update_work(&lab->model))

@@ -6,7 +6,7 @@
 #define TOO_LARGE "the file is too large; the limit is 32 MiB"
 #define COMMENTS  "yes '# a line that says nothing at all' | head -c "
 
-static void a_world_and_a_progress_text(void **unused)
+static void an_oversized_world_or_progress_file_is_rejected(void **unused)
 {
     (void)unused;
     assert_int_equal(sh(COMMENTS "33554432 | $O run -"), 0);
@@ -24,7 +24,7 @@ static void a_shared_run_may_be_larger(void **unused)
     assert_int_equal(sh("{ echo made-with 0.4.0; " COMMENTS "34000000; } | $O run -"), 0);
 }
 
-static void a_lesson_and_an_incident(void **unused)
+static void an_oversized_lesson_or_incident_is_rejected(void **unused)
 {
     (void)unused;
     assert_int_not_equal(sh("unset OUTAGE_DATA; $O new lesson big; " COMMENTS
@@ -52,9 +52,9 @@ static int folder_remove(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_world_and_a_progress_text),
+        cmocka_unit_test(an_oversized_world_or_progress_file_is_rejected),
         cmocka_unit_test(a_shared_run_may_be_larger),
-        cmocka_unit_test(a_lesson_and_an_incident),
+        cmocka_unit_test(an_oversized_lesson_or_incident_is_rejected),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

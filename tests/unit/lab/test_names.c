@@ -49,7 +49,7 @@ static void every_listed_name_opens_its_item(void **state)
     lab->model.slices = true;
     for (char *row = strtok_r(output, "\n", &rest); row; row = strtok_r(NULL, "\n", &rest)) {
         assert_int_equal(sscanf(row, "%15s %63s %255[^\n]", kind, name, title), 3);
-        if (manual_find(name) || !place_is_known(name) || !open_word(&lab->model, name) ||
+        if (manual_find(name) || !content_exists(name) || !open_word(&lab->model, name) ||
             !is_item_open(lab, kind, name, title))
             fail_msg("This row does not open: %s", row);
         experiments += strcmp(kind, "explore") == 0;

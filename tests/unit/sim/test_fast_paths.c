@@ -60,7 +60,7 @@ static const char *const changes[] = {"set c rate=max",
                                       "restart s",
                                       "restart lb"};
 
-static void take_long_ways(struct world *world)
+static void force_slow_paths(struct world *world)
 {
     struct server *server = server_of(world, component_find(world, "w"));
     client_of(world, component_find(world, "c"))->asking.direct = 0;
@@ -70,7 +70,7 @@ static void take_long_ways(struct world *world)
     server->may_accept = 1;
 }
 
-static uint64_t digest_of(uint64_t seed, bool long_ways)
+static uint64_t digest_of(uint64_t seed, bool slow_paths)
 {
     struct stream dice = stream_of(seed, "short ways", "changes");
     struct world *world = plain_open();
@@ -80,8 +80,8 @@ static uint64_t digest_of(uint64_t seed, bool long_ways)
     assert_true(server_of(world, component_find(world, "w"))->usual.page_bytes != 0);
     for (unsigned step = 0; step < STEPS; step++) {
         for (unsigned ms = 0; ms < 40; ms++) {
-            if (long_ways)
-                take_long_ways(world);
+            if (slow_paths)
+                force_slow_paths(world);
             run_more_ms(world, 1);
         }
         plain_say(world, changes[stream_below(&dice, sizeof changes / sizeof changes[0])]);
@@ -92,7 +92,7 @@ static uint64_t digest_of(uint64_t seed, bool long_ways)
     return digest;
 }
 
-static void both_ways_give_the_same_digest(void **unused)
+static void fast_and_slow_paths_give_the_same_digest(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++)
@@ -101,6 +101,6 @@ static void both_ways_give_the_same_digest(void **unused)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(both_ways_give_the_same_digest)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(fast_and_slow_paths_give_the_same_digest)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/session_fixture.h"
 
 /* Returns the live arena bytes after running this many Redis servers, each with its own client. */
-static uint64_t bytes_of(unsigned stores)
+static uint64_t arena_bytes_for_servers(unsigned stores)
 {
     char script[16384];
     struct text text = TEXT(script);
@@ -33,7 +33,7 @@ static uint64_t bytes_of(unsigned stores)
 static void memory_grows_with_the_writes(void **state)
 {
     (void)state;
-    uint64_t few = bytes_of(10), many = bytes_of(40);
+    uint64_t few = arena_bytes_for_servers(10), many = arena_bytes_for_servers(40);
     /* Four times the writes must take less than eight times the memory. Up to 16 servers share a
      * chunk of rows. */
     assert_true(many < 8 * few);

@@ -21,13 +21,13 @@ static void expect_words(const struct message *message)
     struct text head = TEXT(words);
     struct spelling spelling = {.head = head};
     text_clear(&spelling.head);
-    message_spell(&spelling, message);
+    message_serialize(&spelling, message);
     if (spelling.head.used + strlen(spelling.tail) > message->bytes)
         fail_msg("type %x: %zu bytes of words in %u", message->type, spelling.head.used,
                  message->bytes);
 }
 
-static void hear(void *user, struct world *world, const struct wire_segment *segment)
+static void on_wire_segment(void *user, struct world *world, const struct wire_segment *segment)
 {
     struct heard *heard = user;
     struct wire_message one;
@@ -39,7 +39,7 @@ static void hear(void *user, struct world *world, const struct wire_segment *seg
             return;
         }
         if (row->way != MESSAGE_EITHER)
-            assert_int_equal(row->way, segment->opener ? MESSAGE_ASKS : MESSAGE_ANSWERS);
+            assert_int_equal(row->way, segment->opener ? MESSAGE_IS_REQUEST : MESSAGE_IS_RESPONSE);
         expect_words(&one.message);
         heard->of[message_protocol(&one.message)][one.message.type & 63]++;
     }
@@ -49,7 +49,7 @@ static void hear(void *user, struct world *world, const struct wire_segment *seg
 static void play(struct heard *heard, const char *const *lines, const char *fault, uint64_t seconds)
 {
     struct world *world = plain_open();
-    wire_listen(world, hear, heard);
+    wire_listen(world, on_wire_segment, heard);
     for (; *lines != NULL; lines++)
         plain_say(world, *lines);
     plain_run(world, seconds * SECOND_NS / 2);
@@ -59,7 +59,7 @@ static void play(struct heard *heard, const char *const *lines, const char *faul
     plain_close(world);
 }
 
-static void stores_and_sentinels(void **unused)
+static void redis_and_sentinel_messages_are_well_formed(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {
@@ -86,7 +86,7 @@ static void stores_and_sentinels(void **unused)
     assert_true(heard.of[PROTOCOL_SENTINEL][RESP_ADDRESS & 63] >= 1);
 }
 
-static void servers(void **unused)
+static void server_messages_are_well_formed(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {
@@ -114,8 +114,8 @@ static void servers(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(stores_and_sentinels),
-        cmocka_unit_test(servers),
+        cmocka_unit_test(redis_and_sentinel_messages_are_well_formed),
+        cmocka_unit_test(server_messages_are_well_formed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

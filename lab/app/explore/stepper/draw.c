@@ -156,7 +156,7 @@ static void draw_editor(const struct model *model, struct canvas *canvas, struct
         table.row = body.row;
     body.row += canvas->phone ? table_rows + 1 : 0;
     body.rows -= table_rows + 1;
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     code_editor_card_draw(&stage, canvas, body);
     stepper_draw_table(model, canvas, table);
 }

@@ -257,7 +257,7 @@ bool persistence_draw_memory(struct stage *stage, struct canvas *canvas)
         memory_area = (struct rect){0, 0, rows - 3, columns};
         disk_area = (struct rect){rows - 3, 0, 3, columns};
     } else {
-        bool saving = view.has_aof ? view.client && stage_asks(stage, 0, view.client)
+        bool saving = view.has_aof ? view.client && stage_client_is_active(stage, 0, view.client)
                                    : look_number(view.look, view.redis, "rdb_bgsave_in_progress");
         bool flowing = (saving || view.is_loading) && !stage_is_dead(stage, 0, view.redis);
         shape_connect_boxes(canvas, (canvas->rows - 1) / 2, memory_area, disk_area,

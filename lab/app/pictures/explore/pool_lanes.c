@@ -66,7 +66,7 @@ static void draw_connection_lane(struct canvas *canvas, struct rect lane,
         ui_text(canvas, lane.row, lane.column, 0, STYLE_BAD, "×");
         return;
     }
-    const struct pool_line_sight *connection = &processes->connections[index];
+    const struct pool_connection_status *connection = &processes->connections[index];
     ui_repeat(canvas, lane.row, lane.column, lane.columns, STYLE_LINE, "·");
     if (connection->state == POOL_LINE_IDLE)
         return;

@@ -70,7 +70,7 @@ static void draw_slot_range_bar(struct stage *stage, struct canvas *canvas, stru
     if (failure)
         ui_center(canvas, area.row, area.column, area.columns, style->flat | STYLE_BOLD,
                   UI_FIT(area.columns, stage_print(stage, "× %s", failure), failure));
-    else if (client && stage_asks(stage, 0, client))
+    else if (client && stage_client_is_active(stage, 0, client))
         ui_center(canvas, area.row, area.column, area.columns, STYLE_FLOW, "▼  ▼  ▼");
     const char *slots = stage_print(stage, "%d-%d", master->first_slot,
                                     master->first_slot + master->slot_count - 1);

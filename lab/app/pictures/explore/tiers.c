@@ -128,7 +128,7 @@ static bool is_tier_sending_requests(const struct tier *tier)
 static void trace_requests_through_tiers(const struct stage *stage, struct tiers *tiers)
 {
     struct tier_member *client = &tiers->list[0].members[0];
-    client->called = stage_asks(stage, 0, client->part);
+    client->called = stage_client_is_active(stage, 0, client->part);
     for (int i = 1; i < tiers->count; i++)
         for (int from = 0; from < tiers->list[i - 1].count; from++)
             for (int to = 0; to < tiers->list[i].count; to++) {
@@ -174,7 +174,7 @@ static const char *format_member_status(struct stage *stage, const struct tiers 
     const struct part *part = member->part;
     if (tier == tiers->list && stage->open)
         return PRINT("%s/s", "초당 %s건",
-                     redis_number(stage, STYLE_STRONG, stage_due(tiers->look, part)));
+                     redis_number(stage, STYLE_STRONG, stage_offered_load(tiers->look, part)));
     if (tier == tiers->list) {
         const char *failures =
             shape_format_failures(stage, part, member->called && !member->succeeds);

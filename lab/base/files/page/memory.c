@@ -76,7 +76,7 @@ static bool map_table_pages(struct page_table *table, struct page_request reques
     return is_mapped;
 }
 
-uint64_t memory_addresses(void)
+uint64_t memory_address_space_left(void)
 {
     return UINT64_MAX;
 }
@@ -108,7 +108,7 @@ void memory_prefer_large_pages(void *from, uint64_t bytes)
     (void)bytes;
 }
 
-bool memory_is_short(uint64_t *taken)
+bool memory_is_low(uint64_t *taken)
 {
     *taken = (uintptr_t)sbrk(0);
     return !memory_has_room_for(SHORTAGE_BYTES);

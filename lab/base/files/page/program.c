@@ -7,7 +7,7 @@ void program_path(char *path, size_t bytes)
     path[0] = 0;
 }
 
-const char *program_called(void)
+const char *program_invoked_name(void)
 {
     return "outage";
 }

@@ -4,11 +4,11 @@
 #include <stdio.h>
 
 /* If no alert has paged this long after the script ends, the player is paged anyway. */
-#define LATE_NS (300 * SECOND_NS)
+#define FALLBACK_PAGE_DELAY_NS (300 * SECOND_NS)
 
 /* --- Listing alerts --------------------------------------------------------------------------- */
 
-static struct oncall_alert shown(struct oncall *oncall, const struct alert_view *view)
+static struct oncall_alert make_oncall_alert(struct oncall *oncall, const struct alert_view *view)
 {
     struct world *world = call_world(oncall);
     int rule = parameter_find(component_kind(world, view->alert), "expr");
@@ -21,14 +21,14 @@ static struct oncall_alert shown(struct oncall *oncall, const struct alert_view 
                                  .pages_people = view->pages_people};
 }
 
-uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t most)
+uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t max_count)
 {
     struct alert_view views[ALERTS_MAX];
     uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX), count = 0;
     for (int ticket = 0; ticket < 2; ticket++)
-        for (uint32_t i = 0; i < found && count < most; i++)
+        for (uint32_t i = 0; i < found && count < max_count; i++)
             if (views[i].pages_people != ticket)
-                alerts[count++] = shown(oncall, &views[i]);
+                alerts[count++] = make_oncall_alert(oncall, &views[i]);
     return count;
 }
 
@@ -53,7 +53,7 @@ bool oncall_page(struct oncall *oncall, struct oncall_alert *alert)
     uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
     for (uint32_t i = 0; i < found; i++)
         if (views[i].alert == oncall->pager) {
-            *alert = shown(oncall, &views[i]);
+            *alert = make_oncall_alert(oncall, &views[i]);
             return true;
         }
     return false;
@@ -71,7 +71,7 @@ bool oncall_is_quiet(struct oncall *oncall)
 
 /* --- Paging ----------------------------------------------------------------------------------- */
 
-static void ring(struct oncall *oncall, const char *name)
+static void send_page(struct oncall *oncall, const char *name)
 {
     uint64_t now_ns = oncall_now(oncall);
     bool first = oncall->paged_ns == TIME_NEVER;
@@ -87,7 +87,7 @@ static void ring(struct oncall *oncall, const char *name)
     call_news(oncall);
 }
 
-static struct seen *seen_before(struct oncall *oncall, uint32_t alert)
+static struct seen *get_seen_alert(struct oncall *oncall, uint32_t alert)
 {
     for (uint32_t i = 0; i < oncall->seen_count; i++)
         if (oncall->seen[i].alert == alert)
@@ -99,9 +99,9 @@ static struct seen *seen_before(struct oncall *oncall, uint32_t alert)
     return seen;
 }
 
-static void alert_look(struct oncall *oncall, const struct alert_view *view)
+static void check_alert_state(struct oncall *oncall, const struct alert_view *view)
 {
-    struct seen *seen = seen_before(oncall, view->alert);
+    struct seen *seen = get_seen_alert(oncall, view->alert);
     const char *name = component_at(call_world(oncall), view->alert)->name;
     if (!seen)
         return;
@@ -109,11 +109,11 @@ static void alert_look(struct oncall *oncall, const struct alert_view *view)
     *seen = (struct seen){view->alert, view->state, view->pages};
     if (view->pages_people && view->pages > was.pages) {
         oncall->pager = view->alert;
-        ring(oncall, name);
+        send_page(oncall, name);
         return;
     }
-    bool turned = (view->state == ALERT_FIRING) != (was.state == ALERT_FIRING);
-    if (!turned || oncall->paged_ns == TIME_NEVER)
+    bool has_changed = (view->state == ALERT_FIRING) != (was.state == ALERT_FIRING);
+    if (!has_changed || oncall->paged_ns == TIME_NEVER)
         return;
     call_printf(oncall, ONCALL_ALERT,
                 view->state == ALERT_FIRING ? CALL_TR(oncall, "Alert firing: %s", "알림 발생: %s")
@@ -122,7 +122,7 @@ static void alert_look(struct oncall *oncall, const struct alert_view *view)
     call_news(oncall);
 }
 
-static void script_look(struct oncall *oncall)
+static void detect_script_end(struct oncall *oncall)
 {
     if (oncall->script_end_ns == TIME_NEVER && session_state(oncall->session) == SESSION_WAITING)
         oncall->script_end_ns = oncall_now(oncall);
@@ -130,24 +130,24 @@ static void script_look(struct oncall *oncall)
 
 /* Returns whether to page without an alert. The script's last `run` ends with the page, which is
  * the only trigger in a world without alerts. */
-static bool rings_without(const struct oncall *oncall, uint32_t alerts)
+static bool needs_fallback_page(const struct oncall *oncall, uint32_t alerts)
 {
     return oncall->paged_ns == TIME_NEVER && oncall->script_end_ns != TIME_NEVER &&
-           (alerts == 0 || oncall_now(oncall) > oncall->script_end_ns + LATE_NS);
+           (alerts == 0 || oncall_now(oncall) > oncall->script_end_ns + FALLBACK_PAGE_DELAY_NS);
 }
 
-void alerts_look(struct oncall *oncall)
+void alerts_poll(struct oncall *oncall)
 {
     struct alert_view views[ALERTS_MAX];
     uint32_t count = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
-    script_look(oncall);
+    detect_script_end(oncall);
     for (uint32_t i = 0; i < count; i++)
-        alert_look(oncall, &views[i]);
-    if (rings_without(oncall, count))
-        ring(oncall, oncall->incident->text[oncall->options.language].title);
-    if (oncall->stage == ONCALL_RINGING && oncall_now(oncall) >= oncall->rang_ns + RINGS_AGAIN_NS) {
+        check_alert_state(oncall, &views[i]);
+    if (needs_fallback_page(oncall, count))
+        send_page(oncall, oncall->incident->text[oncall->options.language].title);
+    if (oncall->stage == ONCALL_RINGING && oncall_now(oncall) >= oncall->rang_ns + PAGE_REPEAT_NS) {
         oncall->rang_ns = oncall_now(oncall);
-        call_say(oncall, ONCALL_PAGED,
+        call_log(oncall, ONCALL_PAGED,
                  CALL_TR(oncall, "The page was not acknowledged, so it was sent again.",
                          "온콜 호출에 응답하지 않아 알림이 다시 발송되었습니다."));
     }

@@ -13,7 +13,8 @@
 
 /* Tries the command in a copy of the session, with all pending changes applied. A mistyped name
  * is then reported now, rather than after the delay. */
-static bool would_work(struct oncall *oncall, const struct command *command, struct error *error)
+static bool dry_run_change(struct oncall *oncall, const struct command *command,
+                           struct error *error)
 {
     const struct session_options options = {.language = oncall->options.language};
     struct session *trial = session_copy(oncall->session, 0, &options, error);
@@ -28,8 +29,8 @@ static bool would_work(struct oncall *oncall, const struct command *command, str
 }
 
 /* Splits `after D COMMAND` into the command and the delay. Any other command has a delay of 0. */
-static bool later_take(struct oncall *oncall, const struct command *command, struct command *inner,
-                       uint64_t *later_ns)
+static bool parse_after_prefix(struct oncall *oncall, const struct command *command,
+                               struct command *inner, uint64_t *later_ns)
 {
     struct error error;
     enum act act;
@@ -39,25 +40,25 @@ static bool later_take(struct oncall *oncall, const struct command *command, str
         return true;
     if (!need_count(command, 3, COMMAND_WORDS, "after D COMMAND", &error) ||
         !need_value(command, 1, UNIT_DURATION, NULL, later_ns, &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
     command_tail(inner, command, 2);
     if (!rules_read(oncall, inner, &act, &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
     bool changes =
         act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(call_world(oncall), inner));
     if (changes && strcmp(command_word(inner, 0), "after") != 0)
         return true;
-    call_say_closed(oncall, command_word(inner, 0));
+    call_log_not_allowed(oncall, command_word(inner, 0));
     return false;
 }
 
 /* Returns whether a restore from a dump omits the host. Finding the right dump is the player's
  * job, so the lab does not search all hosts for it. */
-static bool restores_unseen(const struct command *command)
+static bool is_restore_without_host(const struct command *command)
 {
     bool dump = false, where = false;
     for (unsigned i = 2; i < command->count; i++) {
@@ -71,8 +72,8 @@ static bool restores_unseen(const struct command *command)
 static bool is_allowed(struct oncall *oncall, const struct command *command)
 {
     const char *verb = command_word(command, 0);
-    if (restores_unseen(command)) {
-        call_say(oncall, ONCALL_REFUSED,
+    if (is_restore_without_host(command)) {
+        call_log(oncall, ONCALL_REFUSED,
                  CALL_TR(oncall,
                          "Use on=MACHINE to specify the host that has the dump. `tell MACHINE ls "
                          "-l` lists the files on a host.",
@@ -80,8 +81,8 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
                          "MACHINE ls -l`로 확인합니다."));
         return false;
     }
-    if (!rules_customers(oncall, command)) {
-        call_say(
+    if (!rules_preserves_user_traffic(oncall, command)) {
+        call_log(
             oncall, ONCALL_REFUSED,
             CALL_TR(oncall,
                     "You cannot change user traffic. Change the components that handle it instead.",
@@ -90,7 +91,7 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
         return false;
     }
     if (strcmp(verb, "heal") == 0 && !isolation_is(oncall, command_word(command, 1))) {
-        call_say(oncall, ONCALL_REFUSED,
+        call_log(oncall, ONCALL_REFUSED,
                  CALL_TR(oncall,
                          "`heal` only reconnects a host that you disconnected with `isolate`.",
                          "`heal`로는 `isolate`로 직접 격리한 호스트만 다시 연결할 수 있습니다."));
@@ -103,7 +104,7 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
 
 /* Warns that `set api-1 calls=redis-2` has no effect while the component gets its address from
  * the Sentinels in `via=`. */
-static void via_tell(struct oncall *oncall, const struct command *command)
+static void warn_if_via_overrides_calls(struct oncall *oncall, const struct command *command)
 {
     const struct world *world = call_world(oncall);
     uint32_t id = component_find(world, command_word(command, 1));
@@ -132,14 +133,14 @@ bool change_now(struct oncall *oncall, const struct command *command)
     bool done = session_command(oncall->session, command, &error);
     oncall->capture = NULL;
     if (!done) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
-    via_tell(oncall, command);
+    warn_if_via_overrides_calls(oncall, command);
     if (strcmp(verb, "heal") == 0)
         isolation_end(oncall, command_word(command, 1));
     if (text.used)
-        call_say(oncall, ONCALL_ANSWER, words);
+        call_log(oncall, ONCALL_ANSWER, words);
     return true;
 }
 
@@ -147,7 +148,7 @@ static void order(struct oncall *oncall, const struct command *command, uint64_t
 {
     char when[32];
     if (oncall->order_count == ORDERS_MAX) {
-        call_say(oncall, ONCALL_REFUSED,
+        call_log(oncall, ONCALL_REFUSED,
                  CALL_TR(oncall, "Eight changes are already in progress. Wait for one to finish.",
                          "이미 변경 8건이 진행 중입니다. 하나가 끝난 뒤에 다시 시도하세요."));
         return;
@@ -178,7 +179,7 @@ static void change_at_once(struct oncall *oncall, const struct command *command)
     if (said_typed(oncall))
         said_typed(oncall)->acts = true;
     if (oncall->said_count == said_before)
-        call_say(oncall, ONCALL_TOLD, CALL_TR(oncall, "Done.", "적용했습니다."));
+        call_log(oncall, ONCALL_TOLD, CALL_TR(oncall, "Done.", "적용했습니다."));
 }
 
 void change_begin(struct oncall *oncall, const struct command *command)
@@ -186,12 +187,13 @@ void change_begin(struct oncall *oncall, const struct command *command)
     struct command inner;
     struct reachability reach;
     uint64_t later_ns;
-    if (!later_take(oncall, command, &inner, &later_ns))
+    if (!parse_after_prefix(oncall, command, &inner, &later_ns))
         return;
     ways_from_repair(oncall);
     oncall->changes++;
     oncall->changed_ns = oncall_now(oncall);
-    uint64_t takes_ns = later_ns + incident_takes(oncall->incident, call_world(oncall), &inner);
+    uint64_t takes_ns =
+        later_ns + incident_command_delay(oncall->incident, call_world(oncall), &inner);
     if (takes_ns)
         order(oncall, &inner, takes_ns);
     else if (inquiry_unreached(oncall, &inner, act_of(&inner), &reach))
@@ -206,11 +208,11 @@ void change_type(struct oncall *oncall, const struct command *command)
     struct error error;
     struct reachability reach;
     uint64_t later_ns;
-    if (!later_take(oncall, command, &inner, &later_ns) || !is_allowed(oncall, &inner))
+    if (!parse_after_prefix(oncall, command, &inner, &later_ns) || !is_allowed(oncall, &inner))
         return;
     if (!inquiry_unreached(oncall, &inner, act_of(&inner), &reach) &&
-        !would_work(oncall, &inner, &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        !dry_run_change(oncall, &inner, &error)) {
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return;
     }
     oncall->said[oncall->said_count - 1].changes = true; /* Marks the typed line. */
@@ -232,7 +234,7 @@ uint64_t change_next(const struct oncall *oncall)
     return next_ns;
 }
 
-static void arrive(struct oncall *oncall, uint32_t i)
+static void apply_pending_change(struct oncall *oncall, uint32_t i)
 {
     const struct ordered ordered = oncall->orders[i];
     struct command command;
@@ -251,7 +253,7 @@ void change_due(struct oncall *oncall)
 {
     for (uint32_t i = 0; i < oncall->order_count;)
         if (oncall->orders[i].due_ns <= oncall_now(oncall))
-            arrive(oncall, i);
+            apply_pending_change(oncall, i);
         else
             i++;
     bet_due(oncall);

@@ -11,11 +11,11 @@
 #include "lab/base/paste/chat.h"
 #include "lab/session/shell.h"
 
-#define HEARD_MOST 256
+#define MAX_QUEUED_CHAT_LINES 256
 
 /* --- Classifying a line ----------------------------------------------------------------------- */
 
-static bool begins_among(const char *text, const char *list)
+static bool first_word_is_in(const char *text, const char *list)
 {
     char word[40];
     size_t bytes = strcspn(text, " ");
@@ -26,7 +26,7 @@ static bool begins_among(const char *text, const char *list)
 }
 
 /* Returns the graph number in a prediction such as "1" or "3!", or -1 if the text is not one. */
-static int graph_named(const char *text)
+static int parse_graph_number(const char *text)
 {
     int choice = chat_choice(text, ONCALL_GRAPHS);
     if (text[0] >= '0' && text[0] <= '0' + ONCALL_GRAPHS && !text[1])
@@ -34,7 +34,7 @@ static int graph_named(const char *text)
     return choice >= 0 && strpbrk(text, "1234") ? choice + 1 : -1;
 }
 
-static bool names_a_part(const struct oncall *oncall, const char *text)
+static bool mentions_component(const struct oncall *oncall, const char *text)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789-_";
     char name[NAME_BYTES];
@@ -50,7 +50,7 @@ static bool names_a_part(const struct oncall *oncall, const char *text)
 
 /* Returns whether the text is conversation. "restart api-1?" is a question to the group, and so
  * is a command followed by Korean. */
-static bool is_spoken(const char *text)
+static bool is_conversation(const char *text)
 {
     bool quoted = false;
     for (const char *c = text; *c; c++) {
@@ -62,14 +62,14 @@ static bool is_spoken(const char *text)
 }
 
 /* "wait" and "wait 2m" are on-call commands, but "wait what" and "over here" are not. */
-static bool is_call_word(const char *text)
+static bool is_oncall_command(const char *text)
 {
     const char *last = strrchr(text, ' ');
     if (!typing_is_word(text))
         return false;
     return !last || strcmp(text, "자러 가기") == 0 ||
            (last == strchr(text, ' ') &&
-            ((last[1] >= '0' && last[1] <= '9') || begins_among(text, "help")));
+            ((last[1] >= '0' && last[1] <= '9') || first_word_is_in(text, "help")));
 }
 
 /* Some program names are also English words, so those need an option, a path or a similar
@@ -79,8 +79,8 @@ static bool is_for_shell(const struct oncall *oncall, const char *text)
     char name[NAME_BYTES];
     size_t bytes = strcspn(text, " ;|");
     snprintf(name, sizeof name, "%.*s", (int)bytes, text);
-    if (shell_leaves(session_shell(oncall->session), text) ||
-        (oncall_host(oncall)[0] && begins_among(name, "cd pwd whoami hostname uname")))
+    if (shell_is_logout(session_shell(oncall->session), text) ||
+        (oncall_host(oncall)[0] && first_word_is_in(name, "cd pwd whoami hostname uname")))
         return true;
     if (strcmp(name, "watch") == 0 || strcmp(name, "for") == 0)
         return strncmp(text, "watch -", 7) == 0 || strstr(text, "; do ");
@@ -88,13 +88,14 @@ static bool is_for_shell(const struct oncall *oncall, const char *text)
         return text[bytes] && text[bytes + 1] && strchr("/.0123456789", text[bytes + 1]);
     if (!shell_has_program(name))
         return false;
-    if (begins_among(name, "service kill"))
-        return strstr(text, " -") || begins_among(strrchr(text, ' ') ? strrchr(text, ' ') + 1 : "",
-                                                  "status start stop restart");
-    if (!begins_among(name, "top free cat ip w"))
+    if (first_word_is_in(name, "service kill"))
+        return strstr(text, " -") ||
+               first_word_is_in(strrchr(text, ' ') ? strrchr(text, ' ') + 1 : "",
+                                "status start stop restart");
+    if (!first_word_is_in(name, "top free cat ip w"))
         return true;
     return !text[bytes] || strpbrk(text, "/|;") || strstr(text, " -") || strstr(text, ".log") ||
-           (name[0] == 'i' && begins_among(text + bytes + 1, "a addr link"));
+           (name[0] == 'i' && first_word_is_in(text + bytes + 1, "a addr link"));
 }
 
 /* Many commands are also English words, so the argument must look like a target. "start with the
@@ -105,9 +106,9 @@ static bool is_command(const struct oncall *oncall, const char *text)
     struct command command;
     struct error error;
     enum act act;
-    if (is_call_word(text))
+    if (is_oncall_command(text))
         return true;
-    if (is_spoken(text))
+    if (is_conversation(text))
         return false;
     if (is_for_shell(oncall, text))
         return true;
@@ -117,15 +118,16 @@ static bool is_command(const struct oncall *oncall, const char *text)
     if (!language_split(&command, words, 0, &error) || !rules_read(oncall, &command, &act, &error))
         return false;
     snprintf(words, sizeof words, "%.*s", (int)strcspn(object, " "), object);
-    return names_a_part(oncall, words) || strpbrk(words, "0123456789-=(") ||
-           (begins_among(text, "add cluster") && names_a_part(oncall, object));
+    return mentions_component(oncall, words) || strpbrk(words, "0123456789-=(") ||
+           (first_word_is_in(text, "add cluster") && mentions_component(oncall, object));
 }
 
-enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, const char *text)
+enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *who,
+                                      const char *text)
 {
     if (text[0] == '#')
         return text[1 + strspn(text + 1, " ")] ? ONCALL_LINE_NOTE : ONCALL_LINE_TALK;
-    if (graph_named(text) >= 0)
+    if (parse_graph_number(text) >= 0)
         return ONCALL_LINE_BET;
     if (!who[0] || is_command(oncall, text))
         return ONCALL_LINE_COMMAND;
@@ -134,21 +136,21 @@ enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, co
 
 /* --- Running the queued lines ----------------------------------------------------------------- */
 
-bool oncall_hear(struct oncall *oncall, const char *who, const char *text)
+bool oncall_chat_enqueue(struct oncall *oncall, const char *who, const char *text)
 {
-    if (oncall->heard_count == HEARD_MOST)
+    if (oncall->heard_count == MAX_QUEUED_CHAT_LINES)
         return false;
     if (!oncall->heard)
-        oncall->heard = xcalloc(HEARD_MOST, sizeof *oncall->heard);
+        oncall->heard = xcalloc(MAX_QUEUED_CHAT_LINES, sizeof *oncall->heard);
     struct heard_line *line = &oncall->heard[oncall->heard_count++];
     snprintf(line->who, sizeof line->who, "%s", who);
     snprintf(line->text, sizeof line->text, "%s", text);
-    line->kind = oncall_line_is(oncall, who, text);
+    line->kind = oncall_classify_line(oncall, who, text);
     oncall_group_join(&oncall->group, who);
     return true;
 }
 
-static struct heard_line line_take(struct oncall *oncall, uint32_t i)
+static struct heard_line dequeue_chat_line(struct oncall *oncall, uint32_t i)
 {
     const struct heard_line line = oncall->heard[i];
     memmove(&oncall->heard[i], &oncall->heard[i + 1], (--oncall->heard_count - i) * sizeof line);
@@ -169,8 +171,8 @@ static void bets_gather(struct oncall *oncall)
             i++;
             continue;
         }
-        const struct heard_line line = line_take(oncall, i);
-        bet_place(oncall, line.who, (uint32_t)graph_named(line.text));
+        const struct heard_line line = dequeue_chat_line(oncall, i);
+        bet_place(oncall, line.who, (uint32_t)parse_graph_number(line.text));
         found = true;
     }
 }
@@ -178,14 +180,14 @@ static void bets_gather(struct oncall *oncall)
 static void command_run(struct oncall *oncall, const char *text)
 {
     oncall->asks = ONCALL_ASKS_COMMAND;
-    if (!typing_is_word(text) || begins_among(text, "help page hint 도움말 호출 힌트")) {
+    if (!typing_is_word(text) || first_word_is_in(text, "help page hint 도움말 호출 힌트")) {
         oncall_type(oncall, text);
         return;
     }
     session_shell(oncall->session)->rest[0] = 0;
     /* The command advances time, so it needs confirmation. */
     snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text);
-    call_say(oncall, ONCALL_TYPED, text);
+    call_log(oncall, ONCALL_TYPED, text);
     bet_hold(oncall, 0);
 }
 
@@ -204,13 +206,13 @@ static void line_run(struct oncall *oncall, const struct heard_line *line)
     } else if (line->kind == ONCALL_LINE_NOTE && oncall->asks > ONCALL_ASKS_BET) {
         oncall_type(oncall, note);
     } else if (line->kind == ONCALL_LINE_NOTE) {
-        call_say(oncall, ONCALL_NOTE, note);
+        call_log(oncall, ONCALL_NOTE, note);
     }
     oncall->speaker[0] = 0;
     oncall->pasted = false;
 }
 
-void oncall_heard_go_on(struct oncall *oncall)
+void oncall_chat_run_queued(struct oncall *oncall)
 {
     while (oncall->stage == ONCALL_WORKING || oncall->stage == ONCALL_PAUSED) {
         if (oncall->asks == ONCALL_ASKS_BET)
@@ -220,17 +222,17 @@ void oncall_heard_go_on(struct oncall *oncall)
         if (!oncall->heard_count || oncall->hand.busy ||
             (waits && oncall->heard[0].kind != ONCALL_LINE_NOTE))
             return;
-        const struct heard_line line = line_take(oncall, 0);
+        const struct heard_line line = dequeue_chat_line(oncall, 0);
         line_run(oncall, &line);
     }
 }
 
-uint32_t oncall_heard_waiting(const struct oncall *oncall)
+uint32_t oncall_chat_queued_count(const struct oncall *oncall)
 {
     return oncall->heard_count;
 }
 
-void oncall_heard_drop(struct oncall *oncall)
+void oncall_chat_clear(struct oncall *oncall)
 {
     oncall->heard_count = 0;
 }

@@ -67,5 +67,5 @@ void commands_say(struct oncall *oncall)
         text_printf(&text,
                     "%s: tell NAME SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE",
                     CALL_TR(oncall, "For databases", "데이터베이스"));
-    call_say(oncall, ONCALL_ANSWER, help);
+    call_log(oncall, ONCALL_ANSWER, help);
 }

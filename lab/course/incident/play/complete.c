@@ -5,7 +5,7 @@
 
 #include "lab/session/shell.h"
 
-static bool hides(void *user, const char *metric)
+static bool is_hidden_metric(void *user, const char *metric)
 {
     (void)user;
     return rules_secret_metric(metric);
@@ -33,7 +33,7 @@ struct filter {
     void *user;
 };
 
-static void offer_open(void *user, const char *word, const char *help)
+static void offer_if_allowed(void *user, const char *word, const char *help)
 {
     const struct filter *filter = user;
     struct command command;
@@ -50,7 +50,7 @@ void oncall_complete(struct oncall *oncall, const char *line, language_candidate
     const struct language_names names = {.language = oncall->options.language,
                                          .world = call_world(oncall),
                                          .user = oncall,
-                                         .hidden = hides,
+                                         .hidden = is_hidden_metric,
                                          .variant = no_variant,
                                          .mark = no_mark};
     struct filter filter = {oncall, candidate, user};
@@ -64,5 +64,5 @@ void oncall_complete(struct oncall *oncall, const char *line, language_candidate
         return;
     }
     typing_complete(oncall, line, candidate, user);
-    language_complete(&names, line, offer_open, &filter);
+    language_complete(&names, line, offer_if_allowed, &filter);
 }

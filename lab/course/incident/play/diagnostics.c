@@ -22,9 +22,9 @@
 #define PRINT_NS (2 * SECOND_NS)
 #define SHOW_NS  (5 * SECOND_NS)
 /* The time after which the player gives up on a process that never responds. */
-#define GIVES_UP_NS (30 * SECOND_NS)
-#define LOG_LINES   30
-#define ANSWER_ROOM 262144
+#define NO_RESPONSE_TIMEOUT_NS (30 * SECOND_NS)
+#define LOG_LINES              30
+#define MAX_OUTPUT_BYTES       262144
 
 /* --- print: the last scrape ------------------------------------------------------------------- */
 
@@ -65,16 +65,16 @@ static bool may_print(struct oncall *oncall, const char *name)
     if (component_find(call_world(oncall), name))
         return true;
     if (rules_secret_metric(name)) {
-        call_say_unavailable(oncall, name);
+        call_log_unavailable(oncall, name);
         return false;
     }
     if (!world_metric(call_world(oncall), name, &metric, &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
     if (metric.form == METRIC_NOW)
         return true;
-    call_say_unavailable(oncall, name);
+    call_log_unavailable(oncall, name);
     return false;
 }
 
@@ -94,13 +94,13 @@ static bool may_query(struct oncall *oncall, const struct query_words *query)
         for (char *c = metric; *c; c++)
             *c = ascii_lower(*c);
         if (at[bytes] != '.' && rules_secret_metric(metric)) {
-            call_say_unavailable(oncall, metric + 1);
+            call_log_unavailable(oncall, metric + 1);
             return false;
         }
     }
     if (monitor_query_check(call_world(oncall), query, &error))
         return true;
-    call_say_error(oncall, ONCALL_REFUSED, &error);
+    call_log_error(oncall, ONCALL_REFUSED, &error);
     return false;
 }
 
@@ -109,7 +109,7 @@ static bool may_print_all(struct oncall *oncall, const struct command *command)
     struct query_words query;
     struct error error;
     if (!need_count(command, 2, COMMAND_WORDS, "print NAME.METRIC | ALERT | EXPRESSION", &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return false;
     }
     if (monitor_query_read(call_world(oncall), command, &query))
@@ -171,7 +171,7 @@ static bool is_default(const struct parameter *row, uint64_t value, const char *
            value_parse(row->initial, row->unit, row->named, &initial, &error) && initial == value;
 }
 
-static void file_add(struct text_table *table, const struct world *world, uint32_t id)
+static void append_config_file(struct text_table *table, const struct world *world, uint32_t id)
 {
     const struct component *part = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
@@ -210,7 +210,7 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
     if (!id) {
         if (need_count(command, 2, 3, "show NAME [log]", &error))
             need_component(call_world(oncall), command, 1, &error);
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return;
     }
     if (text_same_key(command_word(command, 2), "log")) {
@@ -231,7 +231,7 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
     size_t before = text->used;
     text_printf(text, "%s\n", CALL_TR(oncall, " configuration file", " 설정 파일"));
     size_t file = text->used;
-    file_add(&table, world, id);
+    append_config_file(&table, world, id);
     if (text->used == file)
         text->at[text->used = before] = 0;
     append_code(oncall, text, id);
@@ -251,7 +251,7 @@ static void tell_answer(struct oncall *oncall, const struct command *command, st
     struct error error;
     oncall->capture = text;
     if (!session_command(oncall->session, command, &error))
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
     oncall->capture = NULL;
 }
 
@@ -259,7 +259,8 @@ static void tell_answer(struct oncall *oncall, const struct command *command, st
 
 /* Returns the component that the command must reach, or 0 if there is none. This is the target
  * itself for `tell`, the monitor for a query, and otherwise the target's host, to log in to. */
-static uint32_t reaches(const struct oncall *oncall, const struct command *command, enum act act)
+static uint32_t command_target_to_reach(const struct oncall *oncall, const struct command *command,
+                                        enum act act)
 {
     static const char *const outside[] = {"isolate", "heal", "power-on",
                                           "machine", "add",  "silence"};
@@ -279,7 +280,7 @@ static uint32_t reaches(const struct oncall *oncall, const struct command *comma
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
                        struct reachability *reach)
 {
-    uint32_t id = reaches(oncall, command, act);
+    uint32_t id = command_target_to_reach(oncall, command, act);
     if (!id)
         return false;
     *reach = world_reach(call_world(oncall), id);
@@ -293,7 +294,8 @@ void inquiry_begin(struct oncall *oncall, const struct command *command, enum ac
     if (act == ACT_PRINT && !may_print_all(oncall, command))
         return;
     if (inquiry_unreached(oncall, command, act, &reach))
-        takes_ns = reach.waits_ns == TIME_NEVER ? GIVES_UP_NS : reach.waits_ns + SECOND_NS;
+        takes_ns =
+            reach.waits_ns == TIME_NEVER ? NO_RESPONSE_TIMEOUT_NS : reach.waits_ns + SECOND_NS;
     oncall->hand =
         (struct hand){.busy = true, .act = act, .until_ns = oncall_now(oncall) + takes_ns};
     oncall->hand.command = *command;
@@ -315,15 +317,16 @@ static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct
     if (reach.end == REACHABILITY_SILENT)
         text_add(text, CALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
                                "(응답이 없어 Ctrl-C로 중단했습니다)"));
-    reachability_add(text, call_world(oncall), reaches(oncall, &hand->command, hand->act),
-                     reach.end);
+    reachability_append_error(text, call_world(oncall),
+                              command_target_to_reach(oncall, &hand->command, hand->act),
+                              reach.end);
     return true;
 }
 
 void inquiry_end(struct oncall *oncall)
 {
     const struct hand hand = oncall->hand;
-    struct text text = {xmalloc(ANSWER_ROOM), ANSWER_ROOM, 0, false};
+    struct text text = {xmalloc(MAX_OUTPUT_BYTES), MAX_OUTPUT_BYTES, 0, false};
     text_clear(&text);
     oncall->hand.busy = false;
     struct shell *shell = session_shell(oncall->session);
@@ -348,11 +351,11 @@ void inquiry_end(struct oncall *oncall)
     shell->failed = shell->failed || (unanswered && hand.act != ACT_CLOSED);
     said_typed(oncall)->acts = said_typed(oncall)->changes;
     if (text.used) {
-        call_say(oncall, ONCALL_ANSWER, text.at);
+        call_log(oncall, ONCALL_ANSWER, text.at);
         struct said *answer = &oncall->said[oncall->said_count - 1];
         answer->subject = rules_part(call_world(oncall), &hand.command);
         answer->unanswered = unanswered && hand.act != ACT_CLOSED;
     }
     free(text.at);
-    typing_go_on(oncall);
+    typing_continue_chain(oncall);
 }

@@ -9,8 +9,8 @@
 #include "sim/engine/buckets.h"
 #include "sim/engine/minmax.h"
 
-#define LAST_NS     (30 * SECOND_NS) /* Two scrapes at the usual interval. */
-#define LAST_POINTS 512
+#define RECENT_SCRAPE_NS (30 * SECOND_NS) /* Two scrapes at the usual interval. */
+#define LAST_POINTS      512
 
 /* Conventional titles for common metrics. Any other metric is titled with its name. */
 static const struct heading {
@@ -59,7 +59,8 @@ static void p99_cover_interval(struct world *world, const char *metric, struct s
     text_printf(&TEXT(query),
                 "histogram_quantile(0.99, rate(%.*s.latency_bucket[%" PRIu64 "ms])) > 0",
                 (int)strcspn(metric, "."), metric, two_scrapes_ms);
-    if (!promql_ask(world, monitor_samples(world), query, point->at_ns, take_seconds, &seconds))
+    if (!promql_evaluate(world, monitor_samples(world), query, point->at_ns, take_seconds,
+                         &seconds))
         return;
     uint64_t p99_ns = (uint64_t)(seconds * (double)SECOND_NS), lower_ns = 0;
     unsigned bucket = 1;
@@ -85,7 +86,8 @@ static uint32_t graph_read(struct world *world, const char *metric, uint64_t fro
 static bool scraped_last(struct world *world, const char *metric, int64_t *number)
 {
     struct scraped points[LAST_POINTS];
-    uint64_t now_ns = world->now_ns, from_ns = now_ns > LAST_NS ? now_ns - LAST_NS : 0;
+    uint64_t now_ns = world->now_ns,
+             from_ns = now_ns > RECENT_SCRAPE_NS ? now_ns - RECENT_SCRAPE_NS : 0;
     uint32_t count = graph_read(world, metric, from_ns, now_ns, points, LAST_POINTS);
     if (count == 0 || !points[count - 1].known)
         return false;
@@ -101,17 +103,18 @@ static bool is_of_machine(const struct oncall_graph *graph)
 
 /* Prefixes a title with its component's name if two graphs have the same title, or if the graph
  * shows a host's CPU. */
-static void headings_part(struct oncall *oncall, struct oncall_graph *graphs, uint32_t count)
+static void qualify_graph_titles(struct oncall *oncall, struct oncall_graph *graphs, uint32_t count)
 {
-    bool twice[ONCALL_GRAPHS] = {false};
+    bool needs_prefix[ONCALL_GRAPHS] = {false};
     for (uint32_t i = 0; i < count; i++)
-        twice[i] = is_of_machine(&graphs[i]);
+        needs_prefix[i] = is_of_machine(&graphs[i]);
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = 0; k < count; k++)
-            twice[i] = twice[i] || (k != i && strcmp(graphs[i].words, graphs[k].words) == 0);
+            needs_prefix[i] =
+                needs_prefix[i] || (k != i && strcmp(graphs[i].words, graphs[k].words) == 0);
     for (uint32_t i = 0; i < count; i++) {
         struct text heading = TEXT(oncall->headings[i]);
-        if (!twice[i])
+        if (!needs_prefix[i])
             continue;
         text_clear(&heading);
         text_add_bytes(&heading, graphs[i].metric, strcspn(graphs[i].metric, "."));
@@ -141,7 +144,7 @@ uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_
         graph->known = scraped_last(world, name, &graph->number);
         count++;
     }
-    headings_part(oncall, graphs, count);
+    qualify_graph_titles(oncall, graphs, count);
     return count;
 }
 
@@ -187,12 +190,12 @@ struct oncall_status oncall_status(struct oncall *oncall)
 }
 
 uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, uint64_t to_ns,
-                       struct scraped *points, uint32_t most)
+                       struct scraped *points, uint32_t max_count)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     if (graph >= oncall_graphs(oncall, graphs))
         return 0;
-    return graph_read(call_world(oncall), graphs[graph].metric, from_ns, to_ns, points, most);
+    return graph_read(call_world(oncall), graphs[graph].metric, from_ns, to_ns, points, max_count);
 }
 
 void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_t number)
@@ -210,8 +213,8 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
 
 /* --- Detecting abnormal graphs ---------------------------------------------------------------- */
 
-#define USUAL_NS (90 * SECOND_NS)
-#define IDLE_CPU 10000 /* 10%, in thousandths of a percent. */
+#define BASELINE_WINDOW_NS (90 * SECOND_NS)
+#define IDLE_CPU           10000 /* 10%, in thousandths of a percent. */
 
 uint64_t graphs_fault_ns(const struct oncall *oncall)
 {
@@ -220,10 +223,11 @@ uint64_t graphs_fault_ns(const struct oncall *oncall)
 
 /* Returns whether the value is within the range of the scrapes before the fault, with a margin
  * for random variation. */
-static bool is_usual(struct oncall *oncall, const struct oncall_graph *graph)
+static bool is_graph_normal(struct oncall *oncall, const struct oncall_graph *graph)
 {
     struct scraped points[LAST_POINTS];
-    uint64_t to_ns = graphs_fault_ns(oncall), from_ns = to_ns > USUAL_NS ? to_ns - USUAL_NS : 0;
+    uint64_t to_ns = graphs_fault_ns(oncall),
+             from_ns = to_ns > BASELINE_WINDOW_NS ? to_ns - BASELINE_WINDOW_NS : 0;
     uint32_t count =
         graph_read(call_world(oncall), graph->metric, from_ns, to_ns, points, LAST_POINTS);
     int64_t low = INT64_MAX, high = INT64_MIN;
@@ -244,7 +248,7 @@ unsigned graphs_unusual(struct oncall *oncall)
     uint32_t count = oncall_graphs(oncall, graphs);
     unsigned unusual = 0;
     for (uint32_t i = 0; i < count; i++)
-        unusual |= (unsigned)!is_usual(oncall, &graphs[i]) << i;
+        unusual |= (unsigned)!is_graph_normal(oncall, &graphs[i]) << i;
     return unusual;
 }
 

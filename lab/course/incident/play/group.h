@@ -7,11 +7,11 @@
 
 #include "lab/course/incident/play/on_call.h"
 
-#define ONCALL_GROUP_MOST 4
+#define ONCALL_GROUP_MAX  4
 #define ONCALL_NAME_BYTES 64
 
 struct oncall_group {
-    char names[ONCALL_GROUP_MOST][ONCALL_NAME_BYTES];
+    char names[ONCALL_GROUP_MAX][ONCALL_NAME_BYTES];
     uint32_t count;
     uint32_t turn; /* The number of times that the roles have rotated. */
     bool there;    /* If false, the names are only remembered, and one person is playing alone. */
@@ -26,17 +26,18 @@ const char *oncall_role_person(const struct oncall *oncall, enum oncall_role rol
 
 enum oncall_line { ONCALL_LINE_TALK, ONCALL_LINE_NOTE, ONCALL_LINE_BET, ONCALL_LINE_COMMAND };
 /* Classifies a chat line. A line without an author is a command, as if it were typed. */
-enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, const char *text);
+enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *who,
+                                      const char *text);
 /* Queues a chat line. Returns false if the queue is full. */
-bool oncall_hear(struct oncall *oncall, const char *who, const char *text);
+bool oncall_chat_enqueue(struct oncall *oncall, const char *who, const char *text);
 /* Runs the queued lines that are ready. A diagnostic command runs at once, but a change waits
  * until an empty line is typed. */
-void oncall_heard_go_on(struct oncall *oncall);
-uint32_t oncall_heard_waiting(const struct oncall *oncall);
-void oncall_heard_drop(struct oncall *oncall);
+void oncall_chat_run_queued(struct oncall *oncall);
+uint32_t oncall_chat_queued_count(const struct oncall *oncall);
+void oncall_chat_clear(struct oncall *oncall);
 /* Handles Esc by canceling the pending change or ending the questions of `#`. Returns false if
  * no question is open. */
-bool oncall_leave_out(struct oncall *oncall);
+bool oncall_dismiss_question(struct oncall *oncall);
 
 /* --- Predictions (repair_predictions.c) ------------------------------------------------------- */
 
@@ -60,7 +61,8 @@ unsigned oncall_bet_graphs(const struct oncall *oncall);
 const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question);
 /* Returns the question that a line answers: the one with its number ("2. the log"), the one
  * assigned to its author, or the next unanswered one. Returns ONCALL_QUESTIONS if none is left. */
-uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const char **words);
+uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *who,
+                                     const char **words);
 void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *who,
                            const char *words);
 /* Appends one sentence on how the incident ended. The alternatives must have been simulated

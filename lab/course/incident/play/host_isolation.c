@@ -55,11 +55,11 @@ bool isolation_is(const struct oncall *oncall, const char *machine)
 void isolation_end(struct oncall *oncall, const char *machine)
 {
     struct world *world = call_world(oncall);
-    int32_t place = isolation_find(oncall, machine);
-    if (place < 0)
+    int32_t index = isolation_find(oncall, machine);
+    if (index < 0)
         return;
-    const struct isolation isolation = oncall->isolations[place];
-    oncall->isolations[place] = oncall->isolations[--oncall->isolation_count];
+    const struct isolation isolation = oncall->isolations[index];
+    oncall->isolations[index] = oncall->isolations[--oncall->isolation_count];
     for (uint32_t i = 0; i < isolation.count; i++) {
         struct command cut;
         struct error error;

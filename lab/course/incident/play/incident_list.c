@@ -12,10 +12,10 @@
 struct incident *oncall_find(const char *name, enum language language, struct text *why)
 {
     struct error error;
-    bool there = file_type_of(name) != FILE_TYPE_MISSING;
-    char *path = there && strchr(name, '/') ? NULL : content_paths_named(SHELF_ON_CALL, name);
+    bool exists = file_type_of(name) != FILE_TYPE_MISSING;
+    char *path = exists && strchr(name, '/') ? NULL : content_paths_named(SHELF_ON_CALL, name);
     text_clear(why);
-    if (path || there) {
+    if (path || exists) {
         struct incident *incident = incident_open(path ? path : name, language, why);
         free(path);
         return incident;
@@ -25,19 +25,19 @@ struct incident *oncall_find(const char *name, enum language language, struct te
     return NULL;
 }
 
-uint32_t oncall_offers(struct oncall_offer *offers, uint32_t most)
+uint32_t oncall_offers(struct oncall_offer *offers, uint32_t max_count)
 {
     uint32_t count, read = 0;
-    struct content *places = content_paths_list(SHELF_ON_CALL, &count);
-    for (uint32_t i = 0; i < count && read < most; i++) {
+    struct content *items = content_paths_list(SHELF_ON_CALL, &count);
+    for (uint32_t i = 0; i < count && read < max_count; i++) {
         char why[512];
         struct text text = TEXT(why);
-        struct incident *incident = incident_open(places[i].path, LANGUAGE_EN, &text);
+        struct incident *incident = incident_open(items[i].path, LANGUAGE_EN, &text);
         if (!incident)
             continue;
         struct oncall_offer *offer = &offers[read++];
-        offer->number = places[i].number;
-        offer->own = places[i].own;
+        offer->number = items[i].number;
+        offer->own = items[i].own;
         offer->seed = incident->seed;
         snprintf(offer->id, sizeof offer->id, "%s", incident->id);
         for (unsigned language = 0; language < LANGUAGES; language++)
@@ -45,6 +45,6 @@ uint32_t oncall_offers(struct oncall_offer *offers, uint32_t most)
                      incident->text[language].title);
         incident_close(incident);
     }
-    content_paths_free(places, count);
+    content_paths_free(items, count);
     return read;
 }

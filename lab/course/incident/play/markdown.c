@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MOMENTS_MOST 256
-#define WAYS_MOST    32
-#define PAGE_BYTES   262144
+#define MAX_TIMELINE_ROWS 256
+#define MAX_MARKDOWN_WAYS 32
+#define PAGE_BYTES        262144
 
 /* The offset may be negative, because a fault precedes the page. */
 void oncall_since_add(struct text *to, int64_t from_page_ns)
@@ -38,7 +38,7 @@ void oncall_losses_add(struct text *to, const struct incident_losses *losses,
         tr(language, "lost %s, failed %s, downtime %s s", "유실 %s건, 실패 %s건, 다운타임 %s초"),
         oncall_loss_digits(losses->of[INCIDENT_LOST]).digits,
         oncall_loss_digits(losses->of[INCIDENT_FAILED]).digits,
-        GROUPED((uint64_t)losses->of[INCIDENT_DARK] / SECOND_NS));
+        GROUPED((uint64_t)losses->of[INCIDENT_DOWNTIME] / SECOND_NS));
 }
 
 static void fence_add(struct text *to, const struct block *code)
@@ -93,8 +93,8 @@ static void table_begin(struct text *to, const char *words)
 
 static void timeline_add(struct oncall *oncall, struct text *to)
 {
-    static struct oncall_moment moments[MOMENTS_MOST];
-    uint32_t count = oncall_moments(oncall, moments, MOMENTS_MOST);
+    static struct oncall_moment moments[MAX_TIMELINE_ROWS];
+    uint32_t count = oncall_moments(oncall, moments, MAX_TIMELINE_ROWS);
     table_begin(to, CALL_TR(oncall, "Time since page | Event | Graph",
                             "온콜 호출 후 경과 | 이벤트 | 그래프"));
     for (uint32_t i = 0; i < count; i++) {
@@ -113,7 +113,7 @@ static void timeline_add(struct oncall *oncall, struct text *to)
 
 static void ways_add(struct oncall *oncall, struct text *to)
 {
-    struct oncall_way ways[WAYS_MOST];
+    struct oncall_way ways[MAX_MARKDOWN_WAYS];
     struct oncall_period periods[ONCALL_PERIODS];
     for (uint32_t i = 0, count = oncall_earlier_periods(oncall, periods); i < count; i++) {
         if (i == 0)
@@ -126,7 +126,7 @@ static void ways_add(struct oncall *oncall, struct text *to)
     oncall_compared_period_add(oncall, to);
     text_add(to, "\n");
     table_begin(to, CALL_TR(oncall, "Response | Impact | Goals", "대응 방법 | 영향 | 목표"));
-    for (uint32_t i = 0, count = oncall_ways(oncall, ways, WAYS_MOST); i < count; i++) {
+    for (uint32_t i = 0, count = oncall_ways(oncall, ways, MAX_MARKDOWN_WAYS); i < count; i++) {
         char losses[200] = "", goals[1024] = "";
         oncall_losses_add(&TEXT(losses), &ways[i].losses, oncall->options.language);
         if (ways[i].met)
@@ -189,12 +189,12 @@ void oncall_markdown(struct oncall *oncall, struct text *to)
                  oncall_opened[i].heading.in[oncall->options.language]);
 }
 
-bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
-                 uint64_t now_ms)
+bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
+                           uint64_t now_ms)
 {
     struct text page = {xmalloc(PAGE_BYTES), PAGE_BYTES, 0, false};
     struct oncall_result result;
-    struct saved_call call = {.started_ms = started_ms, .knows = oncall_knows(oncall)};
+    struct saved_call call = {.started_ms = started_ms, .knows = oncall_is_replay(oncall)};
     text_clear(&page);
     oncall_markdown(oncall, &page);
     oncall_result(oncall, &result);
@@ -202,7 +202,7 @@ bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t star
     call.seed = oncall->options.seed ? oncall->options.seed : oncall->incident->seed;
     call.lost = result.all.of[INCIDENT_LOST];
     call.failed = result.all.of[INCIDENT_FAILED];
-    call.dark_ms = result.all.of[INCIDENT_DARK] / (int64_t)MS_NS;
+    call.dark_ms = result.all.of[INCIDENT_DOWNTIME] / (int64_t)MS_NS;
     bool kept = result.counted && progress_call(progress, &call, page.at, now_ms);
     free(page.at);
     return kept;
@@ -210,7 +210,7 @@ bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t star
 
 /* --- Saving to a file ------------------------------------------------------------------------- */
 
-#define NAMES_TRIED 100
+#define MAX_FILE_NAME_ATTEMPTS 100
 
 const struct oncall_opened oncall_opened[ONCALL_OPENED] = {
     {INCIDENT_CAUSE, {{"Root cause", "근본 원인"}}},
@@ -221,7 +221,7 @@ const struct oncall_opened oncall_opened[ONCALL_OPENED] = {
 static FILE *new_file(const char *id, const char *end, char name[ONCALL_FILE_BYTES])
 {
     FILE *file = NULL;
-    for (unsigned i = 1; !file && i <= NAMES_TRIED; i++) {
+    for (unsigned i = 1; !file && i <= MAX_FILE_NAME_ATTEMPTS; i++) {
         char number[16] = "";
         if (i > 1)
             snprintf(number, sizeof number, "-%u", i);

@@ -18,7 +18,7 @@ struct world *call_world(const struct oncall *oncall)
 
 /* --- Session callbacks ------------------------------------------------------------------------ */
 
-static void take_text(void *user, int variant, const char *words)
+static void capture_session_text(void *user, int variant, const char *words)
 {
     struct oncall *oncall = user;
     (void)variant;
@@ -28,9 +28,9 @@ static void take_text(void *user, int variant, const char *words)
 
 /* Records the script's commands from the fault onward. Typed commands have line number 0, and
  * are skipped. */
-static void take_act(void *user, uint64_t time_ns, const struct command *command)
+static void record_script_command(void *user, uint64_t time_ns, const struct command *command)
 {
-    static const char *const plans[] = {"run", "at", "after", "every", "watch", NULL};
+    static const char *const scheduling_verbs[] = {"run", "at", "after", "every", "watch", NULL};
     struct oncall *oncall = user;
     const uint32_t room = sizeof oncall->happened / sizeof *oncall->happened;
     if (command->line == 0 || command->line < oncall->incident->fault_line ||
@@ -38,7 +38,7 @@ static void take_act(void *user, uint64_t time_ns, const struct command *command
         return;
     if (strcmp(command_word(command, 0), "set") == 0 && command->count == 2)
         return; /* This is a step of a ramp, whose own line is already recorded. */
-    for (const char *const *plan = plans; *plan; plan++)
+    for (const char *const *plan = scheduling_verbs; *plan; plan++)
         if (strcmp(command_word(command, 0), *plan) == 0)
             return;
     if (strcmp(command_word(command, 0), "heal") == 0)
@@ -57,7 +57,7 @@ static bool call_begin(struct oncall *oncall, struct error *error)
     const struct session_options options = {
         .language = oncall->options.language,
         .seed = oncall->options.seed,
-        .output = {.user = oncall, .text = take_text, .acted = take_act},
+        .output = {.user = oncall, .text = capture_session_text, .acted = record_script_command},
         .file = oncall->incident->path};
     const char *script = oncall->incident->script;
     oncall->session = session_open(script, strlen(script), &options, error);
@@ -86,7 +86,7 @@ void call_clear(struct oncall *oncall)
 
 /* Resets all state for a new run, except the incident, the options, the group and the previous
  * run's data. */
-bool call_fresh(struct oncall *oncall, struct error *error)
+bool call_reset(struct oncall *oncall, struct error *error)
 {
     struct incident *incident = oncall->incident;
     struct oncall_options options = oncall->options;
@@ -114,7 +114,7 @@ struct oncall *oncall_open(struct incident *incident, const struct oncall_option
     oncall->incident = incident;
     oncall->options = *options;
     oncall->before.bet = -1;
-    if (call_fresh(oncall, error))
+    if (call_reset(oncall, error))
         return oncall;
     oncall_close(oncall);
     return NULL;
@@ -164,7 +164,7 @@ uint64_t oncall_paged(const struct oncall *oncall)
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
-static bool moves(const struct oncall *oncall)
+static bool is_clock_running(const struct oncall *oncall)
 {
     return oncall->stage < ONCALL_PAUSED;
 }
@@ -186,13 +186,13 @@ static uint64_t next_stop(const struct oncall *oncall, uint64_t until_ns)
     return min_u64(stop_ns, min_u64(change_next(oncall), typing_next(oncall)));
 }
 
-static void wait_look(struct oncall *oncall)
+static void check_wait_end(struct oncall *oncall)
 {
     bool waits = oncall->stage == ONCALL_WAITING;
     if (waits && (oncall->news || oncall_now(oncall) >= oncall->wait_until_ns)) {
         oncall->stage = ONCALL_WORKING;
         if (!oncall->news)
-            call_say(oncall, ONCALL_TOLD,
+            call_log(oncall, ONCALL_TOLD,
                      CALL_TR(oncall, "No alert changed while you waited.",
                              "기다리는 동안 알림 상태에 변화가 없었습니다."));
     }
@@ -200,7 +200,7 @@ static void wait_look(struct oncall *oncall)
         call_end(oncall);
 }
 
-static void stop_look(struct oncall *oncall)
+static void process_due_work(struct oncall *oncall)
 {
     uint64_t now_ns = oncall_now(oncall);
     change_due(oncall);
@@ -209,10 +209,10 @@ static void stop_look(struct oncall *oncall)
     typing_due(oncall);
     if (now_ns >= oncall->looked_ns + STEP_NS) {
         oncall->looked_ns = now_ns;
-        alerts_look(oncall);
+        alerts_poll(oncall);
         ways_tally(oncall);
     }
-    wait_look(oncall);
+    check_wait_end(oncall);
 }
 
 /* Advances to this time, or until the stage changes. Returns false if the event budget runs out
@@ -221,30 +221,30 @@ static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budg
 {
     enum oncall_stage stage = oncall->stage;
     uint64_t events = session_events(oncall->session);
-    while (oncall->stage == stage && moves(oncall) && oncall_now(oncall) < until_ns) {
+    while (oncall->stage == stage && is_clock_running(oncall) && oncall_now(oncall) < until_ns) {
         uint64_t used = session_events(oncall->session) - events;
         if (budget && used >= budget)
             return false;
-        bool there = session_advance(oncall->session, next_stop(oncall, until_ns),
-                                     budget ? budget - used : 0);
+        bool reached_stop = session_advance(oncall->session, next_stop(oncall, until_ns),
+                                            budget ? budget - used : 0);
         if (session_state(oncall->session) == SESSION_FAILED) {
             oncall->trouble = *session_error(oncall->session);
             oncall->stage = ONCALL_BROKEN;
             return false;
         }
-        if (there)
-            stop_look(oncall);
+        if (reached_stop)
+            process_due_work(oncall);
     }
     return true;
 }
 
-void oncall_pass(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget)
+void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget)
 {
     uint64_t speed = oncall->stage == ONCALL_WAITING  ? WAITING_SPEED
                      : oncall->stage == ONCALL_ASLEEP ? ASLEEP_SPEED
                                                       : 1;
     uint64_t by_ns = oncall->stage == ONCALL_QUIET ? QUIET_STEP_NS : elapsed_ns * speed;
-    if (moves(oncall))
+    if (is_clock_running(oncall))
         call_advance(oncall, oncall_now(oncall) + by_ns, budget);
 }
 

@@ -52,7 +52,7 @@ const struct error *oncall_trouble(const struct oncall *oncall);
 
 /* Reports that this much real time has passed. Simulated time advances by the same amount, or
  * faster in some stages. Processes at most about `budget` events, or any number if that is 0. */
-void oncall_pass(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget);
+void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget);
 /* Advances the clock until the player can act: the page fires, a command returns, or a wait
  * ends. This is for line mode and tests, in which only commands consume time. */
 void oncall_settle(struct oncall *oncall);
@@ -80,7 +80,7 @@ struct oncall_alert {
  * "page" or "ticket". */
 void oncall_alerts_add(struct oncall *oncall, struct text *to);
 /* Lists the alerts, with the paging ones first. */
-uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t most);
+uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t max_count);
 
 /* Gets the alert that paged most recently. Returns false if none has. */
 bool oncall_page(struct oncall *oncall, struct oncall_alert *alert);
@@ -91,7 +91,7 @@ struct oncall_price {
     uint64_t time_ns; /* 0 means immediate. */
     const char *commands;
 };
-uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t most);
+uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t max_count);
 /* Appends the delay, such as "3 min" or "immediate". */
 void oncall_price_add(const struct oncall *oncall, struct text *to,
                       const struct oncall_price *price);
@@ -100,7 +100,7 @@ void oncall_price_add(const struct oncall *oncall, struct text *to,
 void oncall_part_add(const struct oncall *oncall, struct text *to, enum incident_part part);
 
 /* Acknowledges the page. */
-void oncall_answer(struct oncall *oncall);
+void oncall_acknowledge(struct oncall *oncall);
 
 /* --- Graphs of the monitor's scrapes ---------------------------------------------------------- */
 
@@ -128,7 +128,7 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
 /* Gets the points of graph 0..3, oldest first, with one for each scrape. A point whose `known`
  * is false is a gap. */
 uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, uint64_t to_ns,
-                       struct scraped *points, uint32_t most);
+                       struct scraped *points, uint32_t max_count);
 
 /* --- The prompt ------------------------------------------------------------------------------- */
 

@@ -23,16 +23,16 @@
 #define BET_NS       (60 * SECOND_NS)
 #define COLLEAGUE_NS (60 * SECOND_NS) /* The time that a colleague takes to reply with a hint. */
 /* After this long without a change, a hint is offered once. */
-#define STUCK_NS       (240 * SECOND_NS)
-#define RINGS_AGAIN_NS (300 * SECOND_NS) /* An unacknowledged page repeats at this interval. */
-#define WAIT_MOST_NS   (300 * SECOND_NS)
+#define STUCK_NS        (240 * SECOND_NS)
+#define PAGE_REPEAT_NS  (300 * SECOND_NS) /* An unacknowledged page repeats at this interval. */
+#define DEFAULT_WAIT_NS (300 * SECOND_NS)
 
 /* --- page.c ----------------------------------------------------------------------------------- */
 
 void page_add(struct oncall *oncall, struct text *text); /* Appends the full text of the page. */
 
 /* Adds a command's help to the transcript, with the delay that the command has on call. */
-void page_help_say(struct oncall *oncall, struct text *help, const char *topic);
+void page_show_command_help(struct oncall *oncall, struct text *help, const char *topic);
 
 /* --- commands.c ------------------------------------------------------------------------------- */
 
@@ -55,14 +55,14 @@ struct said {
     uint32_t subject; /* The component that the output is about, or 0. */
 };
 struct said *said_typed(struct oncall *oncall); /* Returns the last command, or NULL. */
-void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words);
+void call_log(struct oncall *oncall, enum oncall_kind kind, const char *words);
 void call_printf(struct oncall *oncall, enum oncall_kind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Reports that something is unavailable until the retrospective. */
-void call_say_unavailable(struct oncall *oncall, const char *what);
-void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error);
+void call_log_unavailable(struct oncall *oncall, const char *what);
+void call_log_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error);
 /* Reports that a command is not allowed on call. */
-void call_say_closed(struct oncall *oncall, const char *verb);
+void call_log_not_allowed(struct oncall *oncall, const char *verb);
 #define CALL_TR(oncall, en, ko) tr((oncall)->options.language, en, ko)
 
 /* --- The session ------------------------------------------------------------------------------ */
@@ -262,7 +262,7 @@ struct world *call_world(const struct oncall *oncall);
 /* Signals an event that should end a `wait`. */
 void call_news(struct oncall *oncall);
 void call_clear(struct oncall *oncall);                      /* Frees all state of a run. */
-bool call_fresh(struct oncall *oncall, struct error *error); /* Starts a new run. */
+bool call_reset(struct oncall *oncall, struct error *error); /* Starts a new run. */
 void call_end(struct oncall *oncall);                        /* Starts the retrospective. */
 
 /* --- rules.c: which commands are allowed ------------------------------------------------------ */
@@ -283,7 +283,7 @@ void rules_kind(const struct command *command, struct text *to);
  * api-1.queue=50`, or 0 if there is no such component. */
 uint32_t rules_part(const struct world *world, const struct command *command);
 /* Returns false if the command changes the customers' traffic, which a real engineer cannot do. */
-bool rules_customers(const struct oncall *oncall, const struct command *command);
+bool rules_preserves_user_traffic(const struct oncall *oncall, const struct command *command);
 bool rules_secret_metric(const char *metric); /* Only the simulator can know such a metric. */
 
 /* --- diagnostics.c: diagnostic commands, which take time -------------------------------------- */
@@ -291,7 +291,8 @@ void inquiry_begin(struct oncall *oncall, const struct command *command, enum ac
 /* Waits before showing the shell's own output. */
 void inquiry_wait(struct oncall *oncall, uint64_t waits_ns);
 void inquiry_end(struct oncall *oncall);
-void typing_go_on(struct oncall *oncall); /* Continues with the commands after ; && or ||. */
+void typing_continue_chain(
+    struct oncall *oncall); /* Continues with the commands after ; && or ||. */
 /* Returns whether the command's target is unreachable now. `reach` receives the reason, and how
  * long it takes to find out. */
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
@@ -335,7 +336,7 @@ void isolation_end(struct oncall *oncall, const char *machine);
 void isolation_forget(struct oncall *oncall); /* Called when the script itself heals the network. */
 
 /* --- alerts.c --------------------------------------------------------------------------------- */
-void alerts_look(struct oncall *oncall);
+void alerts_poll(struct oncall *oncall);
 
 /* --- prompt.c --------------------------------------------------------------------------------- */
 void typing_due(struct oncall *oncall); /* Delivers or offers the hints that are due. */

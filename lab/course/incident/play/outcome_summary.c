@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WAYS_MOST  32
-#define SIGN_LEAST 4 /* A shorter word would appear in many outputs by chance. */
+#define MAX_RANKED_WAYS 32
+#define MIN_SIGN_BYTES  4 /* A shorter word would appear in many outputs by chance. */
 
 /* --- The three questions ---------------------------------------------------------------------- */
 
@@ -25,7 +25,8 @@ const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question)
                                      : oncall->writers[question];
 }
 
-uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const char **words)
+uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *who,
+                                     const char **words)
 {
     const char *text = *words;
     uint32_t number = (uint32_t)(text[0] - '1');
@@ -52,11 +53,11 @@ uint32_t oncall_retro_place(const struct oncall *oncall, const char *who, const 
 
 void oncall_verdict_add(struct oncall *oncall, struct text *to)
 {
-    struct oncall_way ways[WAYS_MOST];
-    uint32_t count = oncall_ways(oncall, ways, WAYS_MOST), place = 0;
-    while (place < count && !ways[place].yours)
-        place++;
-    if (place == count)
+    struct oncall_way ways[MAX_RANKED_WAYS];
+    uint32_t count = oncall_ways(oncall, ways, MAX_RANKED_WAYS), rank = 0;
+    while (rank < count && !ways[rank].yours)
+        rank++;
+    if (rank == count)
         return;
     if (oncall->escalated)
         text_add(to, CALL_TR(oncall, ESCALATED_EN, ESCALATED_KO));
@@ -64,18 +65,17 @@ void oncall_verdict_add(struct oncall *oncall, struct text *to)
         text_printf(to, CALL_TR(oncall, RESOLVED_EN "%u min.", RESOLVED_KO "%u분."),
                     (unsigned)((oncall->ended_ns - oncall->paged_ns) / (60 * SECOND_NS) + 1));
     text_add(to, CALL_TR(oncall, " Your response", ""));
-    text_add(to, ways[place].met
+    text_add(to, ways[rank].met
                      ? CALL_TR(oncall, " met every goal", " 목표를 모두 달성했고,")
                      : CALL_TR(oncall, " missed a goal", " 목표를 일부 달성하지 못했고,"));
-    bool tied =
-        place + 1 < count && !ways[place].losses.unmet == !ways[place + 1].losses.unmet &&
-        memcmp(ways[place].losses.of, ways[place + 1].losses.of, sizeof ways->losses.of) == 0;
+    bool tied = rank + 1 < count && !ways[rank].losses.unmet == !ways[rank + 1].losses.unmet &&
+                memcmp(ways[rank].losses.of, ways[rank + 1].losses.of, sizeof ways->losses.of) == 0;
     /* The player's response may be one of the others, so it is not counted as one more. */
-    if (place)
+    if (rank)
         text_printf(to,
                     CALL_TR(oncall, ", and %u of the %u alternatives did better.",
                             " 더 나은 대응이 %u가지 있습니다(총 %u가지 비교)."),
-                    place, count - 1);
+                    rank, count - 1);
     else
         text_printf(to,
                     tied ? CALL_TR(oncall, " and matched the best of the %u alternatives.",
@@ -128,7 +128,7 @@ void oncall_remarks_add(struct oncall *oncall, struct text *to)
 
 /* Returns whether the typed line mentions the command's target, which is its second word up to a
  * dot. */
-static bool asks_the_same(const char *typed, const char *command)
+static bool has_same_target(const char *typed, const char *command)
 {
     char part[NAME_BYTES];
     command += strcspn(command, " ");
@@ -146,8 +146,8 @@ static const struct said *sign_seen(const struct oncall *oncall, const struct in
             typed = typing_is_word(said->words) || said->changes ? NULL : said;
         if (said->kind != ONCALL_ANSWER || !typed || !strstr(said->words, sign->word))
             continue;
-        if (strlen(sign->word) < SIGN_LEAST ? text_same_key(typed->words, sign->command)
-                                            : asks_the_same(typed->words, sign->command))
+        if (strlen(sign->word) < MIN_SIGN_BYTES ? text_same_key(typed->words, sign->command)
+                                                : has_same_target(typed->words, sign->command))
             return typed;
     }
     return NULL;
@@ -163,8 +163,8 @@ static const struct said *cause_named(const struct oncall *oncall)
     return NULL;
 }
 
-static void deed_add(const struct oncall *oncall, struct text *to, const char *heading,
-                     const struct said *said)
+static void append_credit_line(const struct oncall *oncall, struct text *to, const char *heading,
+                               const struct said *said)
 {
     if (!said)
         return;
@@ -175,25 +175,25 @@ static void deed_add(const struct oncall *oncall, struct text *to, const char *h
 
 static void person_add(const struct oncall *oncall, struct text *to, const char *who)
 {
-    unsigned looks = 0, changes = 0, notes = 0, right = 0, judged = 0;
+    unsigned inspections = 0, changes = 0, notes = 0, right = 0, judged = 0;
     for (const struct said *said = oncall->said; said < oncall->said + oncall->said_count; said++) {
         if (strcmp(said->who, who) != 0 || said->left_out || typing_is_word(said->words))
             continue;
         notes += said->kind == ONCALL_NOTE;
         changes += said->kind == ONCALL_TYPED && said->changes;
-        looks += said->kind == ONCALL_TYPED && !said->changes;
+        inspections += said->kind == ONCALL_TYPED && !said->changes;
     }
     for (uint32_t i = 0; i < oncall->bets_made; i++)
         if (strcmp(oncall->bets[i].who, who) == 0) {
             judged += oncall->bets[i].outcome != ONCALL_OPEN;
             right += oncall->bets[i].outcome == ONCALL_RIGHT;
         }
-    if (!who[0] && !(looks + changes + notes + judged))
+    if (!who[0] && !(inspections + changes + notes + judged))
         return;
     text_printf(to,
                 CALL_TR(oncall, "%s: inspections %u, changes %u, notes %u",
                         "%s: 조회 %u건, 변경 %u건, 메모 %u건"),
-                who[0] ? who : CALL_TR(oncall, "Typed directly", "직접 입력"), looks, changes,
+                who[0] ? who : CALL_TR(oncall, "Typed directly", "직접 입력"), inspections, changes,
                 notes);
     if (judged)
         text_printf(to, CALL_TR(oncall, ", correct predictions %u of %u", ", 맞힌 예측 %u/%u"),
@@ -211,12 +211,12 @@ void oncall_credits_add(struct oncall *oncall, struct text *to)
         if (seen && (!first || seen < first))
             first = seen;
     }
-    deed_add(oncall, to,
-             CALL_TR(oncall, "First evidence of the cause", "원인의 단서를 처음 확인한 시점"),
-             first);
-    deed_add(oncall, to,
-             CALL_TR(oncall, "First note that named the cause", "원인을 처음 언급한 메모"),
-             cause_named(oncall));
+    append_credit_line(
+        oncall, to,
+        CALL_TR(oncall, "First evidence of the cause", "원인의 단서를 처음 확인한 시점"), first);
+    append_credit_line(
+        oncall, to, CALL_TR(oncall, "First note that named the cause", "원인을 처음 언급한 메모"),
+        cause_named(oncall));
     if (!oncall->group.there)
         return;
     for (uint32_t i = 0; i < oncall->group.count; i++)

@@ -7,16 +7,16 @@
 #include <stdio.h>
 #include <string.h>
 
-void oncall_answer(struct oncall *oncall)
+void oncall_acknowledge(struct oncall *oncall)
 {
     if (oncall->stage != ONCALL_RINGING)
         return;
     oncall->stage = ONCALL_WORKING;
     if (oncall->answered_ns == TIME_NEVER)
         oncall->answered_ns = oncall_now(oncall);
-    call_say(oncall, ONCALL_ANSWERED,
+    call_log(oncall, ONCALL_ANSWERED,
              CALL_TR(oncall, "Page acknowledged.", "호출을 확인했습니다."));
-    call_say(
+    call_log(
         oncall, ONCALL_TOLD,
         CALL_TR(
             oncall,
@@ -27,24 +27,25 @@ void oncall_answer(struct oncall *oncall)
 
 /* --- Command delays --------------------------------------------------------------------------- */
 
-static const char *const usual[] = {"tell",    "start", "stop",    "restart",
-                                    "isolate", "add",   "power-on"};
-static const char *const of_databases[] = {"promote", "dump", "restore"};
+static const char *const common_commands[] = {"tell",    "start", "stop",    "restart",
+                                              "isolate", "add",   "power-on"};
+static const char *const database_commands[] = {"promote", "dump", "restore"};
 
 /* Computes the delay of `line`, and adds `words` to the row with that delay or to a new row.
  * Returns the new number of rows. */
-static uint32_t price_put(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
-                          uint32_t most, const char *line, const char *words)
+static uint32_t add_command_delay(struct oncall *oncall, struct oncall_price *prices,
+                                  uint32_t count, uint32_t max_count, const char *line,
+                                  const char *words)
 {
     struct command command;
     struct error error;
     uint32_t i = 0;
     if (!language_split(&command, line, 0, &error))
         return count;
-    uint64_t time_ns = incident_takes(oncall->incident, call_world(oncall), &command);
+    uint64_t time_ns = incident_command_delay(oncall->incident, call_world(oncall), &command);
     while (i < count && prices[i].time_ns != time_ns)
         i++;
-    if (i == most || i == PRICES_MAX)
+    if (i == max_count || i == PRICES_MAX)
         return count;
     if (i == count) {
         oncall->prices[i][0] = 0;
@@ -68,8 +69,8 @@ static void prices_sort(struct oncall_price *prices, uint32_t count)
 
 /* Adds the delay for resizing a host. It names no host, because the player has to find out which
  * one is undersized. */
-static uint32_t price_of_size(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
-                              uint32_t most)
+static uint32_t add_resize_delay(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
+                                 uint32_t max_count)
 {
     const struct world *world = call_world(oncall);
     char line[NAME_BYTES + 16];
@@ -79,37 +80,40 @@ static uint32_t price_of_size(struct oncall *oncall, struct oncall_price *prices
     if (!id)
         return count;
     snprintf(line, sizeof line, "set %s ram=", component_at(world, id)->name);
-    return price_put(oncall, prices, count, most, line,
-                     rules_has_database(oncall)
-                         ? CALL_TR(oncall, "set HOST (cores/ram/bandwidth/fsync)",
-                                   "set HOST (cores/ram/bandwidth/fsync 변경)")
-                         : CALL_TR(oncall, "set HOST (cores/ram/bandwidth)",
-                                   "set HOST (cores/ram/bandwidth 변경)"));
+    return add_command_delay(oncall, prices, count, max_count, line,
+                             rules_has_database(oncall)
+                                 ? CALL_TR(oncall, "set HOST (cores/ram/bandwidth/fsync)",
+                                           "set HOST (cores/ram/bandwidth/fsync 변경)")
+                                 : CALL_TR(oncall, "set HOST (cores/ram/bandwidth)",
+                                           "set HOST (cores/ram/bandwidth 변경)"));
 }
 
-uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t most)
+uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t max_count)
 {
     const struct world *world = call_world(oncall);
     const struct incident *incident = oncall->incident;
     uint32_t count = 0;
-    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++)
-        count = price_put(oncall, prices, count, most, usual[i], usual[i]);
-    count =
-        price_put(oncall, prices, count, most, "set",
-                  CALL_TR(oncall, "set (unless listed separately)", "set (따로 표시한 항목 제외)"));
-    count = price_put(oncall, prices, count, most, "machine",
-                      CALL_TR(oncall, "machine (new host)", "machine (호스트 추가)"));
-    for (size_t i = 0; i < sizeof of_databases / sizeof *of_databases && rules_has_database(oncall);
+    for (size_t i = 0; i < sizeof common_commands / sizeof *common_commands; i++)
+        count = add_command_delay(oncall, prices, count, max_count, common_commands[i],
+                                  common_commands[i]);
+    count = add_command_delay(
+        oncall, prices, count, max_count, "set",
+        CALL_TR(oncall, "set (unless listed separately)", "set (따로 표시한 항목 제외)"));
+    count = add_command_delay(oncall, prices, count, max_count, "machine",
+                              CALL_TR(oncall, "machine (new host)", "machine (호스트 추가)"));
+    for (size_t i = 0;
+         i < sizeof database_commands / sizeof *database_commands && rules_has_database(oncall);
          i++)
-        count = price_put(oncall, prices, count, most, of_databases[i], of_databases[i]);
+        count = add_command_delay(oncall, prices, count, max_count, database_commands[i],
+                                  database_commands[i]);
     if (rules_has_routes(oncall))
-        count = price_put(oncall, prices, count, most, "edit",
-                          CALL_TR(oncall, "edit (deploys code)", "edit (코드 배포)"));
-    count = price_of_size(oncall, prices, count, most);
+        count = add_command_delay(oncall, prices, count, max_count, "edit",
+                                  CALL_TR(oncall, "edit (deploys code)", "edit (코드 배포)"));
+    count = add_resize_delay(oncall, prices, count, max_count);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
         char words[NAME_BYTES + 8];
         snprintf(words, sizeof words, "set %s", component_at(world, id)->name);
-        count = price_put(oncall, prices, count, most, words, words);
+        count = add_command_delay(oncall, prices, count, max_count, words, words);
     }
     for (uint32_t i = 0; i < incident->price_count; i++) {
         char words[COMMAND_BYTES * 2];
@@ -119,20 +123,20 @@ uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint3
         bool listed = part && strcmp(command_word(&incident->prices[i].words, 0), "set") == 0 &&
                       component_kind(world, part)->role == ROLE_USER;
         if (incident->prices[i].words.count > 1 && !listed)
-            count = price_put(oncall, prices, count, most, words, words);
+            count = add_command_delay(oncall, prices, count, max_count, words, words);
     }
     prices_sort(prices, count);
     return count;
 }
 
-static void takes_add(struct oncall *oncall, struct text *to, const char *verb)
+static void append_delay_note(struct oncall *oncall, struct text *to, const char *verb)
 {
     struct command command;
     struct error error;
     if (!language_split(&command, verb, 0, &error) || command.count != 1)
         return;
     const struct oncall_price price = {
-        incident_takes(oncall->incident, call_world(oncall), &command), verb};
+        incident_command_delay(oncall->incident, call_world(oncall), &command), verb};
     if (!price.time_ns)
         return;
     text_add(to, CALL_TR(oncall, "On call, this command takes effect after ",
@@ -141,10 +145,10 @@ static void takes_add(struct oncall *oncall, struct text *to, const char *verb)
     text_add_char(to, '\n');
 }
 
-void page_help_say(struct oncall *oncall, struct text *help, const char *topic)
+void page_show_command_help(struct oncall *oncall, struct text *help, const char *topic)
 {
-    takes_add(oncall, help, topic);
-    call_say(oncall, ONCALL_ANSWER, help->at);
+    append_delay_note(oncall, help, topic);
+    call_log(oncall, ONCALL_ANSWER, help->at);
 }
 
 /* --- Group roles ------------------------------------------------------------------------------ */
@@ -162,7 +166,7 @@ void oncall_group_join(struct oncall_group *group, const char *name)
     group->there = true;
     while (at < group->count && strcmp(group->names[at], name) != 0)
         at++;
-    if (at == group->count && at < ONCALL_GROUP_MOST)
+    if (at == group->count && at < ONCALL_GROUP_MAX)
         snprintf(group->names[group->count++], ONCALL_NAME_BYTES, "%s", name);
 }
 

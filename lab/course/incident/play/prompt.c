@@ -33,18 +33,18 @@ static void hint_ask(struct oncall *oncall, const char *rest)
 {
     (void)rest;
     if (oncall->hint_ns != TIME_NEVER) {
-        call_say(oncall, ONCALL_TOLD,
+        call_log(oncall, ONCALL_TOLD,
                  CALL_TR(oncall, "Your colleague has not replied yet.",
                          "동료가 아직 확인하고 있습니다."));
         return;
     }
     if (!next_hint(oncall)) {
-        call_say(oncall, ONCALL_TOLD,
+        call_log(oncall, ONCALL_TOLD,
                  CALL_TR(oncall, "There are no more hints.", "힌트가 더 없습니다."));
         return;
     }
     oncall->hint_ns = oncall_now(oncall) + COLLEAGUE_NS;
-    call_say(
+    call_log(
         oncall, ONCALL_TOLD,
         CALL_TR(
             oncall, "You messaged a colleague, who will reply in a minute. `wait` skips ahead.",
@@ -63,7 +63,7 @@ uint64_t typing_next(const struct oncall *oncall)
     return oncall->hint_ns < offer_ns ? oncall->hint_ns : offer_ns;
 }
 
-static void hint_come(struct oncall *oncall)
+static void deliver_hint(struct oncall *oncall)
 {
     call_printf(oncall, ONCALL_HINT, CALL_TR(oncall, "Colleague: %s", "동료: %s"),
                 next_hint(oncall));
@@ -77,12 +77,12 @@ void typing_due(struct oncall *oncall)
     if (now_ns >= oncall->hint_ns) {
         oncall->hint_ns = TIME_NEVER;
         if (!oncall_is_quiet(oncall)) /* Otherwise, the problem was solved without the hint. */
-            hint_come(oncall);
+            deliver_hint(oncall);
     }
     if (is_stuck(oncall) && now_ns >= oncall->answered_ns + STUCK_NS) {
         oncall->offered = true;
         if (oncall->hints == 0)
-            call_say(
+            call_log(
                 oncall, ONCALL_TOLD,
                 CALL_TR(oncall,
                         "You have not changed anything in four minutes. Type `hint` to ask a "
@@ -95,7 +95,7 @@ void typing_due(struct oncall *oncall)
 
 static void wait_begin(struct oncall *oncall, const char *rest)
 {
-    uint64_t for_ns = WAIT_MOST_NS;
+    uint64_t for_ns = DEFAULT_WAIT_NS;
     struct error error;
     char minutes[32]; /* Accept "2m", which is how Prometheus and Go write minutes. */
     size_t bytes = strlen(rest);
@@ -104,7 +104,7 @@ static void wait_begin(struct oncall *oncall, const char *rest)
         rest = minutes;
     }
     if (*rest && !value_parse(rest, UNIT_DURATION, NULL, &for_ns, &error)) {
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return;
     }
     oncall->news = false;
@@ -112,12 +112,12 @@ static void wait_begin(struct oncall *oncall, const char *rest)
     oncall->stage = ONCALL_WAITING;
 }
 
-static void bed_go(struct oncall *oncall, const char *rest)
+static void resolve_incident(struct oncall *oncall, const char *rest)
 {
     const struct incident *incident = oncall->incident;
     (void)rest;
     if (!oncall_is_quiet(oncall)) {
-        call_say(oncall, ONCALL_REFUSED,
+        call_log(oncall, ONCALL_REFUSED,
                  CALL_TR(oncall,
                          "An alert is still active. Use `wait` to wait for it to clear, or "
                          "`escalate` to hand the incident over.",
@@ -131,15 +131,15 @@ static void bed_go(struct oncall *oncall, const char *rest)
         oncall->night_ns = end_ns;
     oncall->ended_ns = oncall_now(oncall);
     oncall->stage = ONCALL_ASLEEP;
-    call_say(oncall, ONCALL_TOLD,
+    call_log(oncall, ONCALL_TOLD,
              CALL_TR(oncall, "Marked as resolved. You will be paged again if an alert fires.",
                      "해결로 처리했습니다. 알림이 다시 발생하면 온콜 호출을 받습니다."));
 }
 
-static void hand_over(struct oncall *oncall, const char *rest)
+static void escalate_incident(struct oncall *oncall, const char *rest)
 {
     (void)rest;
-    call_say(oncall, ONCALL_TOLD,
+    call_log(oncall, ONCALL_TOLD,
              CALL_TR(oncall, "Escalated to the next on-call engineer.",
                      "다음 온콜 담당자에게 에스컬레이션했습니다."));
     oncall->escalated = true;
@@ -148,7 +148,7 @@ static void hand_over(struct oncall *oncall, const char *rest)
 
 static bool word_help(struct oncall *oncall, const char *word);
 
-static void help_say(struct oncall *oncall, const char *rest)
+static void show_oncall_help(struct oncall *oncall, const char *rest)
 {
     char topic[LINE_MAX_BYTES];
     snprintf(topic, sizeof topic, "%s", rest);
@@ -163,9 +163,9 @@ static void help_say(struct oncall *oncall, const char *rest)
     if (!*rest)
         commands_say(oncall);
     else if (help_add(&text, rest, oncall->options.language, &error))
-        page_help_say(oncall, &text, rest);
+        page_show_command_help(oncall, &text, rest);
     else
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
     free(text.at);
 }
 
@@ -174,7 +174,7 @@ static void page_show(struct oncall *oncall, const char *rest)
     char words[8192];
     (void)rest;
     page_add(oncall, &TEXT_CLEARED(words));
-    call_say(oncall, ONCALL_ANSWER, words);
+    call_log(oncall, ONCALL_ANSWER, words);
 }
 
 static const struct {
@@ -184,11 +184,11 @@ static const struct {
 } call_rows[] = {{"page", "호출", page_show, NULL},
                  {"wait", "기다리기", wait_begin, NULL},
                  {"hint", "힌트", hint_ask, NULL},
-                 {"resolve", "해결", bed_go, NULL},
-                 {"escalate", "에스컬레이션", hand_over, NULL},
-                 {"bed", "자러 가기", bed_go, "resolve"},
-                 {"over", "넘기기", hand_over, "escalate"},
-                 {"help", "도움말", help_say, NULL}};
+                 {"resolve", "해결", resolve_incident, NULL},
+                 {"escalate", "에스컬레이션", escalate_incident, NULL},
+                 {"bed", "자러 가기", resolve_incident, "resolve"},
+                 {"over", "넘기기", escalate_incident, "escalate"},
+                 {"help", "도움말", show_oncall_help, NULL}};
 
 static const char *row_summary(const struct oncall *oncall, size_t i)
 {
@@ -246,11 +246,11 @@ static const struct words note_questions[] = {
         {"What would disprove the hypothesis", "가설이 틀렸다면 나타날 현상"}}};
 
 /* Records `# text` as a note. An empty `#` starts a sequence of three questions. */
-static void note_take(struct oncall *oncall, const char *words)
+static void start_note(struct oncall *oncall, const char *words)
 {
     words += strspn(words, " ");
     if (*words)
-        call_say(oncall, ONCALL_NOTE, words);
+        call_log(oncall, ONCALL_NOTE, words);
     else
         oncall->asks = ONCALL_ASKS_SAW;
 }
@@ -261,7 +261,7 @@ static void note_answer(struct oncall *oncall, const char *line)
     snprintf(note, sizeof note, "%s: %s", note_questions[oncall->asks].in[oncall->options.language],
              line);
     if (*line)
-        call_say(oncall, ONCALL_NOTE, note);
+        call_log(oncall, ONCALL_NOTE, note);
     oncall->asks = oncall->asks == ONCALL_ASKS_DISPROVES ? ONCALL_ASKS_COMMAND : oncall->asks + 1;
 }
 
@@ -281,7 +281,7 @@ const char *oncall_question(const struct oncall *oncall)
 /* --- Handling a line -------------------------------------------------------------------------- */
 
 /* Converts single quotes to double quotes in a `tell` command, because redis-cli accepts both. */
-static void quotes_read(char *line)
+static void convert_single_quotes(char *line)
 {
     if (strncmp(line, "tell ", 5) != 0 || strchr(line, '"'))
         return;
@@ -290,13 +290,13 @@ static void quotes_read(char *line)
 }
 
 /* Lists the component's admin commands, for `tell NAME` without arguments. */
-static void tells_say(struct oncall *oncall, uint32_t id)
+static void show_admin_commands(struct oncall *oncall, uint32_t id)
 {
     char words[2048];
     struct text text = TEXT_CLEARED(words);
     if (id)
         help_tells_add(&text, component_kind(call_world(oncall), id));
-    call_say(
+    call_log(
         oncall, ONCALL_ANSWER,
         text.used
             ? words
@@ -319,19 +319,19 @@ static void command_type(struct oncall *oncall, const char *line)
     char words[LINE_MAX_BYTES];
     snprintf(words, sizeof words, "%s", line);
     if (!language_split(&command, words, 0, &error) || !rules_is_sql(call_world(oncall), &command))
-        quotes_read(words); /* In SQL, single quotes have their own meaning. */
+        convert_single_quotes(words); /* In SQL, single quotes have their own meaning. */
     if (!language_split(&command, words, 0, &error) ||
         !rules_read(oncall, &command, &act, &error)) {
         diagnose_paste_error_in_line(&error, &command, words, PASTED_WORLD);
-        call_say_error(oncall, ONCALL_REFUSED, &error);
+        call_log_error(oncall, ONCALL_REFUSED, &error);
         return;
     }
     uint32_t part = rules_part(call_world(oncall), &command);
     if (strcmp(command_word(&command, 0), "tell") == 0 && part &&
         (command.count == 2 || !has_tool(call_world(oncall), part)))
-        tells_say(oncall, part);
+        show_admin_commands(oncall, part);
     else if (act == ACT_CLOSED)
-        call_say_closed(oncall, command_word(&command, 0));
+        call_log_not_allowed(oncall, command_word(&command, 0));
     else if (act == ACT_CHANGE ||
              (act == ACT_TELL && rules_tell_changes(call_world(oncall), &command)))
         change_type(oncall, &command);
@@ -341,7 +341,7 @@ static void command_type(struct oncall *oncall, const char *line)
 
 /* Removes the rest of a command chain from the transcript entry. Those commands get their own
  * entries, and would otherwise appear twice in the timeline. */
-static void typed_cut(struct oncall *oncall, const char *rest)
+static void trim_chain_from_transcript(struct oncall *oncall, const char *rest)
 {
     char *typed = oncall->said[oncall->said_count - 1].words;
     size_t bytes = strlen(typed), later = strlen(rest);
@@ -352,13 +352,13 @@ static void typed_cut(struct oncall *oncall, const char *rest)
     typed[bytes] = 0;
 }
 
-static const char *typed_next(const void *owner, uint32_t *place)
+static const char *next_history_line(const void *owner, uint32_t *position)
 {
     const struct oncall *oncall = owner;
-    return *place < oncall->history_count ? oncall->history[(*place)++] : NULL;
+    return *position < oncall->history_count ? oncall->history[(*position)++] : NULL;
 }
 
-static void typed_keep(struct oncall *oncall, const char *line)
+static void append_to_history(struct oncall *oncall, const char *line)
 {
     oncall->history = array_grow(oncall->history, oncall->history_count, &oncall->history_limit,
                                  sizeof *oncall->history);
@@ -370,14 +370,14 @@ static void shell_type(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
     shell->chains = shell->waits = true;
-    shell->typed = typed_next;
+    shell->typed = next_history_line;
     shell->owner = oncall;
     shell_read(shell, call_world(oncall), line, oncall->options.language);
     shell->typed = NULL; /* The simulation session may outlive the on-call session. */
-    typed_cut(oncall, shell->rest);
+    trim_chain_from_transcript(oncall, shell->rest);
     if (shell->end == SHELL_REFUSES)
-        call_say(oncall, ONCALL_REFUSED, shell->said);
-    else if (shell->end == SHELL_SAYS)
+        call_log(oncall, ONCALL_REFUSED, shell->said);
+    else if (shell->end == SHELL_PRINTS)
         inquiry_wait(oncall, shell->waits_ns);
     if (shell->end == SHELL_REFUSES)
         shell->rest[0] = 0;
@@ -387,17 +387,17 @@ static void shell_type(struct oncall *oncall, const char *line)
     command_type(oncall, shell->line);
     shell->failed = !oncall->hand.busy && !oncall->said[typed].changes;
     if (shell->said[0] && (oncall->hand.busy || oncall->said[typed].changes))
-        call_say(oncall, ONCALL_TOLD, shell->said);
+        call_log(oncall, ONCALL_TOLD, shell->said);
 }
 
 static void line_type(struct oncall *oncall, const char *line)
 {
-    call_say(oncall, ONCALL_TYPED, line);
+    call_log(oncall, ONCALL_TYPED, line);
     if (typing_word_act(oncall, line))
         return;
     unsigned char first = (unsigned char)line[0];
     if (first == 0xe3 || (first >= 0xea && first <= 0xed)) /* The lead bytes of Hangul in UTF-8. */
-        call_say(
+        call_log(
             oncall, ONCALL_REFUSED,
             CALL_TR(oncall,
                     "Korean input is on. Switch to English for commands, or start a note with #.",
@@ -408,7 +408,7 @@ static void line_type(struct oncall *oncall, const char *line)
 
 /* Each command of a chain is handled as a separate line, so each change is counted, and each
  * pasted change waits for confirmation. */
-void typing_go_on(struct oncall *oncall)
+void typing_continue_chain(struct oncall *oncall)
 {
     char line[LINE_MAX_BYTES], speaker[sizeof oncall->speaker];
     const bool pasted = oncall->pasted;
@@ -419,7 +419,7 @@ void typing_go_on(struct oncall *oncall)
         oncall->pasted = oncall->chain.text[0] != 0;
         snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.who);
         if (oncall->pasted && typing_is_word(line))
-            oncall_hear(oncall, oncall->chain.who, line);
+            oncall_chat_enqueue(oncall, oncall->chain.who, line);
         else
             line_type(oncall, line);
     }
@@ -428,7 +428,7 @@ void typing_go_on(struct oncall *oncall)
 }
 
 /* If a command is typed instead of a prediction, appends it to the pending command chain. */
-static bool chain_takes(struct oncall *oncall, const char *line)
+static bool append_to_pending_chain(struct oncall *oncall, const char *line)
 {
     char *rest = session_shell(oncall->session)->rest;
     size_t used = strlen(rest);
@@ -436,7 +436,7 @@ static bool chain_takes(struct oncall *oncall, const char *line)
         return false;
     struct text text = {rest, LINE_MAX_BYTES, used, false};
     text_printf(&text, "; %s", line);
-    typed_keep(oncall, line);
+    append_to_history(oncall, line);
     return true;
 }
 
@@ -459,14 +459,14 @@ bool oncall_type(struct oncall *oncall, const char *line)
         return true;
     }
     if (notes && line[0] == '#' && oncall->asks == ONCALL_ASKS_COMMAND) {
-        note_take(oncall, line + 1);
+        start_note(oncall, line + 1);
         return true;
     }
     if (!open || oncall->hand.busy)
         return false;
     if (oncall->asks == ONCALL_ASKS_BET) {
-        bet_take(oncall, chain_takes(oncall, line) ? "" : line);
-        typing_go_on(oncall);
+        bet_take(oncall, append_to_pending_chain(oncall, line) ? "" : line);
+        typing_continue_chain(oncall);
         return true;
     }
     /* Ignore a prediction that was not requested. */
@@ -477,16 +477,16 @@ bool oncall_type(struct oncall *oncall, const char *line)
         session_shell(oncall->session)->directory[0] = 0;
     snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
-    typed_keep(oncall, line);
+    append_to_history(oncall, line);
     line_type(oncall, line);
-    typing_go_on(oncall);
+    typing_continue_chain(oncall);
     return true;
 }
 
 void oncall_cancel(struct oncall *oncall)
 {
     if (oncall->hand.busy)
-        call_say(oncall, ONCALL_ANSWER, "^C");
+        call_log(oncall, ONCALL_ANSWER, "^C");
     session_shell(oncall->session)->rest[0] = 0;
     oncall->hand.busy = false;
 }

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-static struct session *keep_copy(const struct oncall *oncall)
+static struct session *copy_oncall_session(const struct oncall *oncall)
 {
     const struct session_options options = {.language = oncall->options.language};
     struct error error;
@@ -16,7 +16,7 @@ static struct session *keep_copy(const struct oncall *oncall)
 
 void ways_from_page(struct oncall *oncall)
 {
-    oncall->from = keep_copy(oncall);
+    oncall->from = copy_oncall_session(oncall);
     incident_count_from(oncall->incident, oncall->session, &oncall->page_losses);
     oncall->from_losses = oncall->page_losses;
     credit_tickets_find(oncall);
@@ -27,7 +27,7 @@ void ways_from_repair(struct oncall *oncall)
     if (oncall->repaired_ns != TIME_NEVER)
         return;
     session_close(oncall->from);
-    oncall->from = keep_copy(oncall);
+    oncall->from = copy_oncall_session(oncall);
     oncall->repaired_ns = oncall_now(oncall);
     incident_count_from(oncall->incident, oncall->session, &oncall->from_losses);
 }
@@ -63,20 +63,20 @@ static uint64_t begin_ns(const struct oncall *oncall)
 /* Returns the end of the comparison: the last change plus the author's whole period from the
  * page to the end. Waiting longer therefore neither extends the player's row nor slows the
  * simulation of the alternatives. */
-static uint64_t enough_ns(const struct oncall *oncall)
+static uint64_t comparison_end_ns(const struct oncall *oncall)
 {
     uint64_t last_ns =
         oncall->changed_ns > begin_ns(oncall) ? oncall->changed_ns : begin_ns(oncall);
     return last_ns + oncall->incident->look_ns + oncall->incident->length_ns;
 }
 
-static bool own_was_counted(struct oncall *oncall)
+static bool load_own_losses_from_tally(struct oncall *oncall)
 {
     for (uint32_t i = 0; i < oncall->tally_count; i++)
-        if (oncall->tallies[i].at_ns >= enough_ns(oncall)) {
+        if (oncall->tallies[i].at_ns >= comparison_end_ns(oncall)) {
             oncall->count_ns = oncall->tallies[i].at_ns;
             oncall->own = oncall->tallies[i].losses;
-            incident_since(&oncall->own, &oncall->from_losses);
+            incident_losses_subtract(&oncall->own, &oncall->from_losses);
             return true;
         }
     return false;
@@ -84,25 +84,25 @@ static bool own_was_counted(struct oncall *oncall)
 
 /* Runs the player's session to the end of the comparison, and applies pending changes as they
  * become due. Returns false if the event budget runs out. */
-static bool own_go_on(struct oncall *oncall, uint64_t budget)
+static bool advance_own_run(struct oncall *oncall, uint64_t budget)
 {
-    if (!oncall->count_ns && own_was_counted(oncall))
+    if (!oncall->count_ns && load_own_losses_from_tally(oncall))
         return true;
     if (!oncall->count_ns)
-        oncall->count_ns = enough_ns(oncall);
+        oncall->count_ns = comparison_end_ns(oncall);
     while (oncall_now(oncall) < oncall->count_ns) {
         uint64_t stop_ns = change_next(oncall);
         if (stop_ns > oncall->count_ns)
             stop_ns = oncall->count_ns;
-        bool there = session_advance(oncall->session, stop_ns, budget);
+        bool reached_stop = session_advance(oncall->session, stop_ns, budget);
         if (session_state(oncall->session) == SESSION_FAILED)
             break; /* Keep the losses so far. */
-        if (!there)
+        if (!reached_stop)
             return false;
         change_due(oncall);
     }
     incident_count(oncall->incident, oncall->session, &oncall->own);
-    incident_since(&oncall->own, &oncall->from_losses);
+    incident_losses_subtract(&oncall->own, &oncall->from_losses);
     return true;
 }
 
@@ -129,12 +129,12 @@ bool oncall_retro_work(struct oncall *oncall, uint64_t budget)
     if (oncall->stage != ONCALL_OVER || oncall->counted)
         return false;
     if (!oncall->trial) {
-        if (!own_go_on(oncall, budget))
+        if (!advance_own_run(oncall, budget))
             return true;
         oncall->counted = !trial_begin(oncall);
         return !oncall->counted;
     }
-    oncall->counted = !incident_trial_go_on(oncall->trial, budget);
+    oncall->counted = !incident_trial_advance(oncall->trial, budget);
     return !oncall->counted;
 }
 
@@ -183,18 +183,18 @@ static const char *way_words(const struct oncall *oncall, const struct incident_
     return !retro_is_open(oncall) ? "" : words ? words : way->name;
 }
 
-uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t most)
+uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t max_count)
 {
     const struct incident *incident = oncall->incident;
     uint32_t count = 0;
-    if (most == 0 || oncall->stage != ONCALL_OVER)
+    if (max_count == 0 || oncall->stage != ONCALL_OVER)
         return 0;
     ways[count++] = (struct oncall_way){.words = CALL_TR(oncall, "Your response", "나의 대응"),
                                         .yours = true,
                                         .known = oncall->trial || oncall->counted,
                                         .met = all_met(incident, &oncall->own),
                                         .losses = oncall->own};
-    for (uint32_t i = 0; oncall->trial && i < incident->way_count && count < most; i++) {
+    for (uint32_t i = 0; oncall->trial && i < incident->way_count && count < max_count; i++) {
         const struct incident_row *row = incident_trial_row(oncall->trial, i);
         ways[count++] = (struct oncall_way){.words = way_words(oncall, row->way),
                                             .known = row->done,
@@ -222,14 +222,15 @@ void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
 
 static bool has_impact(const struct incident_losses *losses)
 {
-    return losses->of[INCIDENT_LOST] || losses->of[INCIDENT_FAILED] || losses->of[INCIDENT_DARK];
+    return losses->of[INCIDENT_LOST] || losses->of[INCIDENT_FAILED] ||
+           losses->of[INCIDENT_DOWNTIME];
 }
 
 uint32_t oncall_earlier_periods(struct oncall *oncall, struct oncall_period periods[ONCALL_PERIODS])
 {
     struct incident_losses investigating = oncall->from_losses;
     uint32_t count = 0;
-    incident_since(&investigating, &oncall->page_losses);
+    incident_losses_subtract(&investigating, &oncall->page_losses);
     if (has_impact(&oncall->page_losses))
         periods[count++] = (struct oncall_period){
             CALL_TR(oncall, "Before you were paged", "온콜 호출 이전"), oncall->page_losses};
@@ -262,7 +263,7 @@ void oncall_result(struct oncall *oncall, struct oncall_result *result)
                                      .pauses = oncall->pause_count};
     result->looking = repaired ? oncall->from_losses : oncall->own;
     if (repaired)
-        incident_since(&result->looking, &oncall->page_losses);
+        incident_losses_subtract(&result->looking, &oncall->page_losses);
     if (repaired)
         result->choosing = oncall->own;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)

@@ -112,7 +112,7 @@ void bet_place(struct oncall *oncall, const char *who, uint32_t graph)
                          "%s%sGraph %u is not an option. Choose one of the graphs in the question.",
                          "%s%s%u번 그래프는 고를 수 없습니다. 질문에 나온 번호 중에서 고르세요."),
                  who, who[0] ? ": " : "", graph);
-        call_say(oncall, ONCALL_REFUSED, words);
+        call_log(oncall, ONCALL_REFUSED, words);
         return;
     }
     uint32_t at = oncall->bets_made;
@@ -155,7 +155,7 @@ static void wagers_make(struct oncall *oncall, const struct oncall_graph *graphs
 }
 
 /* Runs the waiting on-call command, which is already in the transcript under its author's name. */
-static void word_run(struct oncall *oncall)
+static void run_held_oncall_command(struct oncall *oncall)
 {
     char word[sizeof oncall->held_word];
     memcpy(word, oncall->held_word, sizeof word);
@@ -164,7 +164,7 @@ static void word_run(struct oncall *oncall)
     typing_word_act(oncall, word);
 }
 
-static void held_run(struct oncall *oncall)
+static void run_held_command(struct oncall *oncall)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     char kind[sizeof oncall->asked[0]];
@@ -174,7 +174,7 @@ static void held_run(struct oncall *oncall)
     oncall->asks = ONCALL_ASKS_COMMAND;
     oncall->said[oncall->held_said].at_ns = oncall_now(oncall);
     if (oncall->held_word[0]) {
-        word_run(oncall);
+        run_held_oncall_command(oncall);
         return;
     }
     rules_kind(&held, &text);
@@ -191,11 +191,11 @@ void bet_take(struct oncall *oncall, const char *line)
     if (digit && line[0] <= '0' + ONCALL_GRAPHS) {
         bet_place(oncall, "", (uint32_t)(line[0] - '0'));
         if (!oncall->holds && can_bet(oncall, (uint32_t)(line[0] - '0')))
-            held_run(oncall);
+            run_held_command(oncall);
     } else if (!line[0]) {
-        held_run(oncall);
+        run_held_command(oncall);
     } else if (!line[1]) {
-        call_say(
+        call_log(
             oncall, ONCALL_REFUSED,
             CALL_TR(
                 oncall,
@@ -203,12 +203,12 @@ void bet_take(struct oncall *oncall, const char *line)
                 "그래프 번호를 입력하세요. 모르겠으면 0을 입력하고, 예측 없이 실행하려면 Enter를 "
                 "누르세요."));
     } else if (!oncall->holds) { /* This is the next command, because answering is optional. */
-        held_run(oncall);
+        run_held_command(oncall);
         oncall_type(oncall, line);
     } else if (line[0] == '#') {
-        call_say(oncall, ONCALL_NOTE, line + strspn(line, "# "));
+        call_log(oncall, ONCALL_NOTE, line + strspn(line, "# "));
     } else {
-        call_say(
+        call_log(
             oncall, ONCALL_REFUSED,
             CALL_TR(oncall,
                     "A change is pending. Press Enter on an empty line to apply it, or Esc to "
@@ -217,7 +217,7 @@ void bet_take(struct oncall *oncall, const char *line)
     }
 }
 
-bool oncall_leave_out(struct oncall *oncall)
+bool oncall_dismiss_question(struct oncall *oncall)
 {
     enum oncall_asks asks = oncall->asks;
     oncall->asks = ONCALL_ASKS_COMMAND;
@@ -227,7 +227,7 @@ bool oncall_leave_out(struct oncall *oncall)
     oncall->said[oncall->held_said].left_out = true;
     oncall->bet_count = oncall->bets_made;
     oncall->held_word[0] = 0;
-    call_say(
+    call_log(
         oncall, ONCALL_TOLD,
         CALL_TR(oncall, "Canceled. Nothing was changed.", "취소했습니다. 변경된 것은 없습니다."));
     return true;
@@ -293,7 +293,7 @@ void bet_due(struct oncall *oncall)
                  wager->graph, graphs[wager->graph - 1].words, wager->turn);
         struct text line = {words, sizeof words, strlen(words), false};
         bets_judge(oncall, wager, &line);
-        call_say(oncall, ONCALL_TURN, words);
+        call_log(oncall, ONCALL_TURN, words);
         call_news(oncall);
     }
 }

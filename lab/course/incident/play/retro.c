@@ -85,7 +85,7 @@ static void figure_at(struct oncall *oncall, struct text *text, uint32_t graph, 
 
 /* Returns when to measure a change's effect: one minute later, or at the next change, because
  * later values belong to that one. */
-static uint64_t turn_ends(const struct oncall *oncall, const struct said *said)
+static uint64_t change_effect_end_ns(const struct oncall *oncall, const struct said *said)
 {
     uint64_t end_ns = said->at_ns + BET_NS;
     if (end_ns > oncall_now(oncall))
@@ -98,7 +98,8 @@ static uint64_t turn_ends(const struct oncall *oncall, const struct said *said)
 
 /* Describes a graph before and after a change. For a diagnostic command, it gives only the value
  * at that time. */
-static void found_add_turn(struct oncall *oncall, const struct said *said, struct moment *moment)
+static void describe_graph_change(struct oncall *oncall, const struct said *said,
+                                  struct moment *moment)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     struct text text = TEXT_CLEARED(moment->found);
@@ -110,7 +111,7 @@ static void found_add_turn(struct oncall *oncall, const struct said *said, struc
     if (!said->acts)
         return;
     struct scraped point;
-    uint64_t end_ns = turn_ends(oncall, said);
+    uint64_t end_ns = change_effect_end_ns(oncall, said);
     if (!oncall_points(oncall, graph, said->at_ns + 1, end_ns, &point, 1)) {
         /* Showing the same scrape twice would suggest that the change had no effect. */
         text_clear(&text);
@@ -140,22 +141,22 @@ static int by_time(const void *a, const void *b)
 
 /* Records a change in the number of lost writes. A decrease is subtracted from the newest
  * losses, which reappeared when their data store recovered. */
-static void lost_add(struct oncall *oncall, uint64_t at_ns, int64_t more)
+static void lost_add(struct oncall *oncall, uint64_t at_ns, int64_t delta)
 {
     struct lost_then *lost = oncall->lost;
-    while (more < 0 && oncall->lost_count) {
+    while (delta < 0 && oncall->lost_count) {
         struct lost_then *last = &lost[oncall->lost_count - 1];
-        int64_t back = -more < last->count ? -more : last->count;
+        int64_t back = -delta < last->count ? -delta : last->count;
         last->count -= back;
-        more += back;
+        delta += back;
         oncall->lost_count -= last->count == 0;
     }
-    if (more <= 0)
+    if (delta <= 0)
         return;
     uint32_t count = oncall->lost_count;
     if (!count || (at_ns > lost[count - 1].at_ns + BET_NS && count < LOSSES_SEEN))
         lost[oncall->lost_count++] = (struct lost_then){.at_ns = at_ns};
-    lost[oncall->lost_count - 1].count += more;
+    lost[oncall->lost_count - 1].count += delta;
 }
 
 /* Builds the timeline rows for lost writes, for which no alert fires. They use the same samples
@@ -212,7 +213,7 @@ static uint32_t moments_make(struct oncall *oncall)
                      CALL_TR(oncall, "(canceled)", "(취소함)"));
         else if (said->kind == ONCALL_TYPED || said->kind == ONCALL_PAGED ||
                  said->kind == ONCALL_ARRIVED)
-            found_add_turn(oncall, said, &moments[count]);
+            describe_graph_change(oncall, said, &moments[count]);
         count++;
     }
     if (count < MOMENTS_MAX)
@@ -226,15 +227,15 @@ static uint32_t moments_make(struct oncall *oncall)
     return count;
 }
 
-uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t most)
+uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t max_count)
 {
     if (oncall->stage != ONCALL_OVER)
         return 0;
     if (!oncall->moments)
         oncall->moments = xcalloc(MOMENTS_MAX, sizeof *oncall->moments);
     uint32_t count = moments_make(oncall);
-    if (count > most)
-        count = most;
+    if (count > max_count)
+        count = max_count;
     for (uint32_t i = 0; i < count; i++) {
         const struct moment *moment = &oncall->moments[i];
         moments[i] = (struct oncall_moment){
@@ -263,10 +264,10 @@ bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error)
     oncall->before.bet = failed;
     oncall->group.turn++;
     call_clear(oncall);
-    return call_fresh(oncall, error);
+    return call_reset(oncall, error);
 }
 
-bool oncall_knows(const struct oncall *oncall)
+bool oncall_is_replay(const struct oncall *oncall)
 {
     return oncall->before.known;
 }
@@ -277,12 +278,12 @@ int64_t oncall_again_bet(const struct oncall *oncall)
 }
 
 uint32_t oncall_points_before(struct oncall *oncall, uint32_t graph, uint64_t from_ns,
-                              uint64_t to_ns, struct scraped *points, uint32_t most)
+                              uint64_t to_ns, struct scraped *points, uint32_t max_count)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; graph < ONCALL_GRAPHS && i < oncall->before.counts[graph]; i++) {
         const struct scraped *point = &oncall->before.points[graph][i];
-        if (point->at_ns >= from_ns && point->at_ns <= to_ns && count < most)
+        if (point->at_ns >= from_ns && point->at_ns <= to_ns && count < max_count)
             points[count++] = *point;
     }
     return count;

@@ -40,7 +40,7 @@ struct oncall_moment {
     const char *found;
     const char *who; /* The author in the chat, or "". */
 };
-uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t most);
+uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t max_count);
 
 struct oncall_result {
     bool counted;                    /* The losses have been computed. */
@@ -79,7 +79,7 @@ struct oncall_way {
     bool refused; /* One of its commands failed. */
     struct incident_losses losses;
 };
-uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t most);
+uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t max_count);
 /* Appends "Missed: GOAL; GOAL", or nothing if the response met every goal. */
 void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
                              const struct oncall_way *way);
@@ -89,11 +89,11 @@ void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
 /* Restarts the same incident, with a prediction of how many requests will fail (-1 for none).
  * The graphs of the previous run are kept for comparison. */
 bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error);
-bool oncall_knows(const struct oncall *oncall); /* Returns whether this is such a replay. */
+bool oncall_is_replay(const struct oncall *oncall); /* Returns whether this is such a replay. */
 int64_t oncall_again_bet(const struct oncall *oncall);
 /* Like oncall_points, but for the first run. */
 uint32_t oncall_points_before(struct oncall *oncall, uint32_t graph, uint64_t from_ns,
-                              uint64_t to_ns, struct scraped *points, uint32_t most);
+                              uint64_t to_ns, struct scraped *points, uint32_t max_count);
 
 /* --- Formatting and saving -------------------------------------------------------------------- */
 
@@ -127,7 +127,7 @@ extern const struct oncall_opened oncall_opened[ONCALL_OPENED];
 
 /* Stores the losses and the Markdown page in the progress file, once all losses are computed.
  * `started_ms` identifies this attempt. Times are from the caller's clock. */
-bool oncall_keep(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
-                 uint64_t now_ms);
+bool oncall_store_progress(struct oncall *oncall, struct progress *progress, uint64_t started_ms,
+                           uint64_t now_ms);
 
 #endif

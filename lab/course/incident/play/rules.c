@@ -71,7 +71,7 @@ bool rules_read(const struct oncall *oncall, const struct command *command, enum
 /* --- Diagnostics and changes ------------------------------------------------------------------ */
 
 /* The admin commands that change how a system runs, as a command and an optional subcommand. */
-static const char *const changing[][2] = {
+static const char *const changing_admin_commands[][2] = {
     {"CONFIG", "SET"},        {"CONFIG", "REWRITE"},      {"REPLICAOF", NULL},
     {"SLAVEOF", NULL},        {"SHUTDOWN", NULL},         {"FLUSHALL", NULL},
     {"FLUSHDB", NULL},        {"FAILOVER", NULL},         {"DEBUG", NULL},
@@ -135,9 +135,10 @@ bool rules_tell_changes(const struct world *world, const struct command *command
     unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
     if (strcmp(command_word(command, 2), "-n") == 0) /* Skip the Redis database number. */
         at = 4;
-    for (size_t i = 0; i < sizeof changing / sizeof *changing; i++)
-        if (text_same_key(command_word(command, at), changing[i][0]) &&
-            (!changing[i][1] || text_same_key(command_word(command, at + 1), changing[i][1])))
+    for (size_t i = 0; i < sizeof changing_admin_commands / sizeof *changing_admin_commands; i++)
+        if (text_same_key(command_word(command, at), changing_admin_commands[i][0]) &&
+            (!changing_admin_commands[i][1] ||
+             text_same_key(command_word(command, at + 1), changing_admin_commands[i][1])))
             return true;
     uint32_t id = component_find(world, command_word(command, 1));
     const struct redis_command *redis = command_find(string_of(command_word(command, at)));
@@ -166,7 +167,7 @@ uint32_t rules_part(const struct world *world, const struct command *command)
 
 /* Returns whether one of the author's mitigations changes this client. If so, it is a job or an
  * app rather than customers. */
-static bool is_in_a_way(const struct incident *incident, const char *part)
+static bool is_changed_by_mitigation(const struct incident *incident, const char *part)
 {
     for (uint32_t i = 0; i < incident->way_count; i++)
         for (uint32_t k = 0; k < incident->ways[i].act_count; k++) {
@@ -191,19 +192,19 @@ static bool is_demand(const char *key)
     return false;
 }
 
-static bool turns_down(const struct command *command)
+static bool changes_demand(const struct command *command)
 {
     const char *dot = strchr(command_word(command, 1), '.');
-    bool down = dot && is_demand(dot + 1);
+    bool has_demand_setting = dot && is_demand(dot + 1);
     for (unsigned i = 2; i < command->count; i++)
-        down = down || is_demand(command_word(command, i));
-    return down;
+        has_demand_setting = has_demand_setting || is_demand(command_word(command, i));
+    return has_demand_setting;
 }
 
-bool rules_customers(const struct oncall *oncall, const struct command *command)
+bool rules_preserves_user_traffic(const struct oncall *oncall, const struct command *command)
 {
-    static const char *const verbs_of_parts[] = {"stop",  "kill",   "restart",
-                                                 "start", "remove", "resume"};
+    static const char *const process_verbs[] = {"stop",  "kill",   "restart",
+                                                "start", "remove", "resume"};
     const struct world *world = call_world(oncall);
     const char *verb = command_word(command, 0);
     uint32_t id = rules_part(world, command);
@@ -211,9 +212,9 @@ bool rules_customers(const struct oncall *oncall, const struct command *command)
         return true;
     const char *name = component_at(world, id)->name;
     if (strcmp(verb, "set") == 0)
-        return !turns_down(command) || is_in_a_way(oncall->incident, name);
-    for (size_t i = 0; i < sizeof verbs_of_parts / sizeof *verbs_of_parts; i++)
-        if (strcmp(verb, verbs_of_parts[i]) == 0)
+        return !changes_demand(command) || is_changed_by_mitigation(oncall->incident, name);
+    for (size_t i = 0; i < sizeof process_verbs / sizeof *process_verbs; i++)
+        if (strcmp(verb, process_verbs[i]) == 0)
             return strncmp(name, "users", 5) != 0;
     return true;
 }

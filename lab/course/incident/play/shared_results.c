@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DIGITS_MOST 15
+#define MAX_LOSS_DIGITS 15
 
 struct nights *oncall_nights(struct oncall *oncall)
 {
@@ -25,10 +25,10 @@ static const char *subject_of(const struct oncall *oncall)
 }
 
 /* Appends as many whole changes as fit, followed by the number of omitted ones. */
-static void did_add(const struct oncall *oncall, struct text *to)
+static void append_change_list(const struct oncall *oncall, struct text *to)
 {
     uint32_t all = 0, more = 0;
-    text_add(to, oncall_knows(oncall) ? CALL_TR(oncall, "(retry) ", "(재도전) ") : "");
+    text_add(to, oncall_is_replay(oncall) ? CALL_TR(oncall, "(retry) ", "(재도전) ") : "");
     for (uint32_t i = 0; i < oncall->said_count; i++) {
         const struct said *said = &oncall->said[i];
         if (said->kind != ONCALL_TYPED || !said->changes)
@@ -47,13 +47,13 @@ static void did_add(const struct oncall *oncall, struct text *to)
         text_add(to, CALL_TR(oncall, "changed nothing", "변경 없음"));
 }
 
-static void losses_take(struct night *night, const struct incident_losses *losses)
+static void set_result_losses(struct night *night, const struct incident_losses *losses)
 {
     memcpy(night->of, losses->of, sizeof night->of);
-    night->of[INCIDENT_DARK] /= (int64_t)SECOND_NS;
+    night->of[INCIDENT_DOWNTIME] /= (int64_t)SECOND_NS;
 }
 
-static void own_take(struct oncall *oncall, struct night *night)
+static void make_own_result(struct oncall *oncall, struct night *night)
 {
     struct oncall_result result;
     struct text did = TEXT(night->did);
@@ -61,8 +61,8 @@ static void own_take(struct oncall *oncall, struct night *night)
     snprintf(night->name, sizeof night->name, "%s",
              oncall->nights.own[0] ? oncall->nights.own : CALL_TR(oncall, "You", "나"));
     text_clear(&did);
-    did_add(oncall, &did);
-    losses_take(night, &result.all);
+    append_change_list(oncall, &did);
+    set_result_losses(night, &result.all);
 }
 
 static const char *loss_name(const struct oncall *oncall, unsigned loss)
@@ -75,14 +75,14 @@ static const char *loss_name(const struct oncall *oncall, unsigned loss)
 static void loss_add(struct text *to, const struct night *night, unsigned loss)
 {
     text_add(to, oncall_loss_digits(night->of[loss]).digits);
-    text_add(to, loss == INCIDENT_DARK ? " s" : "");
+    text_add(to, loss == INCIDENT_DOWNTIME ? " s" : "");
 }
 
 void night_line_add(struct oncall *oncall, struct text *to)
 {
     struct result_line line = {.kind = LINE_NIGHT, .seed = oncall_seed(oncall)};
     struct night own;
-    own_take(oncall, &own);
+    make_own_result(oncall, &own);
     memcpy(line.name, own.name, sizeof line.name);
     snprintf(line.subject, sizeof line.subject, "%.47s", subject_of(oncall));
     memcpy(line.cells[0], own.did, sizeof own.did);
@@ -99,13 +99,13 @@ static bool loss_read(const char *cell, int64_t *number)
 {
     unsigned digits = 0;
     *number = 0;
-    for (const char *c = cell; *c && digits <= DIGITS_MOST; c++)
+    for (const char *c = cell; *c && digits <= MAX_LOSS_DIGITS; c++)
         if (*c >= '0' && *c <= '9') {
             *number = *number * 10 + (*c - '0');
             digits++;
         }
     *number = strstr(cell, " -") ? -*number : *number;
-    return digits && digits <= DIGITS_MOST;
+    return digits && digits <= MAX_LOSS_DIGITS;
 }
 
 bool night_read(struct oncall *oncall, const char *words, struct night *night, struct text *why)
@@ -121,21 +121,21 @@ bool night_read(struct oncall *oncall, const char *words, struct night *night, s
     memcpy(night->name, line.name, sizeof night->name);
     memcpy(night->did, line.cells[0], sizeof night->did);
     snprintf(subject, sizeof subject, "%.47s", subject_of(oncall));
-    return result_line_fits(&line, LINE_NIGHT, subject, oncall_seed(oncall),
-                            oncall->options.language, why);
+    return result_line_matches(&line, LINE_NIGHT, subject, oncall_seed(oncall),
+                               oncall->options.language, why);
 }
 
-bool nights_take(struct oncall *oncall, const struct night *night)
+bool nights_add(struct oncall *oncall, const struct night *night)
 {
     struct nights *nights = &oncall->nights;
     struct night own;
     uint32_t i = 0;
-    own_take(oncall, &own);
+    make_own_result(oncall, &own);
     if (strcmp(night->name, nights->own) == 0 && memcmp(night->of, own.of, sizeof own.of) == 0)
         return true; /* The player's own line was pasted back with the chat. */
     while (i < nights->count && strcmp(nights->others[i].name, night->name) != 0)
         i++;
-    if (i == NIGHTS_MOST)
+    if (i == NIGHTS_MAX)
         return false;
     nights->others[i] = *night;
     nights->count += i == nights->count;
@@ -150,26 +150,26 @@ static bool is_cheaper(const struct night *a, const struct night *b)
     return false;
 }
 
-uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MOST])
+uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MAX])
 {
-    struct oncall_way ways[NIGHT_ROWS_MOST - NIGHTS_MOST];
+    struct oncall_way ways[NIGHT_ROWS_MAX - NIGHTS_MAX];
     struct oncall_result result;
     uint32_t count = oncall->nights.count;
     if (!count)
         return 0;
     memcpy(rows, oncall->nights.others, count * sizeof *rows);
     oncall_result(oncall, &result);
-    uint32_t way_count = oncall_ways(oncall, ways, NIGHT_ROWS_MOST - NIGHTS_MOST);
+    uint32_t way_count = oncall_ways(oncall, ways, NIGHT_ROWS_MAX - NIGHTS_MAX);
     for (uint32_t i = 0; i < way_count; i++) {
         if (ways[i].yours) {
-            own_take(oncall, &rows[count++]);
+            make_own_result(oncall, &rows[count++]);
         } else if (ways[i].known) {
             for (unsigned loss = 0; result.repaired_ns != TIME_NEVER && loss < INCIDENT_LOSSES;
                  loss++)
                 ways[i].losses.of[loss] += result.looking.of[loss];
             rows[count].name[0] = 0;
             snprintf(rows[count].did, sizeof rows[count].did, "%s", ways[i].words);
-            losses_take(&rows[count++], &ways[i].losses);
+            set_result_losses(&rows[count++], &ways[i].losses);
         }
     }
     for (uint32_t i = 1; i < count; i++)
@@ -200,7 +200,7 @@ const char *nights_remark(const struct oncall *oncall)
 
 void nights_markdown(struct oncall *oncall, struct text *to)
 {
-    struct night rows[NIGHT_ROWS_MOST];
+    struct night rows[NIGHT_ROWS_MAX];
     uint32_t count = nights_rows(oncall, rows);
     if (!count)
         return;

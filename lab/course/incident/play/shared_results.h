@@ -8,8 +8,8 @@
 #include "lab/course/incident/play/on_call.h"
 #include "lab/session/share/result_line.h"
 
-#define NIGHTS_MOST     8
-#define NIGHT_ROWS_MOST (NIGHTS_MOST + 32)
+#define NIGHTS_MAX     8
+#define NIGHT_ROWS_MAX (NIGHTS_MAX + 32)
 /* Small enough that the whole result fits into one line of a pasted chat. */
 #define NIGHT_DID_BYTES 170
 
@@ -21,7 +21,7 @@ struct night {
 
 struct nights {
     char own[LINE_NAME_BYTES]; /* The player's name, or "" if not entered yet. */
-    struct night others[NIGHTS_MOST];
+    struct night others[NIGHTS_MAX];
     uint32_t count;
 };
 
@@ -33,10 +33,10 @@ void night_line_add(struct oncall *oncall, struct text *to);
  * reason to `why`. */
 bool night_read(struct oncall *oncall, const char *words, struct night *night, struct text *why);
 /* Adds a result, or replaces the one with the same name. Returns false if the table is full. */
-bool nights_take(struct oncall *oncall, const struct night *night);
+bool nights_add(struct oncall *oncall, const struct night *night);
 /* Lists the players and the author's mitigations, with the smallest losses first. Returns 0 if
  * no result has been added. */
-uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MOST]);
+uint32_t nights_rows(struct oncall *oncall, struct night rows[NIGHT_ROWS_MAX]);
 const char *nights_heading(const struct oncall *oncall);
 const char *nights_remark(const struct oncall *oncall);
 void nights_markdown(struct oncall *oncall, struct text *to);

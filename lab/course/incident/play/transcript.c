@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-void call_say(struct oncall *oncall, enum oncall_kind kind, const char *words)
+void call_log(struct oncall *oncall, enum oncall_kind kind, const char *words)
 {
     oncall->said =
         array_grow(oncall->said, oncall->said_count, &oncall->said_limit, sizeof *oncall->said);
@@ -30,10 +30,10 @@ void call_printf(struct oncall *oncall, enum oncall_kind kind, const char *forma
     va_start(arguments, format);
     text_vprintf(&TEXT(words), format, arguments);
     va_end(arguments);
-    call_say(oncall, kind, words);
+    call_log(oncall, kind, words);
 }
 
-void call_say_unavailable(struct oncall *oncall, const char *what)
+void call_log_unavailable(struct oncall *oncall, const char *what)
 {
     call_printf(
         oncall, ONCALL_REFUSED,
@@ -43,10 +43,10 @@ void call_say_unavailable(struct oncall *oncall, const char *what)
         what);
 }
 
-void call_say_closed(struct oncall *oncall, const char *verb)
+void call_log_not_allowed(struct oncall *oncall, const char *verb)
 {
     if (strcmp(verb, "share") == 0)
-        call_say_unavailable(oncall, verb);
+        call_log_unavailable(oncall, verb);
     else
         call_printf(
             oncall, ONCALL_REFUSED,
@@ -57,11 +57,11 @@ void call_say_closed(struct oncall *oncall, const char *verb)
             verb);
 }
 
-void call_say_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
+void call_log_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
 {
     char words[LINE_MAX_BYTES];
     error_add(&TEXT_CLEARED(words), error, oncall->options.language);
-    call_say(oncall, kind, words);
+    call_log(oncall, kind, words);
 }
 
 uint32_t oncall_said_count(const struct oncall *oncall)

@@ -7,7 +7,7 @@
 
 #include "lab/import/common/component_settings.h"
 
-#define STANDBYS_MOST 8u
+#define MAX_STANDBYS 8u
 
 static const char host_letters[] =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
@@ -33,7 +33,7 @@ const char *database_standbys(char *words, char count[32])
     if (open) {
         *open = 0;
         snprintf(count, 32, "%s %lu ", import_has_word(words, "any") ? "ANY" : "FIRST",
-                 number > 0 && number <= STANDBYS_MOST ? number : 1);
+                 number > 0 && number <= MAX_STANDBYS ? number : 1);
     }
     char *names = open ? open + 1 : words;
     for (char *at = names; *at; at++)
@@ -44,59 +44,64 @@ const char *database_standbys(char *words, char count[32])
 
 /* An option without a value turns a switch on, and a skip- prefix turns it off. The value of
  * log-bin may be a file name. */
-static void mysql_take(struct given *given, uint32_t line, const char *name, const char *value)
+static void import_mysql_setting(struct given *given, uint32_t line, const char *name,
+                                 const char *value)
 {
     name += strncmp(name, "loose", 5) == 0 && name[5] ? 6 : 0;
     bool skips = strncmp(name, "skip", 4) == 0 && name[4],
          disables = strncmp(name, "disable", 7) == 0 && name[7];
     if ((skips || disables) && given_try(given, name + (skips ? 5 : 8), "off"))
         return;
-    given_take(given, line, name, !value[0] || text_same_key(name, "log_bin") ? "on" : value);
+    given_import_setting(given, line, name,
+                         !value[0] || text_same_key(name, "log_bin") ? "on" : value);
 }
 
-void database_take(struct given *given, uint32_t line, const char *written, const char *value)
+void database_import_setting(struct given *given, uint32_t line, const char *written,
+                             const char *value)
 {
     char name[256]; /* A quoted option may contain its value after a space. */
     text_add_bytes(&TEXT_CLEARED(name), written, strcspn(written, " \t"));
     if (text_same_key(name, given->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
         text_add(&TEXT_CLEARED(given->data_directory), value);
     if (name[0] == '!' || strncmp(name, "include", 7) == 0)
-        plan_say(given->plan, line, name, "includes are not followed; import that file separately",
-                 "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");
+        plan_skip_line_tr(given->plan, line, name,
+                          "includes are not followed; import that file separately",
+                          "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");
     else if (given->kind != KIND_POSTGRES)
-        mysql_take(given, line, name, value);
+        import_mysql_setting(given, line, name, value);
     else if (text_same_key(name, "primary_conninfo"))
         database_host_read(value, given->primary);
     else if (text_same_key(name, "synchronous_standby_names"))
         snprintf(given->standbys, sizeof given->standbys, "%s", value);
     else if (text_same_key(name, "archive_mode") && !import_has_word(value, "off"))
-        plan_say(given->plan, line, name,
-                 "archiving needs a target host: archive_mode=on archive_to=MACHINE",
-                 "아카이브를 저장할 호스트가 필요합니다: archive_mode=on archive_to=MACHINE");
+        plan_skip_line_tr(
+            given->plan, line, name,
+            "archiving needs a target host: archive_mode=on archive_to=MACHINE",
+            "아카이브를 저장할 호스트가 필요합니다: archive_mode=on archive_to=MACHINE");
     else
-        given_take(given, line, name, value);
+        given_import_setting(given, line, name, value);
 }
 
-void database_text_take(struct given *given, const char *text)
+void database_import_text(struct given *given, const char *text)
 {
     const char *sections = given->kind == KIND_POSTGRES ? NULL
                            : given->kind == KIND_MYSQL  ? "mysqld|server"
                                                         : "mysqld|server|mariadb|mariadbd";
-    given_lines(given, text, sections, database_take);
+    given_lines(given, text, sections, database_import_setting);
 }
 
-static void bouncer_line_take(struct given *given, uint32_t line, const char *name,
-                              const char *value)
+static void import_bouncer_setting(struct given *given, uint32_t line, const char *name,
+                                   const char *value)
 {
     if (strstr(value, "host=") && !given->primary[0])
         database_host_read(value, given->primary);
     else
-        given_take(given, line, name, value);
+        given_import_setting(given, line, name, value);
 }
 
-void bouncer_text_take(struct given *given, const char *text)
+void bouncer_import_text(struct given *given, const char *text)
 {
-    given_lines(given, text, "pgbouncer|databases", bouncer_line_take);
+    given_lines(given, text, "pgbouncer|databases", import_bouncer_setting);
 }
 
 /* --- Importing a file alone ------------------------------------------------------------------- */
@@ -135,8 +140,8 @@ bool postgresql_conf_is(const struct import *import)
 }
 
 /* Writes the component's host and the start of its `add` line. */
-static void part_begin(const struct given *given, char name[PLAN_NAME], const char *like,
-                       const char *on)
+static void write_database_component(const struct given *given, char name[PLAN_NAME],
+                                     const char *like, const char *on)
 {
     char host[PLAN_NAME + 8], machine[PLAN_NAME];
     plan_name(given->plan, name, like, "db");
@@ -147,17 +152,17 @@ static void part_begin(const struct given *given, char name[PLAN_NAME], const ch
 }
 
 /* Adds the synchronous standbys, because commits would otherwise wait for them. */
-static void standbys_make(struct given *given, const char *primary)
+static void add_synchronous_standbys(struct given *given, const char *primary)
 {
-    char count[32], word[64], name[PLAN_NAME], names[STANDBYS_MOST * (PLAN_NAME + 2)];
+    char count[32], word[64], name[PLAN_NAME], names[MAX_STANDBYS * (PLAN_NAME + 2)];
     struct text text = TEXT_CLEARED(names);
     const char *list = database_standbys(given->standbys, count);
     unsigned long wanted = count[0] ? strtoul(strchr(count, ' '), NULL, 10) : 0;
-    for (unsigned i = 0; i < STANDBYS_MOST; i++) {
+    for (unsigned i = 0; i < MAX_STANDBYS; i++) {
         bool named = text_list_next(&list, word, sizeof word);
         if (!named && i >= wanted)
             break;
-        part_begin(given, name, named && word[0] != '*' ? word : "standby", NULL);
+        write_database_component(given, name, named && word[0] != '*' ? word : "standby", NULL);
         fprintf(given->import->world, " replicaof=%s\n", primary);
         text_printf(&text, "%s%s", i > 0 ? ", " : "", name);
     }
@@ -166,20 +171,20 @@ static void standbys_make(struct given *given, const char *primary)
                 count, count[0] ? "(" : "", names, count[0] ? ")" : "");
 }
 
-static void alone_import(struct import *import, enum kind_id kind)
+static void import_standalone_database(struct import *import, enum kind_id kind)
 {
     struct given given = {.import = import, .plan = plan_open(import), .kind = kind};
     char name[PLAN_NAME], primary[PLAN_NAME] = "", client[PLAN_NAME], machine[PLAN_NAME],
                           words[128];
-    database_text_take(&given, import->text);
+    database_import_text(&given, import->text);
     if (given.primary[0]) {
-        part_begin(&given, primary, "primary", NULL);
+        write_database_component(&given, primary, "primary", NULL);
         fputc('\n', import->world);
     }
-    part_begin(&given, name, import->name ? import->name : "db", import->machine);
-    given_put(&given);
+    write_database_component(&given, name, import->name ? import->name : "db", import->machine);
+    given_write_settings(&given);
     fprintf(import->world, "%s%s\n", primary[0] ? " replicaof=" : "", primary);
-    standbys_make(&given, primary[0] ? primary : name);
+    add_synchronous_standbys(&given, primary[0] ? primary : name);
     plan_name(given.plan, client, "orders", "client");
     plan_name(given.plan, machine, "app-1", "client-host");
     snprintf(words, sizeof words, "to=%s op=insert rate=200/s maximumPoolSize=10",
@@ -191,13 +196,13 @@ static void alone_import(struct import *import, enum kind_id kind)
 
 void my_cnf_import(struct import *import)
 {
-    alone_import(import,
-                 line_begins(import, "[mariadb|[mariadbd", "]") ? KIND_MARIADB : KIND_MYSQL);
+    import_standalone_database(import, line_begins(import, "[mariadb|[mariadbd", "]") ? KIND_MARIADB
+                                                                                      : KIND_MYSQL);
 }
 
 void postgresql_conf_import(struct import *import)
 {
-    alone_import(import, KIND_POSTGRES);
+    import_standalone_database(import, KIND_POSTGRES);
 }
 
 bool pgbouncer_ini_is(const struct import *import)
@@ -210,12 +215,13 @@ void pgbouncer_ini_import(struct import *import)
     struct given given = {.import = import, .plan = plan_open(import), .kind = KIND_PGBOUNCER};
     struct given database = {.import = import, .plan = given.plan, .kind = KIND_POSTGRES};
     char name[PLAN_NAME], target[PLAN_NAME], client[PLAN_NAME], machine[PLAN_NAME], words[128];
-    bouncer_text_take(&given, import->text);
-    part_begin(&database, target, "db", NULL);
+    bouncer_import_text(&given, import->text);
+    write_database_component(&database, target, "db", NULL);
     fputc('\n', import->world);
-    part_begin(&given, name, import->name ? import->name : "pgbouncer", import->machine);
+    write_database_component(&given, name, import->name ? import->name : "pgbouncer",
+                             import->machine);
     fprintf(import->world, " to=%s", target);
-    given_put(&given);
+    given_write_settings(&given);
     fputc('\n', import->world);
     plan_name(given.plan, client, "orders", "client");
     plan_name(given.plan, machine, "app-1", "client-host");

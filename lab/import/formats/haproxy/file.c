@@ -31,20 +31,23 @@ static const struct {
 
 /* --- Helpers for each line -------------------------------------------------------------------- */
 
-void haproxy_wrong(struct haproxy_reader *reader, unsigned word, const struct error *error)
+void haproxy_report_error(struct haproxy_reader *reader, unsigned word, const struct error *error)
 {
-    import_wrong(reader->import, reader->words->line, reader->words->words[word].column, error);
+    import_report_error(reader->import, reader->words->line, reader->words->words[word].column,
+                        error);
 }
 
-void haproxy_left(struct haproxy_reader *reader, const char *name, const char *en, const char *ko)
+void haproxy_skip_line(struct haproxy_reader *reader, const char *name, const char *en,
+                       const char *ko)
 {
-    plan_left(reader->plan, reader->words->line, name,
-              reader->import->language == LANGUAGE_KO ? ko : en);
+    plan_skip_line(reader->plan, reader->words->line, name,
+                   reader->import->language == LANGUAGE_KO ? ko : en);
 }
 
 /* Returns whether the simulated balancer supports this value. If not, the line is skipped rather
  * than rejected, because HAProxy accepts it. */
-static bool fits(struct haproxy_reader *reader, const char *parameter, uint64_t value)
+static bool is_supported_balancer_value(struct haproxy_reader *reader, const char *parameter,
+                                        uint64_t value)
 {
     const struct kind *kind = catalog[KIND_BALANCER];
     const struct parameter *row = &kind->parameters[parameter_find(kind, parameter)];
@@ -55,7 +58,7 @@ static bool fits(struct haproxy_reader *reader, const char *parameter, uint64_t 
     value_add_exact(&TEXT(max), row->maximum, row->unit, NULL);
     text_printf(&TEXT(en), "the supported range is %s to %s", min, max);
     text_printf(&TEXT(ko), "지원 범위는 %s부터 %s까지입니다", min, max);
-    haproxy_left(reader, parameter, en, ko);
+    haproxy_skip_line(reader, parameter, en, ko);
     return false;
 }
 
@@ -65,8 +68,8 @@ void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *pa
     struct error error;
     uint64_t value;
     if (!value_parse(command_word(reader->words, word), UNIT_COUNT, NULL, &value, &error))
-        haproxy_wrong(reader, word < reader->words->count ? word : word - 1, &error);
-    else if (fits(reader, parameter, value))
+        haproxy_report_error(reader, word < reader->words->count ? word : word - 1, &error);
+    else if (is_supported_balancer_value(reader, parameter, value))
         *number = value;
 }
 
@@ -76,12 +79,12 @@ void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *para
     struct error error;
     uint64_t value;
     if (!haproxy_time(command_word(reader->words, word), &value, &error))
-        haproxy_wrong(reader, word < reader->words->count ? word : word - 1, &error);
-    else if (fits(reader, parameter, value))
+        haproxy_report_error(reader, word < reader->words->count ? word : word - 1, &error);
+    else if (is_supported_balancer_value(reader, parameter, value))
         *time_ns = value;
 }
 
-static void copy(char to[HAPROXY_NAME], const char *from)
+static void copy_haproxy_name(char to[HAPROXY_NAME], const char *from)
 {
     struct text text = {to, HAPROXY_NAME, 0, false};
     text_clear(&text);
@@ -90,13 +93,13 @@ static void copy(char to[HAPROXY_NAME], const char *from)
 
 /* --- Supported keywords ----------------------------------------------------------------------- */
 
-static void mode_take(struct haproxy_reader *reader)
+static void parse_haproxy_mode(struct haproxy_reader *reader)
 {
     reader->proxy->tcp = strcmp(command_word(reader->words, 1), "tcp") == 0;
 }
 
 /* An unsupported algorithm is replaced by the most similar supported policy. */
-static void balance_take(struct haproxy_reader *reader)
+static void parse_haproxy_balance(struct haproxy_reader *reader)
 {
     static const struct {
         const char *name, *policy;
@@ -107,107 +110,107 @@ static void balance_take(struct haproxy_reader *reader)
     char en[160] = "not simulated; using policy=",
          ko[160] = "시뮬레이션하지 않음. 대체 설정: policy=";
     if (word_listed(word, "roundrobin leastconn source")) {
-        copy(reader->proxy->policy, word);
+        copy_haproxy_name(reader->proxy->policy, word);
         return;
     }
     for (size_t i = 0; i < sizeof near / sizeof near[0]; i++) {
         if (strncmp(word, near[i].name, strlen(near[i].name)) != 0)
             continue;
-        copy(reader->proxy->policy, near[i].policy);
+        copy_haproxy_name(reader->proxy->policy, near[i].policy);
         strcat(en, near[i].policy);
         strcat(ko, near[i].policy);
-        haproxy_left(reader, "balance", en, ko);
+        haproxy_skip_line(reader, "balance", en, ko);
         return;
     }
     struct error error;
     error_set(&error, ERROR_NOT_A_CHOICE, 0, word, "roundrobin|leastconn|source|first|uri|random");
-    haproxy_wrong(reader, reader->words->count > 1, &error);
+    haproxy_report_error(reader, reader->words->count > 1, &error);
 }
 
-static void bind_take(struct haproxy_reader *reader)
+static void parse_haproxy_bind(struct haproxy_reader *reader)
 {
     for (unsigned i = 2; i < reader->words->count; i++)
         reader->proxy->tls |= strcmp(command_word(reader->words, i), "ssl") == 0;
 }
 
-static void route_take(struct haproxy_reader *reader)
+static void parse_haproxy_route(struct haproxy_reader *reader)
 {
     struct haproxy_proxy *proxy = reader->proxy;
     const char *name = command_word(reader->words, 1);
     if (strchr(name, '%') || proxy->section == SECTION_DEFAULTS) {
         reader->file->chooses = true;
-        haproxy_left(
+        haproxy_skip_line(
             reader, "use_backend",
             "the backend name depends on the request, so each backend gets its own load balancer",
             "백엔드 이름이 요청에 따라 달라지므로 백엔드마다 로드 밸런서를 따로 만듭니다");
         return;
     }
-    proxy->routes = plan_more(proxy->routes, proxy->route_count, sizeof *proxy->routes);
+    proxy->routes = plan_grow_array(proxy->routes, proxy->route_count, sizeof *proxy->routes);
     struct haproxy_route *route = &proxy->routes[proxy->route_count++];
-    copy(route->backend, name);
+    copy_haproxy_name(route->backend, name);
     route->line = reader->words->line;
     route->usual = strcmp(command_word(reader->words, 0), "default_backend") == 0;
 }
 
-static void cookie_take(struct haproxy_reader *reader)
+static void parse_haproxy_cookie(struct haproxy_reader *reader)
 {
     reader->proxy->cookie = true;
 }
 
-static void maxconn_take(struct haproxy_reader *reader)
+static void parse_haproxy_maxconn(struct haproxy_reader *reader)
 {
     haproxy_number(reader, 1, "maxconn", &reader->proxy->maxconn);
 }
 
-static void retries_take(struct haproxy_reader *reader)
+static void parse_haproxy_retries(struct haproxy_reader *reader)
 {
     haproxy_number(reader, 1, "retries", &reader->proxy->retries);
 }
 
-static void disabled_take(struct haproxy_reader *reader)
+static void parse_haproxy_disabled(struct haproxy_reader *reader)
 {
     reader->proxy->disabled = strcmp(command_word(reader->words, 0), "disabled") == 0;
 }
 
 /* Parses `option httpchk` with METHOD URI or only a URI, and `http-check send uri /health`,
  * which exists since 2.2. */
-static void page_take(struct haproxy_reader *reader)
+static void parse_haproxy_http_check(struct haproxy_reader *reader)
 {
     const struct command *words = reader->words;
     struct haproxy_proxy *proxy = reader->proxy;
     bool option = strcmp(command_word(words, 0), "option") == 0;
     if (option) {
         proxy->asks = ASKS_PAGE;
-        copy(proxy->page, words->count > 3   ? command_word(words, 3)
-                          : words->count > 2 ? command_word(words, 2)
-                                             : "/");
+        copy_haproxy_name(proxy->page, words->count > 3   ? command_word(words, 3)
+                                       : words->count > 2 ? command_word(words, 2)
+                                                          : "/");
     }
     for (unsigned i = 2; !option && i + 1 < words->count; i++)
         if (strcmp(command_word(words, i), "uri") == 0)
-            copy(proxy->page, command_word(words, i + 1));
+            copy_haproxy_name(proxy->page, command_word(words, i + 1));
     if (!option && strcmp(command_word(words, 1), "send") != 0)
-        haproxy_left(reader, "http-check", reasons[REASON_CHECK].words[0],
-                     reasons[REASON_CHECK].words[1]);
+        haproxy_skip_line(reader, "http-check", reasons[REASON_CHECK].words[0],
+                          reasons[REASON_CHECK].words[1]);
 }
 
-static void redispatch_take(struct haproxy_reader *reader)
+static void parse_haproxy_redispatch(struct haproxy_reader *reader)
 {
     reader->proxy->redispatch = true;
     if (reader->words->count > 2 && strcmp(command_word(reader->words, 2), "-1") != 0)
-        haproxy_left(
+        haproxy_skip_line(
             reader, "option redispatch",
             "the interval is not simulated; with a cookie, the last retry goes to another server",
             "간격 값은 시뮬레이션하지 않습니다. 쿠키가 있으면 마지막 재시도 요청만 다른 서버로 "
             "보냅니다");
 }
 
-static void ping_take(struct haproxy_reader *reader)
+static void parse_haproxy_redis_check(struct haproxy_reader *reader)
 {
     reader->proxy->asks = ASKS_PING;
 }
 
 /* Recognizes the Redis checks `tcp-check send PING` and `tcp-check expect string role:master`. */
-static void tcp_check_take(struct haproxy_reader *reader)
+static void parse_haproxy_tcp_check(struct haproxy_reader *reader)
 {
     struct haproxy_proxy *proxy = reader->proxy;
     for (unsigned i = 2; i < reader->words->count; i++) {
@@ -219,7 +222,7 @@ static void tcp_check_take(struct haproxy_reader *reader)
     }
 }
 
-static void connect_take(struct haproxy_reader *reader)
+static void parse_haproxy_connect_timeout(struct haproxy_reader *reader)
 {
     unsigned word = reader->words->count > 2 ? 2 : 1; /* The legacy form is `contimeout 5000`. */
     if (strcmp(command_word(reader->words, word), "0") == 0)
@@ -228,26 +231,26 @@ static void connect_take(struct haproxy_reader *reader)
         haproxy_span(reader, word, "timeout_connect", &reader->proxy->connect_ns);
 }
 
-static void answer_take(struct haproxy_reader *reader)
+static void parse_haproxy_server_timeout(struct haproxy_reader *reader)
 {
     haproxy_span(reader, reader->words->count > 2 ? 2 : 1, "timeout_server",
                  &reader->proxy->answer_ns);
 }
 
-static void tunnel_take(struct haproxy_reader *reader)
+static void parse_haproxy_tunnel_timeout(struct haproxy_reader *reader)
 {
     haproxy_span(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_ns);
 }
 
-static void hash_type_take(struct haproxy_reader *reader)
+static void parse_haproxy_hash_type(struct haproxy_reader *reader)
 {
     reader->proxy->consistent = strcmp(command_word(reader->words, 1), "consistent") == 0;
     if (reader->words->count > 2)
-        haproxy_left(reader, "hash-type", "the default hash function is used",
-                     "기본 해시 함수를 사용합니다");
+        haproxy_skip_line(reader, "hash-type", "the default hash function is used",
+                          "기본 해시 함수를 사용합니다");
 }
 
-static void backups_take(struct haproxy_reader *reader)
+static void parse_haproxy_allbackups(struct haproxy_reader *reader)
 {
     reader->proxy->all_backups = true;
 }
@@ -255,38 +258,38 @@ static void backups_take(struct haproxy_reader *reader)
 static const struct {
     const char *name;
     void (*take)(struct haproxy_reader *reader);
-} known[] = {{"mode", mode_take},
-             {"balance", balance_take},
-             {"hash-type", hash_type_take},
-             {"bind", bind_take},
-             {"default_backend", route_take},
-             {"use_backend", route_take},
-             {"cookie", cookie_take},
-             {"maxconn", maxconn_take},
-             {"retries", retries_take},
-             {"disabled", disabled_take},
-             {"enabled", disabled_take},
-             {"option httpchk", page_take},
-             {"http-check", page_take},
-             {"option redispatch", redispatch_take},
-             {"redispatch", redispatch_take},
-             {"option redis-check", ping_take},
+} known[] = {{"mode", parse_haproxy_mode},
+             {"balance", parse_haproxy_balance},
+             {"hash-type", parse_haproxy_hash_type},
+             {"bind", parse_haproxy_bind},
+             {"default_backend", parse_haproxy_route},
+             {"use_backend", parse_haproxy_route},
+             {"cookie", parse_haproxy_cookie},
+             {"maxconn", parse_haproxy_maxconn},
+             {"retries", parse_haproxy_retries},
+             {"disabled", parse_haproxy_disabled},
+             {"enabled", parse_haproxy_disabled},
+             {"option httpchk", parse_haproxy_http_check},
+             {"http-check", parse_haproxy_http_check},
+             {"option redispatch", parse_haproxy_redispatch},
+             {"redispatch", parse_haproxy_redispatch},
+             {"option redis-check", parse_haproxy_redis_check},
              {"option tcp-check", NULL}, /* The tcp-check lines define the check. */
-             {"tcp-check", tcp_check_take},
-             {"timeout connect", connect_take},
-             {"contimeout", connect_take},
-             {"timeout server", answer_take},
-             {"srvtimeout", answer_take},
-             {"timeout tunnel", tunnel_take},
-             {"option allbackups", backups_take},
-             {"server", haproxy_server_take},
-             {"server-template", haproxy_server_take},
-             {"default-server", haproxy_server_take}};
+             {"tcp-check", parse_haproxy_tcp_check},
+             {"timeout connect", parse_haproxy_connect_timeout},
+             {"contimeout", parse_haproxy_connect_timeout},
+             {"timeout server", parse_haproxy_server_timeout},
+             {"srvtimeout", parse_haproxy_server_timeout},
+             {"timeout tunnel", parse_haproxy_tunnel_timeout},
+             {"option allbackups", parse_haproxy_allbackups},
+             {"server", haproxy_parse_server},
+             {"server-template", haproxy_parse_server},
+             {"default-server", haproxy_parse_server}};
 enum { KNOWN = sizeof known / sizeof known[0], KEYWORDS = sizeof keywords / sizeof keywords[0] };
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
 
-static void left_take(struct haproxy_reader *reader, const char *written)
+static void skip_unsupported_keyword(struct haproxy_reader *reader, const char *written)
 {
     const char *name = written;
     const char *nearest = NULL;
@@ -297,7 +300,7 @@ static void left_take(struct haproxy_reader *reader, const char *written)
     for (size_t i = 0; i < KEYWORDS; i++) {
         if (strcmp(keywords[i].name, name) == 0) {
             const char *const *words = reasons[keywords[i].reason].words;
-            haproxy_left(reader, written, words[0], words[1]);
+            haproxy_skip_line(reader, written, words[0], words[1]);
             return;
         }
         nearest_try(name, keywords[i].name, &nearest, &distance);
@@ -308,12 +311,12 @@ static void left_take(struct haproxy_reader *reader, const char *written)
         snprintf(en, sizeof en, "unknown to HAProxy 2.6; did you mean `%s`?", nearest);
         snprintf(ko, sizeof ko, "HAProxy 2.6에 없는 설정. 혹시 `%s`인가요?", nearest);
     }
-    haproxy_left(reader, name, en, ko);
+    haproxy_skip_line(reader, name, en, ko);
 }
 
 /* "option httpchk" and "timeout connect" are each treated as one keyword. A `no` prefix, as in
  * `no option redispatch`, turns an option off. */
-static void keyword_take(struct haproxy_reader *reader)
+static void parse_haproxy_keyword(struct haproxy_reader *reader)
 {
     struct command rest;
     char name[2 * HAPROXY_NAME];
@@ -339,7 +342,7 @@ static void keyword_take(struct haproxy_reader *reader)
             known[i].take(reader);
         return;
     }
-    left_take(reader, name);
+    skip_unsupported_keyword(reader, name);
 }
 
 /* --- Sections --------------------------------------------------------------------------------- */
@@ -410,13 +413,13 @@ static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section sect
     proxy.routes = NULL;
     proxy.server_count = proxy.route_count = 0;
     proxy.line = reader->words->line;
-    copy(proxy.name, strcmp(name, "from") == 0 ? "" : name);
-    file->proxies = plan_more(file->proxies, file->proxy_count, sizeof *file->proxies);
+    copy_haproxy_name(proxy.name, strcmp(name, "from") == 0 ? "" : name);
+    file->proxies = plan_grow_array(file->proxies, file->proxy_count, sizeof *file->proxies);
     file->proxies[file->proxy_count] = proxy;
     reader->proxy = &file->proxies[file->proxy_count++];
 }
 
-static void line_take(struct haproxy_reader *reader)
+static void parse_haproxy_line(struct haproxy_reader *reader)
 {
     bool is_section;
     const char *first = command_word(reader->words, 0);
@@ -425,16 +428,17 @@ static void line_take(struct haproxy_reader *reader)
         proxy_begin(reader, section);
     } else if (is_section) {
         reader->proxy = NULL;
-        haproxy_left(reader, first, "this section does not affect simulated requests",
-                     "요청 처리에 영향이 없는 섹션입니다");
+        haproxy_skip_line(reader, first, "this section does not affect simulated requests",
+                          "요청 처리에 영향이 없는 섹션입니다");
     } else if (first[0] == '.') {
-        haproxy_left(reader, first,
-                     "conditions are not evaluated, so the lines that follow always apply",
-                     "조건은 평가하지 않고 이어지는 줄을 모두 적용합니다");
+        haproxy_skip_line(reader, first,
+                          "conditions are not evaluated, so the lines that follow always apply",
+                          "조건은 평가하지 않고 이어지는 줄을 모두 적용합니다");
     } else if (reader->proxy) {
-        keyword_take(reader);
+        parse_haproxy_keyword(reader);
     } else if (!reader->inside) {
-        haproxy_left(reader, first, "this line is outside any section", "섹션 밖에 있는 줄입니다");
+        haproxy_skip_line(reader, first, "this line is outside any section",
+                          "섹션 밖에 있는 줄입니다");
     }
     reader->inside |= is_section;
 }
@@ -450,9 +454,9 @@ void haproxy_read(struct haproxy_file *file, struct import *import, struct plan 
         struct error error;
         reader.words = &words;
         if (!haproxy_split(&words, line, bytes, number, &error) && error.id != ERROR_LINE_TOO_LONG)
-            import_wrong(import, number, error.column, &error);
+            import_report_error(import, number, error.column, &error);
         else if (words.count > 0)
-            line_take(&reader);
+            parse_haproxy_line(&reader);
     }
     for (uint32_t i = 0; i < file->proxy_count; i++)
         if (file->proxies[i].section == SECTION_GLOBAL)

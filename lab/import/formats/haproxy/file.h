@@ -72,7 +72,7 @@ struct haproxy_part {
     bool foreign; /* The component cannot be a backend of a simulated balancer. */
 };
 
-#define HAPROXY_WAYS 8u /* The maximum number of balancers that clients connect to. */
+#define HAPROXY_MAX_ENTRY_POINTS 8u /* The maximum number of balancers that clients connect to. */
 
 struct haproxy_site {
     const char *name, *machine; /* The name of the first balancer, and the host of all balancers. */
@@ -82,7 +82,7 @@ struct haproxy_site {
     struct {
         char name[PLAN_NAME];
         const char *words; /* The parameters for a client of this balancer. */
-    } ways[HAPROXY_WAYS];
+    } ways[HAPROXY_MAX_ENTRY_POINTS];
     uint32_t way_count; /* 0 if the file routes no traffic. */
 };
 void haproxy_site_make(struct haproxy_site *site, struct import *import, struct plan *plan,
@@ -101,9 +101,10 @@ struct haproxy_reader {
 };
 
 /* Reports an error at a word, counted from 0. */
-void haproxy_wrong(struct haproxy_reader *reader, unsigned word, const struct error *error);
+void haproxy_report_error(struct haproxy_reader *reader, unsigned word, const struct error *error);
 /* Records that the line is skipped, with the reason in both languages. */
-void haproxy_left(struct haproxy_reader *reader, const char *name, const char *en, const char *ko);
+void haproxy_skip_line(struct haproxy_reader *reader, const char *name, const char *en,
+                       const char *ko);
 /* These parse the value of a balancer parameter. A value outside the supported range is skipped. */
 void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
                     uint64_t *number);
@@ -111,6 +112,6 @@ void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *para
                   uint64_t *time_ns);
 
 /* Parses server, server-template and default-server. */
-void haproxy_server_take(struct haproxy_reader *reader);
+void haproxy_parse_server(struct haproxy_reader *reader);
 
 #endif

@@ -8,8 +8,8 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/formats/haproxy/file.h"
 
-#define BACKENDS_MOST 16u /* The maximum per balancer (sim/balancer/backends.c). */
-#define REDIS_PORT    6379u
+#define HAPROXY_MAX_BACKENDS 16u /* The maximum per balancer (sim/balancer/backends.c). */
+#define REDIS_PORT           6379u
 
 struct maker {
     struct import *import;
@@ -18,9 +18,9 @@ struct maker {
     struct haproxy_site *site;
     /* The number of the site's components that existed before this file was read. */
     uint32_t given;
-    FILE *balancers; /* The balancers' lines, which are written after those of all servers. */
-    bool named;      /* The first balancer has received the name from --name. */
-    bool said_tcp;   /* The comment that servers in mode tcp use HTTP has been written. */
+    FILE *balancers;      /* The balancers' lines, which are written after those of all servers. */
+    bool named;           /* The first balancer has received the name from --name. */
+    bool has_tcp_comment; /* The comment that servers in mode tcp use HTTP has been written. */
 };
 
 bool haproxy_cfg_is(const struct import *import)
@@ -37,10 +37,10 @@ bool haproxy_cfg_is(const struct import *import)
     return false;
 }
 
-static void left(struct maker *maker, uint32_t line, const char *name, const char *en,
-                 const char *ko)
+static void skip_haproxy_item(struct maker *maker, uint32_t line, const char *name, const char *en,
+                              const char *ko)
 {
-    plan_left(maker->plan, line, name, maker->import->language == LANGUAGE_KO ? ko : en);
+    plan_skip_line(maker->plan, line, name, maker->import->language == LANGUAGE_KO ? ko : en);
 }
 
 /* --- Servers ---------------------------------------------------------------------------------- */
@@ -63,7 +63,7 @@ static uint32_t part_new(struct maker *maker, const struct haproxy_server *serve
                          const char *master)
 {
     maker->site->parts =
-        plan_more(maker->site->parts, maker->site->part_count, sizeof *maker->site->parts);
+        plan_grow_array(maker->site->parts, maker->site->part_count, sizeof *maker->site->parts);
     struct haproxy_part *part = &maker->site->parts[maker->site->part_count];
     char machine[PLAN_NAME], host[PLAN_NAME + 8];
     part->store = store;
@@ -88,7 +88,7 @@ static const struct haproxy_part *given_part(const struct maker *maker, const ch
     return NULL;
 }
 
-static bool leads_to_stores(const struct maker *maker, const struct haproxy_proxy *back)
+static bool is_redis_backend(const struct maker *maker, const struct haproxy_proxy *back)
 {
     const struct haproxy_part *given =
         back->server_count > 0 ? given_part(maker, back->servers[0].address) : NULL;
@@ -98,15 +98,15 @@ static bool leads_to_stores(const struct maker *maker, const struct haproxy_prox
 /* Finds or creates the server's component. The same address in another backend is the same
  * process. `chosen` lists the components that this backend already has. */
 static uint32_t part_of(struct maker *maker, const struct haproxy_server *server, bool store,
-                        const uint32_t *behind, uint32_t count)
+                        const uint32_t *chosen, uint32_t count)
 {
     for (uint32_t i = 0; i < maker->site->part_count && server->address[0] != ':'; i++)
         if (strcmp(maker->site->parts[i].address, server->address) == 0 &&
-            maker->site->parts[i].store == store && !is_one_of(behind, count, i))
+            maker->site->parts[i].store == store && !is_one_of(chosen, count, i))
             return i;
     char master[PLAN_NAME] = "";
     if (count > 0)
-        memcpy(master, maker->site->parts[behind[0]].name, sizeof master);
+        memcpy(master, maker->site->parts[chosen[0]].name, sizeof master);
     return part_new(maker, server, store, count > 0 ? master : NULL);
 }
 
@@ -128,7 +128,8 @@ static void add_time(FILE *to, const char *name, uint64_t time_ns)
 
 /* Returns the first server that has a health check, or NULL. A simulated balancer uses its check
  * settings for all servers. */
-static const struct haproxy_server *checked(struct maker *maker, const struct haproxy_proxy *back)
+static const struct haproxy_server *first_checked_server(struct maker *maker,
+                                                         const struct haproxy_proxy *back)
 {
     const struct haproxy_server *first = NULL;
     for (uint32_t i = 0; i < back->server_count; i++)
@@ -138,9 +139,9 @@ static const struct haproxy_server *checked(struct maker *maker, const struct ha
         const struct haproxy_server *server = &back->servers[i];
         if (server->check != first->check || server->inter_ns != first->inter_ns ||
             server->fall != first->fall || server->rise != first->rise)
-            left(maker, server->line, "server: check",
-                 "all servers use the first server's health check settings",
-                 "모든 서버에 첫 번째 서버의 헬스 체크 설정을 적용합니다");
+            skip_haproxy_item(maker, server->line, "server: check",
+                              "all servers use the first server's health check settings",
+                              "모든 서버에 첫 번째 서버의 헬스 체크 설정을 적용합니다");
     }
     return first;
 }
@@ -149,7 +150,7 @@ static void checks_add(struct maker *maker, const struct haproxy_proxy *back, bo
 {
     static const char *const asks[] = {"connect", "connect", "ping", "role:master"};
     FILE *to = maker->balancers;
-    const struct haproxy_server *first = checked(maker, back);
+    const struct haproxy_server *first = first_checked_server(maker, back);
     if (!first) {
         fputs(" check=no", to);
         return;
@@ -174,9 +175,9 @@ static void ring_settings_add(struct maker *maker, const struct haproxy_proxy *b
         uint32_t id = back->servers[i].id;
         has_all_ids = has_all_ids && id != 0;
         if (id != 0 && id != i + 1)
-            left(maker, back->servers[i].line, "server: id",
-                 "the simulated ring numbers the servers from 1",
-                 "시뮬레이션하는 링은 서버 번호를 1부터 매깁니다");
+            skip_haproxy_item(maker, back->servers[i].line, "server: id",
+                              "the simulated ring numbers the servers from 1",
+                              "시뮬레이션하는 링은 서버 번호를 1부터 매깁니다");
     }
     fprintf(maker->balancers, " policy=consistent server_ids=%s",
             has_all_ids ? "fixed" : "position");
@@ -211,8 +212,8 @@ static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
 }
 
 /* Writes the per-server settings, which are applied through the balancer's admin socket. */
-static void servers_tell(struct maker *maker, const char *balancer,
-                         const struct haproxy_server *server, const char *name)
+static void write_server_admin_commands(struct maker *maker, const char *balancer,
+                                        const struct haproxy_server *server, const char *name)
 {
     if (server->maxconn != HAPROXY_UNSET)
         fprintf(maker->balancers, "tell %s set maxconn server %s %llu\n", balancer, name,
@@ -223,48 +224,48 @@ static void servers_tell(struct maker *maker, const char *balancer,
 
 /* If the address belongs to existing components, returns whether one of them can be added to the
  * balancer. A service's address is used once for each of its replicas. */
-static bool is_given(struct maker *maker, const struct haproxy_server *server, bool store,
-                     const uint32_t *behind, uint32_t count)
+static bool can_use_existing_component(struct maker *maker, const struct haproxy_server *server,
+                                       bool store, const uint32_t *chosen, uint32_t count)
 {
     const struct haproxy_part *given = given_part(maker, server->address);
     if (!given)
         return true;
     if (given->foreign || given->store != store) {
-        left(maker, server->line, server->name,
-             "a simulated load balancer cannot mix web servers and Redis",
-             "로드 밸런서 하나에 웹 서버와 Redis를 함께 연결할 수 없습니다");
+        skip_haproxy_item(maker, server->line, server->name,
+                          "a simulated load balancer cannot mix web servers and Redis",
+                          "로드 밸런서 하나에 웹 서버와 Redis를 함께 연결할 수 없습니다");
         return false;
     }
     for (uint32_t i = 0; i < maker->given; i++)
         if (strcmp(maker->site->parts[i].address, server->address) == 0 &&
-            !is_one_of(behind, count, i))
+            !is_one_of(chosen, count, i))
             return true;
-    left(maker, server->line, server->name, "already a backend of this load balancer",
-         "이미 이 로드 밸런서에 연결된 서버입니다");
+    skip_haproxy_item(maker, server->line, server->name, "already a backend of this load balancer",
+                      "이미 이 로드 밸런서에 연결된 서버입니다");
     return false;
 }
 
-static bool is_behind(struct maker *maker, const struct haproxy_server *server, bool store,
-                      const uint32_t *behind, uint32_t count)
+static bool can_add_backend_server(struct maker *maker, const struct haproxy_server *server,
+                                   bool store, const uint32_t *chosen, uint32_t count)
 {
-    if (!is_given(maker, server, store, behind, count))
+    if (!can_use_existing_component(maker, server, store, chosen, count))
         return false;
-    if (count >= BACKENDS_MOST)
-        left(maker, server->line, server->name,
-             "a simulated load balancer supports at most 16 servers",
-             "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
-    return count < BACKENDS_MOST;
+    if (count >= HAPROXY_MAX_BACKENDS)
+        skip_haproxy_item(maker, server->line, server->name,
+                          "a simulated load balancer supports at most 16 servers",
+                          "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
+    return count < HAPROXY_MAX_BACKENDS;
 }
 
 static void backups_add(struct maker *maker, const struct haproxy_proxy *back,
-                        const struct haproxy_server *const *servers, const uint32_t *behind,
+                        const struct haproxy_server *const *servers, const uint32_t *chosen,
                         uint32_t count)
 {
     unsigned backups = 0;
     for (uint32_t i = 0; i < count; i++)
         if (servers[i]->backup)
             fprintf(maker->balancers, "%s%s",
-                    backups++ ? "," : " backup=", maker->site->parts[behind[i]].name);
+                    backups++ ? "," : " backup=", maker->site->parts[chosen[i]].name);
     if (backups > 1 && back->all_backups)
         fputs(" allbackups=yes", maker->balancers);
 }
@@ -277,11 +278,11 @@ static void balancer_comment(struct maker *maker, const struct haproxy_proxy *ba
                  : "# haproxy.cfg does not describe replication, so the first server is assumed to "
                    "be the master\n",
               maker->balancers);
-    else if (!store && back->tcp && !maker->said_tcp)
+    else if (!store && back->tcp && !maker->has_tcp_comment)
         fputs(ko ? "# mode tcp: 실제 프로토콜과 관계없이 시뮬레이션 서버는 HTTP로 응답합니다.\n"
                  : "# mode tcp: the simulated servers use HTTP regardless of the real protocol\n",
               maker->balancers);
-    maker->said_tcp = maker->said_tcp || (!store && back->tcp);
+    maker->has_tcp_comment = maker->has_tcp_comment || (!store && back->tcp);
 }
 
 /* Chooses the balancer's name. If a server has the same name, which is common, the server keeps
@@ -310,7 +311,8 @@ static void balancer_name(struct maker *maker, char name[PLAN_NAME], const char 
 
 /* Returns the client's parameters. Replicas reject writes, and if health checks find the master,
  * the client waits for them before it starts. */
-static const char *client_words(const struct haproxy_proxy *back, bool store, uint32_t count)
+static const char *haproxy_client_parameters(const struct haproxy_proxy *back, bool store,
+                                             uint32_t count)
 {
     if (!store)
         return "op=http rate=200/s";
@@ -322,19 +324,19 @@ static const char *client_words(const struct haproxy_proxy *back, bool store, ui
 static void balancer_make(struct maker *maker, const char *wanted,
                           const struct haproxy_proxy *front, const struct haproxy_proxy *back)
 {
-    uint32_t behind[BACKENDS_MOST];
-    const struct haproxy_server *servers[BACKENDS_MOST];
+    uint32_t chosen[HAPROXY_MAX_BACKENDS];
+    const struct haproxy_server *servers[HAPROXY_MAX_BACKENDS];
     char name[PLAN_NAME];
     uint32_t count = 0;
-    bool store = leads_to_stores(maker, back);
+    bool store = is_redis_backend(maker, back);
     bool weighted = false;
     balancer_name(maker, name, wanted);
     for (uint32_t i = 0; i < back->server_count; i++) {
-        if (!is_behind(maker, &back->servers[i], store, behind, count))
+        if (!can_add_backend_server(maker, &back->servers[i], store, chosen, count))
             continue;
         servers[count] = &back->servers[i];
         weighted = weighted || back->servers[i].weight != HAPROXY_UNSET;
-        behind[count] = part_of(maker, servers[count], store, behind, count);
+        chosen[count] = part_of(maker, servers[count], store, chosen, count);
         count++;
     }
     if (count == 0) { /* This happens only if the servers already existed. */
@@ -344,19 +346,20 @@ static void balancer_make(struct maker *maker, const char *wanted,
     balancer_comment(maker, back, store);
     fprintf(maker->balancers, "add balancer %s on %s to=", name, maker->site->machine);
     for (uint32_t i = 0; i < count; i++)
-        fprintf(maker->balancers, "%s%s", i > 0 ? "," : "", maker->site->parts[behind[i]].name);
+        fprintf(maker->balancers, "%s%s", i > 0 ? "," : "", maker->site->parts[chosen[i]].name);
     for (uint32_t i = 0; weighted && i < count; i++)
         fprintf(maker->balancers, "%s%llu", i > 0 ? "," : " weights=",
                 servers[i]->weight == HAPROXY_UNSET ? 1ull
                                                     : (unsigned long long)servers[i]->weight);
-    backups_add(maker, back, servers, behind, count);
+    backups_add(maker, back, servers, chosen, count);
     settings_add(maker, front, back, store);
     fputc('\n', maker->balancers);
     for (uint32_t i = 0; i < count; i++)
-        servers_tell(maker, name, servers[i], maker->site->parts[behind[i]].name);
-    if (maker->site->way_count < HAPROXY_WAYS) {
+        write_server_admin_commands(maker, name, servers[i], maker->site->parts[chosen[i]].name);
+    if (maker->site->way_count < HAPROXY_MAX_ENTRY_POINTS) {
         memcpy(maker->site->ways[maker->site->way_count].name, name, sizeof name);
-        maker->site->ways[maker->site->way_count++].words = client_words(back, store, count);
+        maker->site->ways[maker->site->way_count++].words =
+            haproxy_client_parameters(back, store, count);
     }
 }
 
@@ -380,7 +383,7 @@ static bool is_frontend(const struct haproxy_proxy *proxy)
 
 /* Returns whether another route of the frontend has already created this backend's balancer. The
  * default backend comes before all others. */
-static bool leads_there_before(const struct haproxy_proxy *front, uint32_t route)
+static bool has_earlier_route_to_backend(const struct haproxy_proxy *front, uint32_t route)
 {
     for (uint32_t i = 0; i < front->route_count; i++)
         if (strcmp(front->routes[i].backend, front->routes[route].backend) == 0 &&
@@ -390,15 +393,15 @@ static bool leads_there_before(const struct haproxy_proxy *front, uint32_t route
     return false;
 }
 
-static void route_make(struct maker *maker, const struct haproxy_proxy *front, uint32_t place)
+static void route_make(struct maker *maker, const struct haproxy_proxy *front, uint32_t route_index)
 {
-    const struct haproxy_route *route = &front->routes[place];
+    const struct haproxy_route *route = &front->routes[route_index];
     const struct haproxy_proxy *back = backend_find(maker->file, route->backend);
     bool usual = route->usual || front->route_count == 1;
     if (!back || back->server_count == 0)
-        left(maker, route->line, route->backend, "this backend has no servers",
-             "서버가 없는 백엔드입니다");
-    else if (!leads_there_before(front, place))
+        skip_haproxy_item(maker, route->line, route->backend, "this backend has no servers",
+                          "서버가 없는 백엔드입니다");
+    else if (!has_earlier_route_to_backend(front, route_index))
         balancer_make(maker, usual ? front->name : back->name, front, back);
 }
 
@@ -407,7 +410,8 @@ static void route_make(struct maker *maker, const struct haproxy_proxy *front, u
 static void frontend_make(struct maker *maker, const struct haproxy_proxy *front)
 {
     if (front->disabled) {
-        left(maker, front->line, front->name, "it is disabled", "비활성화(disabled)되어 있습니다");
+        skip_haproxy_item(maker, front->line, front->name, "it is disabled",
+                          "비활성화(disabled)되어 있습니다");
         return;
     }
     if (front->server_count > 0)
@@ -419,11 +423,11 @@ static void frontend_make(struct maker *maker, const struct haproxy_proxy *front
         if (!front->routes[i].usual)
             route_make(maker, front, i);
     if (front->server_count == 0 && front->route_count == 0)
-        left(maker, front->line, front->name, "this frontend has no backend servers",
-             "요청을 전달할 서버가 없습니다");
+        skip_haproxy_item(maker, front->line, front->name, "this frontend has no backend servers",
+                          "요청을 전달할 서버가 없습니다");
 }
 
-static bool is_led_to(const struct haproxy_file *file, const char *backend)
+static bool is_backend_referenced(const struct haproxy_file *file, const char *backend)
 {
     for (uint32_t i = 0; i < file->proxy_count; i++)
         for (uint32_t j = 0; j < file->proxies[i].route_count; j++)
@@ -440,13 +444,13 @@ static void backends_make(struct maker *maker)
     bool alone = maker->site->way_count == 0;
     for (uint32_t i = 0; i < file->proxy_count; i++) {
         const struct haproxy_proxy *back = &file->proxies[i];
-        if (back->section != SECTION_BACKEND || is_led_to(file, back->name))
+        if (back->section != SECTION_BACKEND || is_backend_referenced(file, back->name))
             continue;
         if (back->server_count > 0 && (alone || file->chooses))
             balancer_make(maker, back->name, back, back);
         else
-            left(maker, back->line, back->name, "no frontend uses this backend",
-                 "이 백엔드를 사용하는 frontend가 없습니다");
+            skip_haproxy_item(maker, back->line, back->name, "no frontend uses this backend",
+                              "이 백엔드를 사용하는 frontend가 없습니다");
     }
 }
 

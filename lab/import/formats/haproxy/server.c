@@ -5,10 +5,10 @@
 #include "lab/base/words/words.h"
 #include "lab/import/formats/haproxy/file.h"
 
-#define TEMPLATE_MOST 1000u
+#define MAX_TEMPLATE_SERVERS 1000u
 
 /* Returns whether a server option takes no value. */
-static bool stands_alone(const char *word)
+static bool is_valueless_server_option(const char *word)
 {
     static const char *const begins[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
     for (size_t i = 0; i < sizeof begins / sizeof begins[0]; i++)
@@ -20,13 +20,13 @@ static bool stands_alone(const char *word)
 
 /* Returns whether an option has no effect on requests, such as name resolution or a cookie's
  * value. */
-static bool says_nothing(const char *word)
+static bool is_irrelevant_server_option(const char *word)
 {
     return word_listed(
         word, "resolvers init-addr resolve-prefer resolve-net resolve-opts cookie enabled");
 }
 
-static bool flag_take(struct haproxy_server *server, const char *word)
+static bool parse_server_flag(struct haproxy_server *server, const char *word)
 {
     if (strcmp(word, "check") == 0)
         server->check = true;
@@ -43,7 +43,8 @@ static bool flag_take(struct haproxy_server *server, const char *word)
     return true;
 }
 
-static bool value_take(struct haproxy_reader *reader, struct haproxy_server *server, unsigned i)
+static bool parse_server_value(struct haproxy_reader *reader, struct haproxy_server *server,
+                               unsigned i)
 {
     const char *word = command_word(reader->words, i), *value = command_word(reader->words, i + 1);
     if (strcmp(word, "inter") == 0)
@@ -67,28 +68,29 @@ static bool value_take(struct haproxy_reader *reader, struct haproxy_server *ser
 
 /* Parses the options from word `first` on. All unsupported options are listed in a single
  * remark. */
-static void words_take(struct haproxy_reader *reader, struct haproxy_server *server, unsigned first)
+static void parse_server_options(struct haproxy_reader *reader, struct haproxy_server *server,
+                                 unsigned first)
 {
     char names[512];
-    struct text left = TEXT(names);
-    text_printf(&left, "%s%s%s", command_word(reader->words, 0), first > 2 ? " " : "",
+    struct text skipped = TEXT(names);
+    text_printf(&skipped, "%s%s%s", command_word(reader->words, 0), first > 2 ? " " : "",
                 first > 2 ? command_word(reader->words, 1) : "");
-    size_t begin = left.used;
+    size_t begin = skipped.used;
     for (unsigned i = first; i < reader->words->count; i++) {
         const char *word = command_word(reader->words, i);
-        if (flag_take(server, word))
+        if (parse_server_flag(server, word))
             continue;
-        if (!value_take(reader, server, i) && !says_nothing(word))
-            text_printf(&left, "%s %s", left.used == begin ? ":" : "", word);
-        i += !stands_alone(word);
+        if (!parse_server_value(reader, server, i) && !is_irrelevant_server_option(word))
+            text_printf(&skipped, "%s %s", skipped.used == begin ? ":" : "", word);
+        i += !is_valueless_server_option(word);
     }
-    if (left.used > begin)
-        haproxy_left(reader, names, "these server options are not simulated",
-                     "시뮬레이션하지 않는 서버 옵션입니다");
+    if (skipped.used > begin)
+        haproxy_skip_line(reader, names, "these server options are not simulated",
+                          "시뮬레이션하지 않는 서버 옵션입니다");
 }
 
 /* Parses HOST:PORT, including IPv6. A relative port such as :+1000 counts as no port. */
-static void address_take(struct haproxy_server *server, const char *address)
+static void parse_server_address(struct haproxy_server *server, const char *address)
 {
     const char *colon = strrchr(address, ':');
     text_add(&TEXT(server->address), address);
@@ -101,14 +103,14 @@ static struct haproxy_server *server_new(struct haproxy_reader *reader, const ch
                                          unsigned number, const char *address)
 {
     struct haproxy_proxy *proxy = reader->proxy;
-    proxy->servers = plan_more(proxy->servers, proxy->server_count, sizeof *proxy->servers);
+    proxy->servers = plan_grow_array(proxy->servers, proxy->server_count, sizeof *proxy->servers);
     struct haproxy_server *server = &proxy->servers[proxy->server_count++];
     struct text text = TEXT(server->name);
     *server = proxy->usual;
     text_add(&text, name);
     if (number > 0)
         text_add_u64(&text, number);
-    address_take(server, address);
+    parse_server_address(server, address);
     server->line = reader->words->line;
     return server;
 }
@@ -120,12 +122,13 @@ static bool range_read(const char *word, unsigned *first, unsigned *last)
     unsigned long a = strtoul(word, &end, 10), b = a;
     if (*end == '-')
         b = strtoul(end + 1, &end, 10);
-    *first = strchr(word, '-') ? (unsigned)(a < TEMPLATE_MOST ? a : TEMPLATE_MOST) : 1;
-    *last = (unsigned)(b < TEMPLATE_MOST ? b : TEMPLATE_MOST);
+    *first =
+        strchr(word, '-') ? (unsigned)(a < MAX_TEMPLATE_SERVERS ? a : MAX_TEMPLATE_SERVERS) : 1;
+    *last = (unsigned)(b < MAX_TEMPLATE_SERVERS ? b : MAX_TEMPLATE_SERVERS);
     return *end == 0 && b >= *first;
 }
 
-void haproxy_server_take(struct haproxy_reader *reader)
+void haproxy_parse_server(struct haproxy_reader *reader)
 {
     const struct command *words = reader->words;
     bool template = strcmp(command_word(words, 0), "server-template") == 0;
@@ -134,21 +137,21 @@ void haproxy_server_take(struct haproxy_reader *reader)
     unsigned first = 0, last = 0, named = template ? 4 : 3;
     struct error error;
     if (strcmp(command_word(words, 0), "default-server") == 0) {
-        words_take(reader, &reader->proxy->usual, 1);
+        parse_server_options(reader, &reader->proxy->usual, 1);
         return;
     }
     if (words->count < named) {
         error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, words->count - 1u), usage);
-        haproxy_wrong(reader, words->count - 1u, &error);
+        haproxy_report_error(reader, words->count - 1u, &error);
         return;
     }
     if (template && !range_read(command_word(words, 2), &first, &last)) {
         error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, 1), usage);
-        haproxy_wrong(reader, 2, &error);
+        haproxy_report_error(reader, 2, &error);
         return;
     }
     do
-        words_take(
+        parse_server_options(
             reader,
             server_new(reader, command_word(words, 1), first, command_word(words, named - 1)),
             named);

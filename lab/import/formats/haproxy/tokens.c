@@ -21,7 +21,7 @@ static bool is_comment(const struct line_reader *reader)
 
 /* A backslash makes the next character literal. The escapes for newline, carriage return, tab
  * and hex bytes are all treated as one control character. */
-static void escape_take(struct line_reader *reader)
+static void read_haproxy_escape(struct line_reader *reader)
 {
     char next = line_peek(reader, 1);
     line_step(reader, next == 'x' ? 4 : 2);
@@ -30,7 +30,7 @@ static void escape_take(struct line_reader *reader)
     line_put(reader, next);
 }
 
-static bool is_named(char c, bool first)
+static bool is_variable_name_char(char c, bool first)
 {
     bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '.';
     return letter || (!first && c >= '0' && c <= '9');
@@ -38,13 +38,13 @@ static bool is_named(char c, bool first)
 
 /* Expands $NAME, ${NAME}, ${NAME-default} or ${NAME[*]}. An unset variable without a default is
  * empty. */
-static void variable_take(struct line_reader *reader)
+static void read_haproxy_variable(struct line_reader *reader)
 {
     char name[VARIABLE_BYTES], otherwise[VARIABLE_BYTES] = "";
     size_t used = 0;
     bool braces = line_peek(reader, 1) == '{';
     line_step(reader, braces ? 2 : 1);
-    for (; is_named(line_peek(reader, 0), used == 0); line_step(reader, 1))
+    for (; is_variable_name_char(line_peek(reader, 0), used == 0); line_step(reader, 1))
         if (used + 1 < sizeof name)
             name[used++] = line_peek(reader, 0);
     name[used] = 0;
@@ -61,16 +61,16 @@ static void variable_take(struct line_reader *reader)
 
 /* Reads a quoted string and advances past its closing quote. Returns false if it is
  * unterminated. */
-static bool quoted_take(struct line_reader *reader, char quote)
+static bool read_haproxy_quoted(struct line_reader *reader, char quote)
 {
     line_step(reader, 1);
     while (reader->at < reader->end && line_peek(reader, 0) != quote) {
         char next = line_peek(reader, 1);
         if (quote == '"' && line_peek(reader, 0) == '\\' && reader->end - reader->at > 1) {
-            escape_take(reader);
+            read_haproxy_escape(reader);
         } else if (quote == '"' && line_peek(reader, 0) == '$' &&
-                   (next == '{' || is_named(next, true))) {
-            variable_take(reader);
+                   (next == '{' || is_variable_name_char(next, true))) {
+            read_haproxy_variable(reader);
         } else {
             line_put(reader, line_peek(reader, 0));
             line_step(reader, 1);
@@ -82,19 +82,19 @@ static bool quoted_take(struct line_reader *reader, char quote)
     return true;
 }
 
-static bool word_take(struct line_reader *reader, struct error *error)
+static bool read_haproxy_word(struct line_reader *reader, struct error *error)
 {
     while (reader->at < reader->end && !is_blank(*reader->at) && *reader->at != '#') {
         char c = *reader->at;
         uint32_t column = reader->column;
         if (c == '\\' && reader->end - reader->at > 1) {
-            escape_take(reader);
+            read_haproxy_escape(reader);
         } else if (c != '"' && c != '\'') {
             line_put(reader, c);
             line_step(reader, 1);
-        } else if (!quoted_take(reader, c)) {
-            return c == '"' ? line_wrong(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
-                            : line_wrong(error, ERROR_MISSING_WORD, column, "'", "'...'");
+        } else if (!read_haproxy_quoted(reader, c)) {
+            return c == '"' ? line_set_error(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
+                            : line_set_error(error, ERROR_MISSING_WORD, column, "'", "'...'");
         }
     }
     return true;
@@ -103,7 +103,7 @@ static bool word_take(struct line_reader *reader, struct error *error)
 bool haproxy_split(struct command *command, const char *line, size_t bytes, uint32_t line_number,
                    struct error *error)
 {
-    static const struct line_grammar grammar = {is_blank, is_comment, word_take};
+    static const struct line_grammar grammar = {is_blank, is_comment, read_haproxy_word};
     return line_split(command, line, bytes, line_number, &grammar, error);
 }
 
@@ -115,15 +115,15 @@ bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error)
     } units[] = {
         {"", MS_NS},           {"us", US_NS},           {"ms", MS_NS},           {"s", SECOND_NS},
         {"m", 60 * SECOND_NS}, {"h", 3600 * SECOND_NS}, {"d", 86400 * SECOND_NS}};
-    const uint64_t most_ns = 2147483647 * MS_NS; /* HAProxy's own limit. */
+    const uint64_t max_ns = 2147483647 * MS_NS; /* HAProxy's own limit. */
     uint64_t number = 0;
     const char *at = word;
-    for (; *at >= '0' && *at <= '9' && number < most_ns / 10; at++)
+    for (; *at >= '0' && *at <= '9' && number < max_ns / 10; at++)
         number = number * 10 + (uint64_t)(*at - '0');
     for (size_t i = 0; i < sizeof units / sizeof units[0] && at != word; i++) {
         if (strcmp(at, units[i].name) != 0)
             continue;
-        if (number > most_ns / units[i].ns)
+        if (number > max_ns / units[i].ns)
             return error_set(error, ERROR_OUT_OF_RANGE, 0, word, "0", "24d");
         *time_ns = number * units[i].ns;
         return true;

@@ -10,9 +10,9 @@
 #include "lab/import/formats/nginx/nginx.h"
 #include "lab/session/language/text_file.h"
 
-#define DEEPEST         32u /* The maximum nesting of blocks and included files. */
-#define DIRECTIVES_MOST 50000u
-#define INCLUDES_MOST   5000u
+#define MAX_NGINX_DEPTH      32u /* The maximum nesting of blocks and included files. */
+#define MAX_NGINX_DIRECTIVES 50000u
+#define MAX_NGINX_INCLUDES   5000u
 
 struct reader {
     struct nginx_file *file;
@@ -20,9 +20,11 @@ struct reader {
     uint32_t line;
 };
 
-static void text_take(struct nginx_file *file, const char *path, const char *text, uint32_t depth);
+static void parse_nginx_text(struct nginx_file *file, const char *path, const char *text,
+                             uint32_t depth);
 
-static bool refuse(const struct reader *reader, const struct error_code *id, const char *what)
+static bool report_nginx_error(const struct reader *reader, const struct error_code *id,
+                               const char *what)
 {
     if (reader->file->import->wrong == 0)
         import_refuse(reader->file->import, reader->line, id, what);
@@ -62,13 +64,14 @@ static char *word_read(struct reader *reader)
 }
 
 /* Skips a block of Lua code, up to its closing brace. */
-static void foreign_skip(struct reader *reader)
+static void skip_lua_block(struct reader *reader)
 {
     for (unsigned open = 1; *reader->at && open > 0; step(reader))
         open = open + (*reader->at == '{') - (*reader->at == '}');
 }
 
-static void files_take(struct nginx_file *file, const char *pattern, uint32_t line, uint32_t depth)
+static void parse_nginx_includes(struct nginx_file *file, const char *pattern, uint32_t line,
+                                 uint32_t depth)
 {
     struct import *import = file->import;
     struct variables files = {0};
@@ -77,9 +80,10 @@ static void files_take(struct nginx_file *file, const char *pattern, uint32_t li
     if (!file->find(file->user, pattern, &files) && line > 0 &&
         import->skipped_links == skipped_links &&
         !import_has(pattern, "mime.types|_params|fastcgi.conf|modules"))
-        plan_say(file->plan, line, pattern,
-                 "the file was not found in the same folder, so its settings were not imported",
-                 "같은 폴더에 파일이 없어 해당 설정을 가져오지 못했습니다");
+        plan_skip_line_tr(
+            file->plan, line, pattern,
+            "the file was not found in the same folder, so its settings were not imported",
+            "같은 폴더에 파일이 없어 해당 설정을 가져오지 못했습니다");
     for (uint32_t i = 0; i < files.count && import->wrong == 0; i++) {
         struct error error;
         size_t bytes;
@@ -89,12 +93,12 @@ static void files_take(struct nginx_file *file, const char *pattern, uint32_t li
         import->file = files.rows[i].value;
         import_file_read(import, import->file);
         if (!text)
-            import_wrong(import, 1, 1, &error);
-        if (++file->includes > INCLUDES_MOST)
+            import_report_error(import, 1, 1, &error);
+        if (++file->includes > MAX_NGINX_INCLUDES)
             import_refuse(import, 1, ERROR_IMPORT_MANY, "5000");
-        if (text && import_text_good(import, text, bytes)) {
+        if (text && import_validate_text(import, text, bytes)) {
             char *filled = is_template ? variables_expand(file->environment, text) : NULL;
-            text_take(file, files.rows[i].value, filled ? filled : text, depth);
+            parse_nginx_text(file, files.rows[i].value, filled ? filled : text, depth);
             free(filled);
         }
         import->file = outer;
@@ -108,60 +112,65 @@ static bool block_read(struct reader *reader, uint32_t depth, bool inner);
 static bool directive_read(struct reader *reader, uint32_t depth)
 {
     struct nginx_file *file = reader->file;
-    if (file->count == DIRECTIVES_MOST)
-        return refuse(reader, ERROR_IMPORT_MANY, "50000");
-    uint32_t place = file->count;
-    file->directives = plan_more(file->directives, file->count++, sizeof *file->directives);
-    struct nginx_directive *one = &file->directives[place];
-    *one = (struct nginx_directive){.file = reader->path, .line = reader->line, .end = place + 1};
+    if (file->count == MAX_NGINX_DIRECTIVES)
+        return report_nginx_error(reader, ERROR_IMPORT_MANY, "50000");
+    uint32_t directive_index = file->count;
+    file->directives = plan_grow_array(file->directives, file->count++, sizeof *file->directives);
+    struct nginx_directive *directive = &file->directives[directive_index];
+    *directive = (struct nginx_directive){
+        .file = reader->path, .line = reader->line, .end = directive_index + 1};
     for (; *reader->at && !strchr(";{}", *reader->at); blanks_skip(reader)) {
-        one->words = (char **)plan_more((void *)one->words, one->count, sizeof *one->words);
-        one->words[one->count++] = word_read(reader);
+        directive->words = (char **)plan_grow_array((void *)directive->words, directive->count,
+                                                    sizeof *directive->words);
+        directive->words[directive->count++] = word_read(reader);
     }
     char end[2] = {*reader->at, 0};
-    if (one->count == 0 || !end[0] || end[0] == '}')
-        return refuse(reader, ERROR_NGINX_UNEXPECTED,
-                      end[0] ? end : tr(file->import->language, "end of the file", "파일 끝"));
+    if (directive->count == 0 || !end[0] || end[0] == '}')
+        return report_nginx_error(
+            reader, ERROR_NGINX_UNEXPECTED,
+            end[0] ? end : tr(file->import->language, "end of the file", "파일 끝"));
     reader->at++;
-    one->is_block = end[0] == '{';
-    if (!one->is_block && one->count == 2 && strcmp(one->words[0], "include") == 0)
-        files_take(file, one->words[1], one->line, depth + 1);
-    else if (one->is_block && strstr(one->words[0], "_by_lua"))
-        foreign_skip(reader);
-    else if (one->is_block && block_read(reader, depth + 1, true))
-        file->directives[place].end = file->count;
+    directive->is_block = end[0] == '{';
+    if (!directive->is_block && directive->count == 2 &&
+        strcmp(directive->words[0], "include") == 0)
+        parse_nginx_includes(file, directive->words[1], directive->line, depth + 1);
+    else if (directive->is_block && strstr(directive->words[0], "_by_lua"))
+        skip_lua_block(reader);
+    else if (directive->is_block && block_read(reader, depth + 1, true))
+        file->directives[directive_index].end = file->count;
     return file->import->wrong == 0;
 }
 
 static bool block_read(struct reader *reader, uint32_t depth, bool inner)
 {
-    if (depth > DEEPEST)
-        return refuse(reader, ERROR_NGINX_DEEP, "32");
+    if (depth > MAX_NGINX_DEPTH)
+        return report_nginx_error(reader, ERROR_NGINX_DEEP, "32");
     for (blanks_skip(reader); *reader->at && (*reader->at != '}' || !inner); blanks_skip(reader))
         if (!directive_read(reader, depth))
             return false;
     if (inner && !*reader->at)
-        return refuse(reader, ERROR_NGINX_UNEXPECTED,
-                      tr(reader->file->import->language, "end of the file", "파일 끝"));
+        return report_nginx_error(reader, ERROR_NGINX_UNEXPECTED,
+                                  tr(reader->file->import->language, "end of the file", "파일 끝"));
     reader->at += inner;
     return true;
 }
 
-static void text_take(struct nginx_file *file, const char *path, const char *text, uint32_t depth)
+static void parse_nginx_text(struct nginx_file *file, const char *path, const char *text,
+                             uint32_t depth)
 {
     variables_add(&file->paths, path, "");
     block_read(&(struct reader){file, text, file->paths.rows[file->paths.count - 1].name, 1}, depth,
                false);
 }
 
-void nginx_file_take(struct nginx_file *file, const char *path, const char *text)
+void nginx_file_parse(struct nginx_file *file, const char *path, const char *text)
 {
-    text_take(file, path, text, 0);
+    parse_nginx_text(file, path, text, 0);
 }
 
 void nginx_file_include(struct nginx_file *file, const char *pattern)
 {
-    files_take(file, pattern, 0, 0);
+    parse_nginx_includes(file, pattern, 0, 0);
 }
 
 void nginx_file_free(struct nginx_file *file)

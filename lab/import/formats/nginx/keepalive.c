@@ -152,16 +152,17 @@ void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
                                     : tr(import->language, "before 1.29.7", "1.29.7 미만"));
 }
 
-void nginx_keepalive_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route)
+void nginx_write_keepalive(FILE *to, const struct nginx_site *site, const struct nginx_route *route)
 {
     if (route->tcp)
         return;
     switch (connection_outcome_of(site, route, site->has_default_keepalive)) {
     case CONNECTION_REUSED:
-        plan_put(to, "keepalive_timeout",
-                 route->keepalive_ns ? route->keepalive_ns : 60 * SECOND_NS, UNIT_DURATION);
-        plan_put(to, "keepalive_requests",
-                 route->keepalive_requests ? route->keepalive_requests : 1, UNIT_COUNT);
+        plan_write_setting(to, "keepalive_timeout",
+                           route->keepalive_ns ? route->keepalive_ns : 60 * SECOND_NS,
+                           UNIT_DURATION);
+        plan_write_setting(to, "keepalive_requests",
+                           route->keepalive_requests ? route->keepalive_requests : 1, UNIT_COUNT);
         break;
     case CONNECTION_CLOSED_BY_SERVER:
         fputs(" keepalive=no", to);

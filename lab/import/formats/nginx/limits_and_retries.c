@@ -7,29 +7,30 @@
 
 #define WORDS_BYTES 200
 
-static void unfit(const struct nginx_site *site, const struct nginx_directive *said)
+static void skip_unsupported_limit(const struct nginx_site *site,
+                                   const struct nginx_directive *directive)
 {
-    nginx_left(site, said, said->words[0],
-               "the simulated load balancer does not support this value",
-               "로드 밸런서가 지원하지 않는 값입니다");
+    nginx_skip_directive(site, directive, directive->words[0],
+                         "the simulated load balancer does not support this value",
+                         "로드 밸런서가 지원하지 않는 값입니다");
 }
 
 /* Returns the rest of the first argument that starts with `head`, or NULL. */
-static const char *word_after(const struct nginx_directive *said, const char *head)
+static const char *word_after(const struct nginx_directive *directive, const char *head)
 {
-    for (uint32_t i = 1; i < said->count; i++)
-        if (strncmp(said->words[i], head, strlen(head)) == 0)
-            return said->words[i] + strlen(head);
+    for (uint32_t i = 1; i < directive->count; i++)
+        if (strncmp(directive->words[i], head, strlen(head)) == 0)
+            return directive->words[i] + strlen(head);
     return NULL;
 }
 
 /* Appends the directive's arguments. Returns false if they do not fit or cannot be written in
  * quotes. */
-static bool words_add(struct text *text, const struct nginx_directive *said)
+static bool words_add(struct text *text, const struct nginx_directive *directive)
 {
-    for (uint32_t i = 1; i < said->count; i++) {
+    for (uint32_t i = 1; i < directive->count; i++) {
         text_add(text, text->used != 0 ? " " : "");
-        text_add(text, said->words[i]);
+        text_add(text, directive->words[i]);
     }
     return !text->cut && !strpbrk(text->at, "\"\\\r\n");
 }
@@ -48,12 +49,13 @@ static const struct nginx_directive *zone_find(const struct nginx_site *site,
         if (import_has(one->words[1], "remote_addr|forwarded_for|real_ip|$server_|$host") ||
             !strchr(one->words[1], '$'))
             return one;
-        nginx_left(site, limit, limit->words[0], "only per-address and global limits are supported",
-                   "주소별 제한과 전체 제한만 지원합니다");
+        nginx_skip_directive(site, limit, limit->words[0],
+                             "only per-address and global limits are supported",
+                             "주소별 제한과 전체 제한만 지원합니다");
         return NULL;
     }
-    nginx_left(site, limit, limit->words[0], "the zone is not defined in these files",
-               "해당 zone의 정의를 찾지 못했습니다");
+    nginx_skip_directive(site, limit, limit->words[0], "the zone is not defined in these files",
+                         "해당 zone의 정의를 찾지 못했습니다");
     return NULL;
 }
 
@@ -63,11 +65,12 @@ static bool is_by_address(const struct nginx_directive *zone)
 }
 
 /* Writes limit_req and returns its zone, or returns NULL if nothing was written. */
-static const struct nginx_directive *requests_put(FILE *to, const struct nginx_site *site,
-                                                  const struct nginx_directive *said)
+static const struct nginx_directive *write_limit_req(FILE *to, const struct nginx_site *site,
+                                                     const struct nginx_directive *directive)
 {
     const struct nginx_directive *zone =
-        said ? zone_find(site, said, "limit_req_zone", word_after(said, "zone=")) : NULL;
+        directive ? zone_find(site, directive, "limit_req_zone", word_after(directive, "zone="))
+                  : NULL;
     if (zone == NULL)
         return NULL;
     const char *rate = word_after(zone, "rate=");
@@ -75,38 +78,42 @@ static const struct nginx_directive *requests_put(FILE *to, const struct nginx_s
     struct text text = TEXT(words);
     struct limit_req limit;
     text_printf(&text, "rate=%s", rate ? rate : "1r/s");
-    if (!words_add(&text, said) || !limit_req_parse(words, &limit)) {
-        unfit(site, said);
+    if (!words_add(&text, directive) || !limit_req_parse(words, &limit)) {
+        skip_unsupported_limit(site, directive);
         return NULL;
     }
     fprintf(to, " limit_req=\"%s\"", words);
     return zone;
 }
 
-static void limits_put(FILE *to, const struct nginx_site *site, const struct nginx_cures *cures)
+static void write_nginx_limits(FILE *to, const struct nginx_site *site,
+                               const struct nginx_cures *cures)
 {
-    const struct nginx_directive *requests = requests_put(to, site, cures->limit_req);
-    const struct nginx_directive *said = cures->limit_conn, *zone = NULL;
-    uint64_t most = said && said->count == 3 ? strtoull(said->words[2], NULL, 10) : 0;
-    if (said && (most == 0 || most > UINT16_MAX))
-        unfit(site, said);
-    else if (said)
-        zone = zone_find(site, said, "limit_conn_zone", said->words[1]);
+    const struct nginx_directive *requests = write_limit_req(to, site, cures->limit_req);
+    const struct nginx_directive *directive = cures->limit_conn, *zone = NULL;
+    uint64_t max_connections =
+        directive && directive->count == 3 ? strtoull(directive->words[2], NULL, 10) : 0;
+    if (directive && (max_connections == 0 || max_connections > UINT16_MAX))
+        skip_unsupported_limit(site, directive);
+    else if (directive)
+        zone = zone_find(site, directive, "limit_conn_zone", directive->words[1]);
     if (zone && requests && is_by_address(zone) != is_by_address(requests))
-        nginx_left(site, said, "limit_conn",
-                   "a load balancer has only one limit key, so the key of limit_req is used",
-                   "로드 밸런서는 제한 키를 하나만 지원하므로 limit_req의 키를 사용합니다");
+        nginx_skip_directive(
+            site, directive, "limit_conn",
+            "a load balancer has only one limit key, so the key of limit_req is used",
+            "로드 밸런서는 제한 키를 하나만 지원하므로 limit_req의 키를 사용합니다");
     else if (zone)
-        plan_put(to, "limit_conn", most, UNIT_COUNT);
+        plan_write_setting(to, "limit_conn", max_connections, UNIT_COUNT);
     if (is_by_address(requests ? requests : zone))
         fputs(" limit_key=binary_remote_addr", to);
     if (cures->req_status != 0)
-        plan_put(to, "limit_req_status", cures->req_status, UNIT_COUNT);
+        plan_write_setting(to, "limit_req_status", cures->req_status, UNIT_COUNT);
     if (cures->conn_status != 0)
-        plan_put(to, "limit_conn_status", cures->conn_status, UNIT_COUNT);
+        plan_write_setting(to, "limit_conn_status", cures->conn_status, UNIT_COUNT);
 }
 
-static void next_put(FILE *to, const struct nginx_site *site, const struct nginx_cures *cures)
+static void write_next_upstream(FILE *to, const struct nginx_site *site,
+                                const struct nginx_cures *cures)
 {
     char words[WORDS_BYTES];
     struct text text = TEXT_CLEARED(words);
@@ -114,19 +121,21 @@ static void next_put(FILE *to, const struct nginx_site *site, const struct nginx
     bool fits = cures->next_upstream && words_add(&text, cures->next_upstream) &&
                 next_upstream_parse(words, &cases) && cases != 0;
     if (cures->next_upstream && !fits)
-        unfit(site, cures->next_upstream);
+        skip_unsupported_limit(site, cures->next_upstream);
     fprintf(to, " proxy_next_upstream=\"%s\"", fits ? words : "error timeout");
     if (cures->tries != 0)
-        plan_put(to, "proxy_next_upstream_tries", cures->tries, UNIT_COUNT);
+        plan_write_setting(to, "proxy_next_upstream_tries", cures->tries, UNIT_COUNT);
 }
 
-void nginx_cures_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route)
+void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
+                                    const struct nginx_route *route)
 {
     /* In `stream`, only a failed connect is retried, which retries= already covers. */
     if (!route->tcp)
-        next_put(to, site, &route->cures);
-    limits_put(to, site, &route->cures);
-    plan_put(to, "worker_connections", site->connections > 4 ? site->connections : 4, UNIT_COUNT);
+        write_next_upstream(to, site, &route->cures);
+    write_nginx_limits(to, site, &route->cures);
+    plan_write_setting(to, "worker_connections", site->connections > 4 ? site->connections : 4,
+                       UNIT_COUNT);
     if (site->processes > 1)
-        plan_put(to, "worker_processes", site->processes, UNIT_COUNT);
+        plan_write_setting(to, "worker_processes", site->processes, UNIT_COUNT);
 }

@@ -8,140 +8,145 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BACKENDS_MOST 16u
+#define NGINX_MAX_BACKENDS 16u
 
 /* The backends of one balancer. */
-struct behind {
-    char names[BACKENDS_MOST][PLAN_NAME];
-    const struct nginx_server *servers[BACKENDS_MOST];
+struct backends {
+    char names[NGINX_MAX_BACKENDS][PLAN_NAME];
+    const struct nginx_server *servers[NGINX_MAX_BACKENDS];
     uint32_t count;
 };
 
-static void behind_add(const struct nginx_maker *maker, const struct nginx_route *route,
-                       const struct nginx_server *server, struct behind *behind)
+static void add_nginx_backend(const struct nginx_maker *maker, const struct nginx_route *route,
+                              const struct nginx_server *server, struct backends *backends)
 {
-    char names[BACKENDS_MOST][PLAN_NAME];
+    char names[NGINX_MAX_BACKENDS][PLAN_NAME];
     const struct nginx_site *site = maker->site;
-    if (behind->count == BACKENDS_MOST) {
-        nginx_left(site, server->said, server->address,
-                   "a simulated load balancer supports at most 16 servers",
-                   "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
+    if (backends->count == NGINX_MAX_BACKENDS) {
+        nginx_skip_directive(site, server->said, server->address,
+                             "a simulated load balancer supports at most 16 servers",
+                             "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
         return;
     }
-    uint32_t count = maker->parts(maker->user, route, server, names, BACKENDS_MOST - behind->count);
+    uint32_t count =
+        maker->parts(maker->user, route, server, names, NGINX_MAX_BACKENDS - backends->count);
     if (count == 0)
-        nginx_left(site, server->said, server->address, "no imported server has this address",
-                   "이 주소를 사용하는 서버가 없습니다");
+        nginx_skip_directive(site, server->said, server->address,
+                             "no imported server has this address",
+                             "이 주소를 사용하는 서버가 없습니다");
     for (uint32_t i = 0; i < count; i++) {
-        bool again = false;
-        for (uint32_t j = 0; j < behind->count; j++)
-            again = again || strcmp(behind->names[j], names[i]) == 0;
-        if (again) {
-            nginx_left(site, server->said, server->address,
-                       "already a backend of this load balancer",
-                       "이미 이 로드 밸런서에 연결된 서버입니다");
+        bool is_duplicate = false;
+        for (uint32_t j = 0; j < backends->count; j++)
+            is_duplicate = is_duplicate || strcmp(backends->names[j], names[i]) == 0;
+        if (is_duplicate) {
+            nginx_skip_directive(site, server->said, server->address,
+                                 "already a backend of this load balancer",
+                                 "이미 이 로드 밸런서에 연결된 서버입니다");
             continue;
         }
-        memcpy(behind->names[behind->count], names[i], PLAN_NAME);
-        behind->servers[behind->count++] = server;
+        memcpy(backends->names[backends->count], names[i], PLAN_NAME);
+        backends->servers[backends->count++] = server;
     }
 }
 
-static void servers_put(FILE *to, const struct behind *behind)
+static void write_nginx_backends(FILE *to, const struct backends *backends)
 {
     bool weighted = false;
     unsigned backups = 0;
-    for (uint32_t i = 0; i < behind->count; i++) {
-        fprintf(to, "%s%s", i > 0 ? "," : " to=", behind->names[i]);
-        weighted = weighted || behind->servers[i]->weight != 1;
+    for (uint32_t i = 0; i < backends->count; i++) {
+        fprintf(to, "%s%s", i > 0 ? "," : " to=", backends->names[i]);
+        weighted = weighted || backends->servers[i]->weight != 1;
     }
-    for (uint32_t i = 0; weighted && i < behind->count; i++)
-        fprintf(to, "%s%u", i > 0 ? "," : " weights=", (unsigned)behind->servers[i]->weight);
-    for (uint32_t i = 0; i < behind->count; i++)
-        if (behind->servers[i]->backup)
-            fprintf(to, "%s%s", backups++ ? "," : " backup=", behind->names[i]);
+    for (uint32_t i = 0; weighted && i < backends->count; i++)
+        fprintf(to, "%s%u", i > 0 ? "," : " weights=", (unsigned)backends->servers[i]->weight);
+    for (uint32_t i = 0; i < backends->count; i++)
+        if (backends->servers[i]->backup)
+            fprintf(to, "%s%s", backups++ ? "," : " backup=", backends->names[i]);
     if (backups > 1)
         fputs(" allbackups=yes", to);
 }
 
 /* A simulated balancer uses the first server's failure settings for all servers. */
-static void fails_put(FILE *to, const struct nginx_site *site, const struct behind *behind)
+static void write_failure_settings(FILE *to, const struct nginx_site *site,
+                                   const struct backends *backends)
 {
-    const struct nginx_server *first = behind->servers[0];
-    for (uint32_t i = 1; i < behind->count; i++)
-        if (behind->servers[i]->max_fails != first->max_fails ||
-            behind->servers[i]->fail_timeout_ns != first->fail_timeout_ns)
-            nginx_left(site, behind->servers[i]->said, "max_fails fail_timeout",
-                       "all servers of a load balancer use the first server's values",
-                       "로드 밸런서의 모든 서버에 첫 번째 서버의 값을 적용합니다");
-    plan_put(to, "max_fails", first->max_fails, UNIT_COUNT);
+    const struct nginx_server *first = backends->servers[0];
+    for (uint32_t i = 1; i < backends->count; i++)
+        if (backends->servers[i]->max_fails != first->max_fails ||
+            backends->servers[i]->fail_timeout_ns != first->fail_timeout_ns)
+            nginx_skip_directive(site, backends->servers[i]->said, "max_fails fail_timeout",
+                                 "all servers of a load balancer use the first server's values",
+                                 "로드 밸런서의 모든 서버에 첫 번째 서버의 값을 적용합니다");
+    plan_write_setting(to, "max_fails", first->max_fails, UNIT_COUNT);
     if (first->fail_timeout_ns != 10 * SECOND_NS)
-        plan_put(to, "fail_timeout", first->fail_timeout_ns, UNIT_DURATION);
+        plan_write_setting(to, "fail_timeout", first->fail_timeout_ns, UNIT_DURATION);
 }
 
-static void settings_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route,
-                         const struct behind *behind)
+static void write_nginx_settings(FILE *to, const struct nginx_site *site,
+                                 const struct nginx_route *route, const struct backends *backends)
 {
     uint64_t tries =
-        route->tries > 0 && route->tries < behind->count ? route->tries : behind->count;
+        route->tries > 0 && route->tries < backends->count ? route->tries : backends->count;
     if (route->tcp)
         fputs(" mode=tcp", to);
     if (route->policy)
         fprintf(to, " policy=%s", route->policy);
     fputs(" check=no", to);
-    fails_put(to, site, behind);
-    plan_put(to, "retries", tries - 1, UNIT_COUNT);
-    plan_put(to, "timeout_connect", route->connect_ns > MS_NS ? route->connect_ns : MS_NS,
-             UNIT_DURATION);
-    plan_put(to, "timeout_server", route->read_ns, UNIT_DURATION);
+    write_failure_settings(to, site, backends);
+    plan_write_setting(to, "retries", tries - 1, UNIT_COUNT);
+    plan_write_setting(to, "timeout_connect", route->connect_ns > MS_NS ? route->connect_ns : MS_NS,
+                       UNIT_DURATION);
+    plan_write_setting(to, "timeout_server", route->read_ns, UNIT_DURATION);
     if (route->tunnel_ns != 0 && route->tunnel_ns != route->read_ns)
-        plan_put(to, "timeout_tunnel", route->tunnel_ns, UNIT_DURATION);
-    nginx_keepalive_put(to, site, route);
-    nginx_cures_put(to, site, route);
+        plan_write_setting(to, "timeout_tunnel", route->tunnel_ns, UNIT_DURATION);
+    nginx_write_keepalive(to, site, route);
+    nginx_write_limits_and_retries(to, site, route);
 }
 
-static void servers_tell(FILE *to, const struct nginx_site *site, const char *name,
-                         const struct behind *behind)
+static void write_nginx_admin_commands(FILE *to, const struct nginx_site *site, const char *name,
+                                       const struct backends *backends)
 {
-    for (uint32_t i = 0; i < behind->count; i++) {
-        const struct nginx_server *server = behind->servers[i];
+    for (uint32_t i = 0; i < backends->count; i++) {
+        const struct nginx_server *server = backends->servers[i];
         if (server->down)
-            fprintf(to, "tell %s disable server %s\n", name, behind->names[i]);
+            fprintf(to, "tell %s disable server %s\n", name, backends->names[i]);
         if (server->max_conns == 0)
             continue;
-        fprintf(to, "tell %s set maxconn server %s %u\n", name, behind->names[i],
+        fprintf(to, "tell %s set maxconn server %s %u\n", name, backends->names[i],
                 (unsigned)server->max_conns);
-        nginx_left(site, server->said, "max_conns",
-                   "when every server is at max_conns, simulated requests queue, whereas nginx "
-                   "returns 502",
-                   "모든 서버가 max_conns에 도달하면 nginx는 502를 반환하지만 시뮬레이션에서는 "
-                   "요청이 대기합니다");
+        nginx_skip_directive(
+            site, server->said, "max_conns",
+            "when every server is at max_conns, simulated requests queue, whereas nginx "
+            "returns 502",
+            "모든 서버가 max_conns에 도달하면 nginx는 502를 반환하지만 시뮬레이션에서는 "
+            "요청이 대기합니다");
     }
 }
 
 /* `first` records the backends of the first balancer. */
 static void balancer_make(struct nginx_maker *maker, const struct nginx_route *route,
-                          struct behind *first)
+                          struct backends *first)
 {
     const struct nginx_site *site = maker->site;
     FILE *to = site->file.import->world;
-    struct behind behind = {0};
+    struct backends backends = {0};
     char name[PLAN_NAME], longer[2 * PLAN_NAME];
     for (uint32_t i = 0; i < route->count; i++)
-        behind_add(maker, route, &site->servers[route->first + i], &behind);
-    if (behind.count == 0)
+        add_nginx_backend(maker, route, &site->servers[route->first + i], &backends);
+    if (backends.count == 0)
         return;
-    bool is_same = site->file.import->project && behind.count == first->count;
-    for (uint32_t i = 0; is_same && i < behind.count; i++)
-        is_same = strcmp(behind.names[i], first->names[i]) == 0;
+    bool is_same = site->file.import->project && backends.count == first->count;
+    for (uint32_t i = 0; is_same && i < backends.count; i++)
+        is_same = strcmp(backends.names[i], first->names[i]) == 0;
     if (is_same) {
-        nginx_left(site, route->said, route->name,
-                   "the model merges this location with the first, whose settings it uses",
-                   "모델에서는 첫 location과 합치고 그 설정을 적용했습니다");
+        nginx_skip_directive(
+            site, route->said, route->name,
+            "the model merges this location with the first, whose settings it uses",
+            "모델에서는 첫 location과 합치고 그 설정을 적용했습니다");
         return;
     }
     if (maker->way_count == 0)
-        *first = behind;
+        *first = backends;
     snprintf(name, sizeof name, "%s", maker->name);
     snprintf(longer, sizeof longer, "%.15s-%.*s", maker->name,
              (int)strcspn(route->name, ":") % PLAN_NAME, route->name);
@@ -151,11 +156,11 @@ static void balancer_make(struct nginx_maker *maker, const struct nginx_route *r
         plan_name(site->file.plan, name, longer, "lb");
     nginx_keepalive_explain(to, site, route, name);
     fprintf(to, "add balancer %s on %s", name, maker->host);
-    servers_put(to, &behind);
-    settings_put(to, site, route, &behind);
+    write_nginx_backends(to, &backends);
+    write_nginx_settings(to, site, route, &backends);
     fputc('\n', to);
-    servers_tell(to, site, name, &behind);
-    if (maker->way_count < NGINX_WAYS) {
+    write_nginx_admin_commands(to, site, name, &backends);
+    if (maker->way_count < NGINX_MAX_ENTRY_POINTS) {
         maker->tcp[maker->way_count] = route->tcp;
         memcpy(maker->ways[maker->way_count++], name, sizeof name);
     }
@@ -163,7 +168,7 @@ static void balancer_make(struct nginx_maker *maker, const struct nginx_route *r
 
 void nginx_make(struct nginx_maker *maker)
 {
-    struct behind first = {0};
+    struct backends first = {0};
     /* The route for / comes first, so that it gets nginx's own name. */
     for (int root = 1; root >= 0; root--)
         for (uint32_t i = 0; i < maker->site->route_count; i++)
@@ -173,7 +178,7 @@ void nginx_make(struct nginx_maker *maker)
 
 /* --- Importing a file alone ------------------------------------------------------------------- */
 
-struct alone {
+struct standalone {
     struct import *import;
     struct plan *plan;
     const char *path;
@@ -205,22 +210,22 @@ bool nginx_conf_is(const struct import *import)
 /* Treats the file's folder as /etc/nginx, and reads nothing outside it. */
 static bool files_find(void *user, const char *pattern, struct variables *files)
 {
-    const struct alone *alone = user;
-    const char *slash = strrchr(alone->path, '/');
+    const struct standalone *standalone = user;
+    const char *slash = strrchr(standalone->path, '/');
     char whole[4096];
     glob_t found;
     pattern += strncmp(pattern, "/etc/nginx/", 11) == 0 ? 11 : 0;
-    if (pattern[0] == '/' || strstr(pattern, "..") || strcmp(alone->path, "-") == 0)
+    if (pattern[0] == '/' || strstr(pattern, "..") || strcmp(standalone->path, "-") == 0)
         return false;
-    snprintf(whole, sizeof whole, "%.*s%s", slash ? (int)(slash + 1 - alone->path) : 0, alone->path,
-             pattern);
+    snprintf(whole, sizeof whole, "%.*s%s", slash ? (int)(slash + 1 - standalone->path) : 0,
+             standalone->path, pattern);
     /* A site's file may itself be in conf.d, beside the files that it includes from there. */
     if (glob(whole, 0, NULL, &found) != 0)
         return strncmp(pattern, "conf.d/", 7) == 0 && !strchr(pattern, '*') &&
                files_find(user, pattern + 7, files);
     for (size_t i = 0; i < found.gl_pathc; i++)
-        if (import_is_file(alone->import, found.gl_pathv[i]) &&
-            !strstr(found.gl_pathv[i] + (slash ? slash - alone->path : 0), "../"))
+        if (import_is_file(standalone->import, found.gl_pathv[i]) &&
+            !strstr(found.gl_pathv[i] + (slash ? slash - standalone->path : 0), "../"))
             variables_add(files, found.gl_pathv[i], found.gl_pathv[i]);
     globfree(&found);
     return files->count > 0;
@@ -229,21 +234,22 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
 /* Servers at a loopback address share this host with nginx. */
 static void machine_make(void *user, char name[PLAN_NAME])
 {
-    struct alone *alone = user;
-    if (!alone->host[0]) {
-        plan_name(alone->plan, alone->host,
-                  alone->import->machine ? alone->import->machine : "nginx-1", "nginx-1");
-        fprintf(alone->import->world, "machine %s\n", alone->host);
+    struct standalone *standalone = user;
+    if (!standalone->host[0]) {
+        plan_name(standalone->plan, standalone->host,
+                  standalone->import->machine ? standalone->import->machine : "nginx-1", "nginx-1");
+        fprintf(standalone->import->world, "machine %s\n", standalone->host);
     }
-    memcpy(name, alone->host, PLAN_NAME);
+    memcpy(name, standalone->host, PLAN_NAME);
 }
 
 static uint32_t server_make(void *user, const struct nginx_route *route,
                             const struct nginx_server *server, char (*names)[PLAN_NAME],
                             uint32_t room)
 {
-    struct alone *alone = user;
-    const char *known = variables_find(&alone->parts, server->address), *address = server->address;
+    struct standalone *standalone = user;
+    const char *known = variables_find(&standalone->parts, server->address),
+               *address = server->address;
     char host[NGINX_NAME], machine[PLAN_NAME];
     (void)room;
     if (known) {
@@ -253,41 +259,44 @@ static uint32_t server_make(void *user, const struct nginx_route *route,
     bool nameless = (address[0] | 32) < 'a' || import_has_word(address, "localhost|unix");
     const char *like = !nameless ? address : strpbrk(route->name, ":.") ? "server" : route->name;
     snprintf(host, sizeof host, "%.*s", (int)strcspn(like, ":."), like);
-    plan_name(alone->plan, names[0], host, "server");
+    plan_name(standalone->plan, names[0], host, "server");
     snprintf(host, sizeof host, "%.26s-host", names[0]);
     if (strncmp(address, "127.", 4) == 0 || import_has_word(address, "localhost|unix")) {
-        machine_make(alone, machine);
+        machine_make(standalone, machine);
     } else {
-        plan_name(alone->plan, machine, host, "host");
-        fprintf(alone->import->world, "machine %s\n", machine);
+        plan_name(standalone->plan, machine, host, "host");
+        fprintf(standalone->import->world, "machine %s\n", machine);
     }
-    fprintf(alone->import->world, "add server %s on %s\n", names[0], machine);
-    variables_add(&alone->parts, address, names[0]);
+    fprintf(standalone->import->world, "add server %s on %s\n", names[0], machine);
+    variables_add(&standalone->parts, address, names[0]);
     return 1;
 }
 
 void nginx_conf_import(struct import *import)
 {
-    struct alone alone = {import, plan_open(import), import->file, {0}, ""};
-    struct nginx_site *site = nginx_site_open(import, alone.plan);
+    struct standalone standalone = {import, plan_open(import), import->file, {0}, ""};
+    struct nginx_site *site = nginx_site_open(import, standalone.plan);
     char name[PLAN_NAME], client[PLAN_NAME], machine[PLAN_NAME], words[128];
-    struct nginx_maker maker = {
-        .site = site, .name = name, .parts = server_make, .machine = machine_make, .user = &alone};
+    struct nginx_maker maker = {.site = site,
+                                .name = name,
+                                .parts = server_make,
+                                .machine = machine_make,
+                                .user = &standalone};
     site->file.find = files_find;
-    site->file.user = &alone;
-    nginx_file_take(&site->file, import->file, import->text);
+    site->file.user = &standalone;
+    nginx_file_parse(&site->file, import->file, import->text);
     nginx_site_read(site);
-    plan_name(alone.plan, name, import->name ? import->name : "nginx", "nginx");
+    plan_name(standalone.plan, name, import->name ? import->name : "nginx", "nginx");
     nginx_make(&maker);
     if (maker.way_count == 0 && import->wrong == 0)
         import_empty(import, "proxy_pass http://app:8080;");
     for (uint32_t i = 0; i < maker.way_count; i++) {
-        plan_name(alone.plan, client, "visitors", "client");
-        plan_name(alone.plan, machine, "users", "client-host");
+        plan_name(standalone.plan, client, "visitors", "client");
+        plan_name(standalone.plan, machine, "users", "client-host");
         snprintf(words, sizeof words, "to=%s op=http rate=200/s", maker.ways[i]);
         import_client_as(import, client, machine, words);
     }
-    plan_close(alone.plan);
+    plan_close(standalone.plan);
     nginx_site_close(site);
-    variables_free(&alone.parts);
+    variables_free(&standalone.parts);
 }

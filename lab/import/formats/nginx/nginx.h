@@ -5,8 +5,8 @@
 #include "lab/import/common/expand.h"
 #include "lab/import/common/plan.h"
 
-#define NGINX_NAME 128
-#define NGINX_WAYS 9u /* The maximum number of balancers that clients connect to. */
+#define NGINX_NAME             128
+#define NGINX_MAX_ENTRY_POINTS 9u /* The maximum number of balancers that clients connect to. */
 
 /* --- file.c: syntax --------------------------------------------------------------------------- */
 
@@ -36,7 +36,7 @@ struct nginx_file {
 
 /* These add the directives of a text, or of all files that match a pattern. Both report errors
  * for what nginx would reject. */
-void nginx_file_take(struct nginx_file *file, const char *path, const char *text);
+void nginx_file_parse(struct nginx_file *file, const char *path, const char *text);
 void nginx_file_include(struct nginx_file *file, const char *pattern);
 void nginx_file_free(struct nginx_file *file);
 
@@ -91,12 +91,13 @@ struct nginx_site *nginx_site_open(struct import *import, struct plan *plan);
 void nginx_site_read(struct nginx_site *site);  /* Call after all directives have been added. */
 void nginx_site_close(struct nginx_site *site); /* Accepts NULL. */
 /* Records that a directive is skipped, at its line in its own file. */
-void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
-                const char *name, const char *en, const char *ko);
+void nginx_skip_directive(const struct nginx_site *site, const struct nginx_directive *directive,
+                          const char *name, const char *en, const char *ko);
 
 /* --- limits_and_retries.c: limits and retries ------------------------------------------------- */
 
-void nginx_cures_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route);
+void nginx_write_limits_and_retries(FILE *to, const struct nginx_site *site,
+                                    const struct nginx_route *route);
 
 /* --- keepalive.c: reuse of backend connections ------------------------------------------------ */
 
@@ -108,7 +109,8 @@ bool nginx_keepalive_matches(const struct nginx_site *site, const struct nginx_r
 /* Writes a comment with the reason if the balancer does not reuse connections. */
 void nginx_keepalive_explain(FILE *to, const struct nginx_site *site,
                              const struct nginx_route *route, const char *balancer);
-void nginx_keepalive_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route);
+void nginx_write_keepalive(FILE *to, const struct nginx_site *site,
+                           const struct nginx_route *route);
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 
@@ -123,8 +125,8 @@ struct nginx_maker {
     void (*machine)(void *user, char name[PLAN_NAME]);
     void *user;
     char host[PLAN_NAME];
-    char ways[NGINX_WAYS][PLAN_NAME];
-    bool tcp[NGINX_WAYS];
+    char ways[NGINX_MAX_ENTRY_POINTS][PLAN_NAME];
+    bool tcp[NGINX_MAX_ENTRY_POINTS];
     uint32_t way_count; /* 0 if the files route no traffic. */
 };
 

@@ -10,8 +10,8 @@
 #include "lab/import/formats/nginx/nginx.h"
 
 #define DAY_S                      86400ull
-#define LONGEST_NS                 (365 * DAY_S * SECOND_NS)
-#define ROUTES_MOST                64u
+#define MAX_NGINX_TIME_NS          (365 * DAY_S * SECOND_NS)
+#define MAX_NGINX_ROUTES           64u
 #define DEFAULT_KEEPALIVE_REQUESTS 1000u
 
 /* The settings that a block passes on to its nested blocks. */
@@ -19,26 +19,26 @@ struct scope {
     uint64_t connect_ns, read_ns;
     struct nginx_cures cures;
     struct nginx_reuse reuse;
-    bool tcp, is_root, stays; /* `never_retries` means proxy_next_upstream off. */
-    bool is_websocket;        /* The block forwards the Upgrade header. */
+    bool tcp, is_root, never_retries; /* `never_retries` means proxy_next_upstream off. */
+    bool is_websocket;                /* The block forwards the Upgrade header. */
 };
 
-void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
-                const char *name, const char *en, const char *ko)
+void nginx_skip_directive(const struct nginx_site *site, const struct nginx_directive *directive,
+                          const char *name, const char *en, const char *ko)
 {
     const char *outer = site->file.import->file;
     site->file.import->file = directive->file;
-    plan_say(site->file.plan, directive->line, name, en, ko);
+    plan_skip_line_tr(site->file.plan, directive->line, name, en, ko);
     site->file.import->file = outer;
 }
 
-static void unread(const struct nginx_site *site, const struct nginx_directive *directive,
-                   const char *name)
+static void skip_unsimulated_directive(const struct nginx_site *site,
+                                       const struct nginx_directive *directive, const char *name)
 {
-    nginx_left(site, directive, name, "not simulated", "시뮬레이션하지 않음");
+    nginx_skip_directive(site, directive, name, "not simulated", "시뮬레이션하지 않음");
 }
 
-static bool is(const struct nginx_directive *directive, const char *name)
+static bool directive_is(const struct nginx_directive *directive, const char *name)
 {
     return strcmp(directive->words[0], name) == 0;
 }
@@ -50,46 +50,48 @@ static const char *value_of(const struct nginx_directive *directive)
 
 /* --- Values ----------------------------------------------------------------------------------- */
 
-static void unfit(const struct nginx_site *site, const struct nginx_directive *directive,
-                  const char *words)
+static void skip_unsupported_value(const struct nginx_site *site,
+                                   const struct nginx_directive *directive, const char *words)
 {
-    nginx_left(site, directive, words, "the simulated load balancer does not support this value",
-               "로드 밸런서가 지원하지 않는 값입니다");
+    nginx_skip_directive(site, directive, words,
+                         "the simulated load balancer does not support this value",
+                         "로드 밸런서가 지원하지 않는 값입니다");
 }
 
-static void count_take(const struct nginx_site *site, const struct nginx_directive *directive,
-                       const char *words, uint64_t most, uint64_t *to)
+static void parse_nginx_count(const struct nginx_site *site,
+                              const struct nginx_directive *directive, const char *words,
+                              uint64_t max_value, uint64_t *to)
 {
     char *end;
     uint64_t number = strtoull(words, &end, 10);
-    if (end == words || *end || number > most)
-        unfit(site, directive, words);
+    if (end == words || *end || number > max_value)
+        skip_unsupported_value(site, directive, words);
     else
         *to = number;
 }
 
 /* Parses a time such as 30, 500ms, 1m30s or 7d. The default unit is seconds, and the result is
  * capped at one year. */
-static void time_take(const struct nginx_site *site, const struct nginx_directive *directive,
-                      const char *words, uint64_t *to_ns)
+static void parse_nginx_time(const struct nginx_site *site, const struct nginx_directive *directive,
+                             const char *words, uint64_t *to_ns)
 {
     static const char units[] = "smhdwMy";
     static const uint64_t seconds[] = {1, 60, 3600, DAY_S, 7 * DAY_S, 30 * DAY_S, 365 * DAY_S};
     uint64_t sum_ns = 0;
     const char *at = words;
-    while (*at >= '0' && *at <= '9' && sum_ns < LONGEST_NS) {
+    while (*at >= '0' && *at <= '9' && sum_ns < MAX_NGINX_TIME_NS) {
         char *end;
         uint64_t number = strtoull(at, &end, 10);
         const char *unit = *end ? strchr(units, *end) : NULL;
         bool milli = strncmp(end, "ms", 2) == 0;
         uint64_t unit_ns = milli ? MS_NS : seconds[unit ? unit - units : 0] * SECOND_NS;
-        sum_ns += number < LONGEST_NS / unit_ns ? number * unit_ns : LONGEST_NS;
+        sum_ns += number < MAX_NGINX_TIME_NS / unit_ns ? number * unit_ns : MAX_NGINX_TIME_NS;
         at = end + milli + (unit != NULL);
     }
-    if (at == words || (*at && sum_ns < LONGEST_NS))
-        unfit(site, directive, words);
+    if (at == words || (*at && sum_ns < MAX_NGINX_TIME_NS))
+        skip_unsupported_value(site, directive, words);
     else
-        *to_ns = sum_ns < LONGEST_NS ? sum_ns : LONGEST_NS;
+        *to_ns = sum_ns < MAX_NGINX_TIME_NS ? sum_ns : MAX_NGINX_TIME_NS;
 }
 
 /* --- Upstreams -------------------------------------------------------------------------------- */
@@ -97,7 +99,7 @@ static void time_take(const struct nginx_site *site, const struct nginx_directiv
 static struct nginx_server *server_add(struct nginx_site *site, const struct nginx_directive *said,
                                        const char *address)
 {
-    site->servers = plan_more(site->servers, site->server_count, sizeof *site->servers);
+    site->servers = plan_grow_array(site->servers, site->server_count, sizeof *site->servers);
     struct nginx_server *server = &site->servers[site->server_count++];
     *server = (struct nginx_server){
         .said = said, .weight = 1, .max_fails = 1, .fail_timeout_ns = 10 * SECOND_NS};
@@ -111,49 +113,50 @@ static void server_read(struct nginx_site *site, const struct nginx_directive *s
     for (uint32_t i = 2; i < said->count; i++) {
         const char *word = said->words[i];
         if (strncmp(word, "weight=", 7) == 0)
-            count_take(site, said, word + 7, 256, &server->weight);
+            parse_nginx_count(site, said, word + 7, 256, &server->weight);
         else if (strncmp(word, "max_fails=", 10) == 0)
-            count_take(site, said, word + 10, 1000000, &server->max_fails);
+            parse_nginx_count(site, said, word + 10, 1000000, &server->max_fails);
         else if (strncmp(word, "max_conns=", 10) == 0)
-            count_take(site, said, word + 10, 1000000, &server->max_conns);
+            parse_nginx_count(site, said, word + 10, 1000000, &server->max_conns);
         else if (strncmp(word, "fail_timeout=", 13) == 0)
-            time_take(site, said, word + 13, &server->fail_timeout_ns);
+            parse_nginx_time(site, said, word + 13, &server->fail_timeout_ns);
         else if (strcmp(word, "backup") == 0)
             server->backup = true;
         else if (strcmp(word, "down") == 0)
             server->down = true;
         else
-            unread(site, said, word);
+            skip_unsimulated_directive(site, said, word);
     }
 }
 
-static void upstream_read(struct nginx_site *site, struct nginx_route *route, uint32_t place)
+static void upstream_read(struct nginx_site *site, struct nginx_route *route, uint32_t block_index)
 {
     const struct nginx_directive *all = site->file.directives;
-    for (uint32_t i = place + 1; i < all[place].end; i = all[i].end) {
+    for (uint32_t i = block_index + 1; i < all[block_index].end; i = all[i].end) {
         const struct nginx_directive *one = &all[i];
-        if (is(one, "server"))
+        if (directive_is(one, "server"))
             server_read(site, one);
-        else if (is(one, "least_conn"))
+        else if (directive_is(one, "least_conn"))
             route->policy = "leastconn";
-        else if (is(one, "ip_hash") ||
-                 (is(one, "hash") &&
+        else if (directive_is(one, "ip_hash") ||
+                 (directive_is(one, "hash") &&
                   import_has(value_of(one), "remote_addr|forwarded_for|real_ip")))
             route->policy =
                 one->count > 2 && strcmp(one->words[2], "consistent") == 0 ? "consistent" : "hash";
-        else if (is(one, "sticky") || (is(one, "hash") && import_has(value_of(one), "$cookie_")))
+        else if (directive_is(one, "sticky") ||
+                 (directive_is(one, "hash") && import_has(value_of(one), "$cookie_")))
             route->policy = "cookie";
-        else if (is(one, "hash") || is(one, "random"))
-            nginx_left(site, one, one->words[0], "round robin is used instead",
-                       "대신 라운드 로빈을 사용합니다");
-        else if (is(one, "keepalive_timeout"))
-            time_take(site, one, value_of(one), &route->keepalive_ns);
-        else if (is(one, "keepalive_requests"))
-            count_take(site, one, value_of(one), 1000000000, &route->keepalive_requests);
-        else if (is(one, "keepalive"))
+        else if (directive_is(one, "hash") || directive_is(one, "random"))
+            nginx_skip_directive(site, one, one->words[0], "round robin is used instead",
+                                 "대신 라운드 로빈을 사용합니다");
+        else if (directive_is(one, "keepalive_timeout"))
+            parse_nginx_time(site, one, value_of(one), &route->keepalive_ns);
+        else if (directive_is(one, "keepalive_requests"))
+            parse_nginx_count(site, one, value_of(one), 1000000000, &route->keepalive_requests);
+        else if (directive_is(one, "keepalive"))
             route->keepalive = one;
-        else if (!is(one, "include"))
-            unread(site, one, one->words[0]);
+        else if (!directive_is(one, "include"))
+            skip_unsimulated_directive(site, one, one->words[0]);
     }
 }
 
@@ -162,7 +165,7 @@ static uint32_t upstream_find(const struct nginx_site *site, const char *name)
 {
     uint32_t i = 0;
     for (; i < site->file.count; i++)
-        if (is(&site->file.directives[i], "upstream") &&
+        if (directive_is(&site->file.directives[i], "upstream") &&
             strcmp(value_of(&site->file.directives[i]), name) == 0)
             break;
     return i;
@@ -184,8 +187,8 @@ static void target_read(const struct nginx_site *site, const struct nginx_direct
     size_t bytes = url[0] == '$' ? 1 + strcspn(url + 1, "/:$") : 0;
     for (const struct nginx_directive *set = pass; bytes > 0 && set > site->file.directives;) {
         set--;
-        if (is(set, "set") && set->count == 3 && strncmp(set->words[1], url, bytes) == 0 &&
-            !set->words[1][bytes]) {
+        if (directive_is(set, "set") && set->count == 3 &&
+            strncmp(set->words[1], url, bytes) == 0 && !set->words[1][bytes]) {
             url = scheme_skip(set->words[2]);
             break;
         }
@@ -205,7 +208,7 @@ static void route_set(struct nginx_route *route, const struct nginx_directive *p
     route->is_websocket = scope->is_websocket;
     route->connect_ns = scope->connect_ns;
     route->read_ns = scope->read_ns;
-    route->tries = scope->stays ? 1 : scope->cures.tries;
+    route->tries = scope->never_retries ? 1 : scope->cures.tries;
     route->cures = scope->cures;
     route->reuse = scope->reuse;
 }
@@ -219,11 +222,12 @@ static void route_set_tunnel(struct nginx_route *route, const struct scope *scop
     route->has_websocket_location = !scope->is_root;
 }
 
-static void limit_lost(const struct nginx_site *site, const struct nginx_directive *lost,
-                       const struct nginx_directive *kept)
+static void note_overridden_directive(const struct nginx_site *site,
+                                      const struct nginx_directive *lost,
+                                      const struct nginx_directive *kept)
 {
     if (lost != NULL && lost != kept)
-        nginx_left(
+        nginx_skip_directive(
             site, lost, lost->words[0],
             "each upstream gets one load balancer, which uses the settings of another location",
             "upstream마다 로드 밸런서가 하나이므로 다른 location의 설정을 적용했습니다");
@@ -232,8 +236,8 @@ static void limit_lost(const struct nginx_site *site, const struct nginx_directi
 /* Merges another location into an existing route. A balancer has one timeout for WebSockets and
  * one set of timeouts for requests. The WebSocket timeout comes from the WebSocket location, and
  * the request timeouts come from `location /`, or else from the first other location. */
-static void route_again(const struct nginx_site *site, struct nginx_route *route,
-                        const struct nginx_directive *pass, const struct scope *scope)
+static void merge_location_into_route(const struct nginx_site *site, struct nginx_route *route,
+                                      const struct nginx_directive *pass, const struct scope *scope)
 {
     const bool is_same_use = route->is_websocket == scope->is_websocket;
     const bool replaces = is_same_use || route->is_root || scope->is_root
@@ -247,17 +251,17 @@ static void route_again(const struct nginx_site *site, struct nginx_route *route
                          route->connect_ns != scope->connect_ns;
     route_set_tunnel(route, scope);
     if (differs)
-        nginx_left(
+        nginx_skip_directive(
             site, replaces ? route->said : pass, pass->words[0],
             "each upstream gets one load balancer, which uses the timeouts of another location",
             "upstream마다 로드 밸런서가 하나이므로 다른 location의 타임아웃을 적용했습니다");
     if (!differs && is_same_use && !nginx_keepalive_matches(site, route, &scope->reuse))
-        limit_lost(site, replaces ? route->said : pass, NULL);
+        note_overridden_directive(site, replaces ? route->said : pass, NULL);
     const struct nginx_cures *kept = replaces ? &scope->cures : &route->cures;
     const struct nginx_cures *lost = replaces ? &route->cures : &scope->cures;
-    limit_lost(site, lost->limit_req, kept->limit_req);
-    limit_lost(site, lost->limit_conn, kept->limit_conn);
-    limit_lost(site, lost->next_upstream, kept->next_upstream);
+    note_overridden_directive(site, lost->limit_req, kept->limit_req);
+    note_overridden_directive(site, lost->limit_conn, kept->limit_conn);
+    note_overridden_directive(site, lost->next_upstream, kept->next_upstream);
     if (replaces)
         route_set(route, pass, scope);
 }
@@ -269,21 +273,21 @@ static void pass_read(struct nginx_site *site, const struct nginx_directive *pas
     target_read(site, pass, name);
     for (uint32_t i = 0; i < site->route_count; i++)
         if (strcmp(site->routes[i].name, name) == 0) {
-            route_again(site, &site->routes[i], pass, scope);
+            merge_location_into_route(site, &site->routes[i], pass, scope);
             return;
         }
     if (strchr(name, '$') || !name[0]) {
-        nginx_left(site, pass, pass->words[0],
-                   "choosing the server with a variable is not simulated",
-                   "변수로 서버를 선택하는 설정은 시뮬레이션하지 않습니다");
+        nginx_skip_directive(site, pass, pass->words[0],
+                             "choosing the server with a variable is not simulated",
+                             "변수로 서버를 선택하는 설정은 시뮬레이션하지 않습니다");
         return;
     }
-    if (site->route_count == ROUTES_MOST) {
-        nginx_left(site, pass, name, "at most 64 upstreams are imported",
-                   "upstream은 최대 64개만 가져옵니다");
+    if (site->route_count == MAX_NGINX_ROUTES) {
+        nginx_skip_directive(site, pass, name, "at most 64 upstreams are imported",
+                             "upstream은 최대 64개만 가져옵니다");
         return;
     }
-    site->routes = plan_more(site->routes, site->route_count, sizeof *site->routes);
+    site->routes = plan_grow_array(site->routes, site->route_count, sizeof *site->routes);
     struct nginx_route *route = &site->routes[site->route_count++];
     uint32_t upstream = upstream_find(site, name);
     memcpy(route->name, name, sizeof name);
@@ -303,7 +307,7 @@ static void pass_read(struct nginx_site *site, const struct nginx_directive *pas
 
 /* Strips the module prefix, so proxy_read_timeout and fastcgi_read_timeout both give
  * "read_timeout". Returns "" if there is no such prefix. */
-static const char *of_module(const struct nginx_directive *directive)
+static const char *without_module_prefix(const struct nginx_directive *directive)
 {
     static const char *const modules[] = {"proxy_", "fastcgi_", "uwsgi_", "grpc_", "scgi_"};
     for (size_t i = 0; i < sizeof modules / sizeof *modules; i++)
@@ -313,62 +317,64 @@ static const char *of_module(const struct nginx_directive *directive)
 }
 
 /* A block's own limit replaces the inherited one. */
-static void limit_take(const struct nginx_site *site, const struct nginx_directive *one,
-                       const struct nginx_directive *outer, const struct nginx_directive **to)
+static void set_nginx_limit(const struct nginx_site *site, const struct nginx_directive *one,
+                            const struct nginx_directive *outer, const struct nginx_directive **to)
 {
     if (*to == outer)
         *to = one;
     else
-        nginx_left(site, one, one->words[0], "only the first limit of this type is used",
-                   "같은 종류의 제한은 첫 번째만 적용합니다");
+        nginx_skip_directive(site, one, one->words[0], "only the first limit of this type is used",
+                             "같은 종류의 제한은 첫 번째만 적용합니다");
 }
 
-static void status_take(const struct nginx_site *site, const struct nginx_directive *one,
-                        uint64_t *to)
+static void parse_limit_status(const struct nginx_site *site, const struct nginx_directive *one,
+                               uint64_t *to)
 {
     if (strtoull(value_of(one), NULL, 10) < 400)
-        unfit(site, one, value_of(one));
+        skip_unsupported_value(site, one, value_of(one));
     else
-        count_take(site, one, value_of(one), 599, to);
+        parse_nginx_count(site, one, value_of(one), 599, to);
 }
 
 static void setting_read(struct nginx_site *site, const struct nginx_directive *one,
                          const struct nginx_cures *outer, struct scope *scope)
 {
-    const char *name = of_module(one), *value = value_of(one);
+    const char *name = without_module_prefix(one), *value = value_of(one);
     if (strcmp(name, "connect_timeout") == 0) {
-        time_take(site, one, value, &scope->connect_ns);
+        parse_nginx_time(site, one, value, &scope->connect_ns);
     } else if (strcmp(name, "read_timeout") == 0 || strcmp(name, "timeout") == 0) {
-        time_take(site, one, value, &scope->read_ns);
+        parse_nginx_time(site, one, value, &scope->read_ns);
     } else if (strcmp(name, "next_upstream_tries") == 0) {
-        count_take(site, one, value, 1000, &scope->cures.tries);
+        parse_nginx_count(site, one, value, 1000, &scope->cures.tries);
     } else if (strcmp(name, "next_upstream") == 0) {
-        scope->stays = strcmp(value, "off") == 0;
+        scope->never_retries = strcmp(value, "off") == 0;
         scope->cures.next_upstream = one;
-    } else if (is(one, "proxy_http_version")) {
+    } else if (directive_is(one, "proxy_http_version")) {
         scope->reuse.http_version = one;
-    } else if (is(one, "proxy_set_header") && strcasecmp(value, "Connection") == 0) {
+    } else if (directive_is(one, "proxy_set_header") && strcasecmp(value, "Connection") == 0) {
         scope->reuse.connection_header = one;
-    } else if (is(one, "proxy_set_header") && strcasecmp(value, "Upgrade") == 0) {
+    } else if (directive_is(one, "proxy_set_header") && strcasecmp(value, "Upgrade") == 0) {
         scope->is_websocket = one->count > 2 && one->words[2][0];
-    } else if (is(one, "fastcgi_keep_conn")) {
+    } else if (directive_is(one, "fastcgi_keep_conn")) {
         scope->reuse.fastcgi_keep_conn = one;
-    } else if (is(one, "limit_req")) {
-        limit_take(site, one, outer->limit_req, &scope->cures.limit_req);
-    } else if (is(one, "limit_conn")) {
-        limit_take(site, one, outer->limit_conn, &scope->cures.limit_conn);
-    } else if (is(one, "limit_req_status")) {
-        status_take(site, one, &scope->cures.req_status);
-    } else if (is(one, "limit_conn_status")) {
-        status_take(site, one, &scope->cures.conn_status);
-    } else if (is(one, "worker_connections")) {
-        count_take(site, one, value, 10000000, &site->connections);
-    } else if (is(one, "worker_processes")) {
-        count_take(site, one, strcmp(value, "auto") == 0 ? "2" : value, 1024, &site->processes);
-    } else if (strcmp(name, "pass") != 0 && !is(one, "include") && !is(one, "listen") &&
-               !is(one, "set") && !is(one, "server_name") && !is(one, "limit_req_zone") &&
-               !is(one, "limit_conn_zone")) {
-        unread(site, one, one->words[0]);
+    } else if (directive_is(one, "limit_req")) {
+        set_nginx_limit(site, one, outer->limit_req, &scope->cures.limit_req);
+    } else if (directive_is(one, "limit_conn")) {
+        set_nginx_limit(site, one, outer->limit_conn, &scope->cures.limit_conn);
+    } else if (directive_is(one, "limit_req_status")) {
+        parse_limit_status(site, one, &scope->cures.req_status);
+    } else if (directive_is(one, "limit_conn_status")) {
+        parse_limit_status(site, one, &scope->cures.conn_status);
+    } else if (directive_is(one, "worker_connections")) {
+        parse_nginx_count(site, one, value, 10000000, &site->connections);
+    } else if (directive_is(one, "worker_processes")) {
+        parse_nginx_count(site, one, strcmp(value, "auto") == 0 ? "2" : value, 1024,
+                          &site->processes);
+    } else if (strcmp(name, "pass") != 0 && !directive_is(one, "include") &&
+               !directive_is(one, "listen") && !directive_is(one, "set") &&
+               !directive_is(one, "server_name") && !directive_is(one, "limit_req_zone") &&
+               !directive_is(one, "limit_conn_zone")) {
+        skip_unsimulated_directive(site, one, one->words[0]);
     }
 }
 
@@ -379,7 +385,7 @@ static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, st
     const struct nginx_cures outer = scope.cures;
     /* A block that sets any header inherits none. */
     for (uint32_t i = first; i < end; i = all[i].end)
-        if (is(&all[i], "proxy_set_header")) {
+        if (directive_is(&all[i], "proxy_set_header")) {
             scope.reuse.connection_header = NULL;
             scope.is_websocket = false;
         }
@@ -389,19 +395,19 @@ static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, st
     for (uint32_t i = first; i < end; i = all[i].end) {
         const struct nginx_directive *one = &all[i];
         struct scope inner = scope;
-        if (strcmp(of_module(one), "pass") == 0)
+        if (strcmp(without_module_prefix(one), "pass") == 0)
             pass_read(site, one, &scope);
-        if (!one->is_block || is(one, "upstream"))
+        if (!one->is_block || directive_is(one, "upstream"))
             continue;
-        if (is(one, "stream"))
+        if (directive_is(one, "stream"))
             inner = (struct scope){
                 .connect_ns = 60 * SECOND_NS, .read_ns = 600 * SECOND_NS, .tcp = true};
-        if (is(one, "location"))
+        if (directive_is(one, "location"))
             inner.is_root = strcmp(value_of(one), "/") == 0;
         if (import_has_word(one->words[0], "http|stream|events|server|location|if"))
             block_read(site, i + 1, one->end, inner);
         else
-            unread(site, one, one->words[0]);
+            skip_unsimulated_directive(site, one, one->words[0]);
     }
 }
 
@@ -413,18 +419,18 @@ void nginx_site_read(struct nginx_site *site)
                (struct scope){.connect_ns = 60 * SECOND_NS, .read_ns = 60 * SECOND_NS});
     for (uint32_t i = 0; i < site->file.count; i++) {
         const struct nginx_directive *one = &site->file.directives[i];
-        bool passed = !is(one, "upstream");
+        bool passed = !directive_is(one, "upstream");
         for (uint32_t j = 0; j < site->route_count && !passed; j++)
             passed = strcmp(site->routes[j].name, value_of(one)) == 0;
         if (!passed)
-            nginx_left(site, one, value_of(one), "no proxy_pass uses this upstream",
-                       "이 upstream을 사용하는 proxy_pass가 없습니다");
+            nginx_skip_directive(site, one, value_of(one), "no proxy_pass uses this upstream",
+                                 "이 upstream을 사용하는 proxy_pass가 없습니다");
     }
 }
 
 struct nginx_site *nginx_site_open(struct import *import, struct plan *plan)
 {
-    struct nginx_site *site = plan_more(NULL, 0, sizeof *site);
+    struct nginx_site *site = plan_grow_array(NULL, 0, sizeof *site);
     site->file.import = import;
     site->file.plan = plan;
     site->processes = 1;

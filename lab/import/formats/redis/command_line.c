@@ -73,20 +73,20 @@ static void step(struct scan *scan)
         scan->column++;
 }
 
-static void take(struct scan *scan)
+static void copy_scanned_byte(struct scan *scan)
 {
     *scan->to++ = *scan->at;
     step(scan);
 }
 
-static void quoted_take(struct scan *scan)
+static void read_shell_quoted(struct scan *scan)
 {
     char quote = *scan->at;
     step(scan);
     while (*scan->at && *scan->at != quote) {
         if (quote == '"' && *scan->at == '\\' && strchr("\"\\$`", scan->at[1]) && scan->at[1])
             step(scan);
-        take(scan);
+        copy_scanned_byte(scan);
     }
     if (*scan->at)
         step(scan);
@@ -103,8 +103,8 @@ static void blanks_skip(struct scan *scan)
 {
     for (;;) {
         size_t ends = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
-        bool goes_on = ends > 0 && scan->at[ends] == '\n';
-        size_t blank = goes_on ? ends + 1 : blank_bytes(scan->at);
+        bool is_continuation = ends > 0 && scan->at[ends] == '\n';
+        size_t blank = is_continuation ? ends + 1 : blank_bytes(scan->at);
         if (blank == 0)
             return;
         for (size_t i = 0; i < blank; i++)
@@ -112,16 +112,16 @@ static void blanks_skip(struct scan *scan)
     }
 }
 
-static void word_take(struct scan *scan)
+static void read_shell_word(struct scan *scan)
 {
     while (*scan->at && !strchr("\n;&|<>", *scan->at) && blank_bytes(scan->at) == 0) {
         if (*scan->at == '"' || *scan->at == '\'') {
-            quoted_take(scan);
+            read_shell_quoted(scan);
             continue;
         }
         if (*scan->at == '\\' && scan->at[1])
             step(scan);
-        take(scan);
+        copy_scanned_byte(scan);
     }
     *scan->to++ = 0;
 }
@@ -136,7 +136,7 @@ struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint3
         flags = xrealloc(flags, (*count + 1) * sizeof *flags);
         flags[(*count)++] = (struct flag){words, scan.line, scan.column};
         scan.to = words;
-        word_take(&scan);
+        read_shell_word(&scan);
     }
     return flags;
 }
@@ -185,30 +185,30 @@ static bool is_option(const struct flag *flags, uint32_t count, uint32_t i)
     return i < count && strncmp(flags[i].words, "--", 2) == 0;
 }
 
-void settings_take_flags(struct settings *settings, const struct flag *flags, uint32_t count)
+void settings_parse_flags(struct settings *settings, const struct flag *flags, uint32_t count)
 {
     struct command line = {0};
-    bool whole = true; /* The previous option has its value. */
+    bool has_value = true; /* The previous option has its value. */
     uint32_t i = 0;
     if (count > 0 && flags[0].words[0] != '-')
-        settings_take_file(settings, &flags[i++]);
+        settings_parse_file(settings, &flags[i++]);
     for (; i < count; i++) {
-        if (!whole || !is_option(flags, count, i)) {
+        if (!has_value || !is_option(flags, count, i)) {
             if (line.count == 0)
                 line.line = flags[i].line;
             word_add(&line, flags[i].words, &flags[i]);
-            whole = true;
+            has_value = true;
             continue;
         }
-        settings_take_words(settings, &line);
-        whole = option_begin(&line, &flags[i]);
-        bool saves = !whole && text_same_key(command_word(&line, 0), "save");
+        settings_parse_words(settings, &line);
+        has_value = option_begin(&line, &flags[i]);
+        bool saves = !has_value && text_same_key(command_word(&line, 0), "save");
         if (!saves || (i + 1 < count && !is_option(flags, count, i + 1)))
             continue;
         word_add(&line, "", &flags[i]); /* In `--save --port 7000`, --save means --save "". */
-        whole = true;
+        has_value = true;
     }
-    settings_take_words(settings, &line);
+    settings_parse_words(settings, &line);
 }
 
 /* --- Detecting and importing the format ------------------------------------------------------- */
@@ -253,13 +253,13 @@ bool flags_is(const struct import *import)
 
 /* Handles `redis-sentinel FILE` and `redis-server FILE --sentinel` by importing the file.
  * Returns false for any other command. */
-static bool sentinel_take(struct import *import, const struct flag *flags, uint32_t count)
+static bool import_sentinel_command(struct import *import, const struct flag *flags, uint32_t count)
 {
-    bool is = false;
+    bool starts_sentinel = false;
     struct error error;
     for (uint32_t i = 0; i < count; i++)
-        is = is || is_sentinel(flags[i].words);
-    if (!is || count < 2 || flags[1].words[0] == '-')
+        starts_sentinel = starts_sentinel || is_sentinel(flags[i].words);
+    if (!starts_sentinel || count < 2 || flags[1].words[0] == '-')
         return false;
     const struct flag *path = &flags[1];
     if (import_skips_link(import, path->words)) {
@@ -268,12 +268,12 @@ static bool sentinel_take(struct import *import, const struct flag *flags, uint3
     }
     char *text = text_file_read(path->words, &import->bytes, &error);
     if (!text) {
-        import_wrong(import, path->line, path->column, &error);
+        import_report_error(import, path->line, path->column, &error);
         return true;
     }
     import->file = path->words;
     import->text = text;
-    if (import_text_good(import, text, import->bytes))
+    if (import_validate_text(import, text, import->bytes))
         sentinel_conf_import(import);
     free(text);
     return true;
@@ -290,9 +290,9 @@ void flags_import(struct import *import)
         flags_split(text, program ? number : 1, (uint32_t)(text - line) + 1, &count);
     uint32_t first = count > 0 && command_line_is(flags[0].words);
     struct settings *settings =
-        sentinel_take(import, flags, count) ? NULL : settings_open(import, NULL, NULL);
+        import_sentinel_command(import, flags, count) ? NULL : settings_open(import, NULL, NULL);
     if (settings) {
-        settings_take_flags(settings, flags + first, count - first);
+        settings_parse_flags(settings, flags + first, count - first);
         settings_world(settings);
         settings_close(settings);
     }

@@ -29,6 +29,6 @@ void flags_free(struct flag *flags, uint32_t count);
 
 /* Applies the arguments after the program's name as redis-server does: an optional file, and
  * then --name value options. */
-void settings_take_flags(struct settings *settings, const struct flag *flags, uint32_t count);
+void settings_parse_flags(struct settings *settings, const struct flag *flags, uint32_t count);
 
 #endif

@@ -74,10 +74,11 @@ static bool word_take(struct line_reader *reader, struct error *error)
         }
         reader->command->words[reader->command->count].quoted = 1;
         if (!quoted_take(reader, quote))
-            return quote == '"' ? line_wrong(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
-                                : line_wrong(error, ERROR_MISSING_WORD, column, "'", "'...'");
+            return quote == '"' ? line_set_error(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
+                                : line_set_error(error, ERROR_MISSING_WORD, column, "'", "'...'");
         if (reader->at < reader->end && !is_blank(*reader->at))
-            return line_wrong(error, ERROR_EXTRA_WORD, reader->column, "\"...\"", "NAME \"VALUE\"");
+            return line_set_error(error, ERROR_EXTRA_WORD, reader->column, "\"...\"",
+                                  "NAME \"VALUE\"");
     }
     return true;
 }

@@ -9,7 +9,7 @@
 #include "lab/import/formats/redis/settings.h"
 #include "sim/redis/real_names.h"
 
-#define PAIRS_LOOKED 8u /* The number of pairs that format detection examines. */
+#define DETECTION_PAIRS 8u /* The number of pairs that format detection examines. */
 
 struct reader {
     const char *at, *line; /* `line` is the start of the current line. */
@@ -55,15 +55,18 @@ static bool quoted_next(struct reader *reader)
             reader->number++;
         }
     }
-    const char *begin = reader->at, *end = begin + (*begin != 0);
+    const char *begin_config_get_reader = reader->at,
+               *end = begin_config_get_reader + (*begin_config_get_reader != 0);
     while (*end && *end != '"' && *end != '\n')
         end += *end == '\\' && end[1] && end[1] != '\n' ? 2 : 1;
     if (*end != '"')
         return false;
     reader->at = end + 1;
-    if (!conf_words(&string, begin, (size_t)(end + 1 - begin), 1, &error))
+    if (!conf_words(&string, begin_config_get_reader, (size_t)(end + 1 - begin_config_get_reader),
+                    1, &error))
         return false;
-    word_add(reader, command_word(&string, 0), strlen(command_word(&string, 0)), begin);
+    word_add(reader, command_word(&string, 0), strlen(command_word(&string, 0)),
+             begin_config_get_reader);
     return true;
 }
 
@@ -90,7 +93,7 @@ static bool pair_next(struct reader *reader)
 }
 
 /* Skips the empty lines and the prompt line that may precede the first pair. */
-static void begin(struct reader *reader, const struct import *import)
+static void begin_config_get_reader(struct reader *reader, const struct import *import)
 {
     *reader = (struct reader){.at = import->text, .line = import->text, .number = 1};
     for (;;) {
@@ -108,8 +111,8 @@ bool config_get_is(const struct import *import)
 {
     struct reader reader;
     uint32_t pairs = 0;
-    begin(&reader, import);
-    while (pairs < PAIRS_LOOKED && pair_next(&reader)) {
+    begin_config_get_reader(&reader, import);
+    while (pairs < DETECTION_PAIRS && pair_next(&reader)) {
         if (!redis_has_setting(command_word(&reader.words, 0)))
             return false;
         pairs++;
@@ -123,10 +126,10 @@ void config_get_import(struct import *import)
     struct settings *settings = settings_open(import, NULL, NULL);
     if (!settings)
         return;
-    settings_are_all(settings);
-    begin(&reader, import);
+    settings_mark_complete_dump(settings);
+    begin_config_get_reader(&reader, import);
     while (pair_next(&reader))
-        settings_take_words(settings, &reader.words);
+        settings_parse_words(settings, &reader.words);
     settings_world(settings);
     settings_close(settings);
 }

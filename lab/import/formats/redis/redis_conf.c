@@ -52,7 +52,7 @@ bool redis_conf_is(const struct import *import)
     return 2 * known >= lines;
 }
 
-static void nothing_known(struct import *import)
+static void report_no_known_settings(struct import *import)
 {
     struct error error;
     const char *first = "";
@@ -60,7 +60,7 @@ static void nothing_known(struct import *import)
     if (line == 0)
         return; /* A file with only comments is Redis with its defaults. */
     error_set(&error, is_info(first) ? ERROR_CONF_INFO : ERROR_CONF_NONE, 0, NULL);
-    import_wrong(import, line, 1, &error);
+    import_report_error(import, line, 1, &error);
 }
 
 void redis_conf_import(struct import *import)
@@ -68,9 +68,9 @@ void redis_conf_import(struct import *import)
     struct settings *settings = settings_open(import, NULL, NULL);
     if (!settings)
         return;
-    settings_take_text(settings, import->text);
+    settings_parse_text(settings, import->text);
     if (settings_known(settings) == 0 && import->wrong == 0)
-        nothing_known(import);
+        report_no_known_settings(import);
     settings_world(settings);
     settings_close(settings);
 }

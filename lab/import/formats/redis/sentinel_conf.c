@@ -11,9 +11,10 @@
 #include "lab/import/formats/redis/settings.h"
 #include "sim/engine/need.h"
 
-#define MASTERS_MOST 16u
-#define COPIES_MOST  32u /* The maximum number of replicas, and of Sentinels, for one master. */
-#define PART_BYTES   21  /* Leaves room for the suffix -replica-32. */
+#define MAX_SENTINEL_MASTERS 16u
+#define MAX_INSTANCES_PER_MASTER                                                                   \
+    32u               /* The maximum number of replicas, and of Sentinels, for one master. */
+#define PART_BYTES 21 /* Leaves room for the suffix -replica-32. */
 
 struct master {
     char name[64];                                             /* The name in the file. */
@@ -24,7 +25,7 @@ struct master {
 
 struct masters {
     struct import *import;
-    struct master rows[MASTERS_MOST];
+    struct master rows[MAX_SENTINEL_MASTERS];
     uint32_t count;
     /* Sentinel itself rewrote the file, so it lists all the instances that it discovered. */
     bool known;
@@ -35,7 +36,7 @@ struct masters {
 static const struct {
     const char *name;
     size_t at;
-    long most;
+    long max_value;
 } numbers[] = {{"down-after-milliseconds", offsetof(struct master, down_after), 1000000000},
                {"failover-timeout", offsetof(struct master, failover_timeout), 1000000000},
                {"parallel-syncs", offsetof(struct master, parallel_syncs), 1000}};
@@ -56,7 +57,7 @@ static const struct {
     {" myid current-epoch config-epoch leader-epoch ",
      {"runtime state; reset on import", "런타임 상태이므로 초기화함"}}};
 
-static bool is(const struct command *line, unsigned word, const char *name)
+static bool sentinel_word_is(const struct command *line, unsigned word, const char *name)
 {
     return text_same_key(command_word(line, word), name);
 }
@@ -72,7 +73,7 @@ bool sentinel_conf_is(const struct import *import)
         if (line[blanks] != 's' && line[blanks] != 'S')
             continue;
         if (conf_split(&command, line, bytes, 1, &error) && command.count > 2 &&
-            is(&command, 0, "sentinel"))
+            sentinel_word_is(&command, 0, "sentinel"))
             return true;
     }
     return false;
@@ -81,25 +82,26 @@ bool sentinel_conf_is(const struct import *import)
 static bool wrong(struct masters *masters, const struct command *line, struct error *error)
 {
     uint32_t column = error->word < line->count ? line->words[error->word].column : 1;
-    import_wrong(masters->import, line->line, column, error);
+    import_report_error(masters->import, line->line, column, error);
     return false;
 }
 
 /* Parses a number as atoi does. A value that the simulated Sentinel does not support is clamped
  * to the nearest supported one. */
 static bool number_read(struct masters *masters, const struct command *line, uint16_t word,
-                        long most, long *number)
+                        long max_value, long *number)
 {
     const char *words = command_word(line, word);
     char name[64], reason[100];
-    bool ko = masters->import->language == LANGUAGE_KO, syncs = is(line, 1, "parallel-syncs");
+    bool ko = masters->import->language == LANGUAGE_KO,
+         syncs = sentinel_word_is(line, 1, "parallel-syncs");
     char initial[64];
     struct error error;
     if (import_placeholder(words, initial)) {
         snprintf(name, sizeof name, "sentinel %s", command_word(line, 1));
         *number = strtol(initial, NULL, 10);
-        if (*number < 1 || *number > most)
-            *number = is(line, 1, "monitor") ? 2 : 0; /* 0 means not set. */
+        if (*number < 1 || *number > max_value)
+            *number = sentinel_word_is(line, 1, "monitor") ? 2 : 0; /* 0 means not set. */
         import_changed(masters->import, line->line, name,
                        ko ? "템플릿 변수이므로 기본값을 사용함"
                           : "a template variable, so the default is used");
@@ -110,7 +112,7 @@ static bool number_read(struct masters *masters, const struct command *line, uin
         error_set(&error, ERROR_OUT_OF_RANGE, word, words, "1", "2147483647");
         return wrong(masters, line, &error);
     }
-    long nearest = *number < 1 ? 1 : *number > most ? most : *number;
+    long nearest = *number < 1 ? 1 : *number > max_value ? max_value : *number;
     if (nearest == *number)
         return true;
     snprintf(name, sizeof name, "sentinel %s", command_word(line, 1));
@@ -148,8 +150,8 @@ static struct master *master_find(struct masters *masters, const char *name)
 
 static void part_name(struct masters *masters, struct master *master)
 {
-    const char *told = masters->count == 0 ? masters->import->name : NULL;
-    const char *name = told ? told : master->name;
+    const char *requested_name = masters->count == 0 ? masters->import->name : NULL;
+    const char *name = requested_name ? requested_name : master->name;
     char legal[32], cut[PART_BYTES + 1];
     unsigned number = 0;
     bool taken = true;
@@ -166,7 +168,7 @@ static void part_name(struct masters *masters, struct master *master)
 }
 
 /* Parses `sentinel monitor NAME ADDRESS PORT QUORUM`. */
-static void monitor_take(struct masters *masters, const struct command *line)
+static void parse_sentinel_monitor(struct masters *masters, const struct command *line)
 {
     static const char usage[] = "sentinel monitor NAME ADDRESS PORT QUORUM";
     struct error error;
@@ -181,10 +183,10 @@ static void monitor_take(struct masters *masters, const struct command *line)
         wrong(masters, line, &error);
         return;
     }
-    if (masters->count == MASTERS_MOST) {
-        import_left(masters->import, line->line, "sentinel monitor",
-                    tr(masters->import->language, "only the first 16 masters are imported",
-                       "마스터는 16개까지 가져옴"));
+    if (masters->count == MAX_SENTINEL_MASTERS) {
+        import_skip_line(masters->import, line->line, "sentinel monitor",
+                         tr(masters->import->language, "only the first 16 masters are imported",
+                            "마스터는 16개까지 가져옴"));
         return;
     }
     *master = (struct master){0};
@@ -194,7 +196,7 @@ static void monitor_take(struct masters *masters, const struct command *line)
     masters->count++;
 }
 
-static void option_left(struct masters *masters, const struct command *line)
+static void skip_sentinel_option(struct masters *masters, const struct command *line)
 {
     char name[64], key[66];
     enum language language = masters->import->language;
@@ -204,7 +206,7 @@ static void option_left(struct masters *masters, const struct command *line)
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         if (strstr(others[i].names, key))
             reason = others[i].reason[language];
-    import_left(masters->import, line->line, name, reason);
+    import_skip_line(masters->import, line->line, name, reason);
 }
 
 /* Returns the master that the line refers to, or NULL. An unknown master is an error, unless the
@@ -213,17 +215,18 @@ static struct master *master_of(struct masters *masters, const struct command *l
 {
     struct master *master = master_find(masters, command_word(line, 2));
     struct error error;
-    if (master || masters->count == MASTERS_MOST)
+    if (master || masters->count == MAX_SENTINEL_MASTERS)
         return master;
     error_set(&error, ERROR_CONF_NO_MASTER, 2, command_word(line, 2));
     wrong(masters, line, &error);
     return NULL;
 }
 
-static void option_take(struct masters *masters, const struct command *line)
+static void parse_sentinel_option(struct masters *masters, const struct command *line)
 {
-    bool replica = is(line, 1, "known-replica") || is(line, 1, "known-slave");
-    bool sentinel = is(line, 1, "known-sentinel");
+    bool replica =
+        sentinel_word_is(line, 1, "known-replica") || sentinel_word_is(line, 1, "known-slave");
+    bool sentinel = sentinel_word_is(line, 1, "known-sentinel");
     struct master *master;
     if (replica || sentinel) {
         masters->known = true;
@@ -235,30 +238,30 @@ static void option_take(struct masters *masters, const struct command *line)
         return;
     }
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
-        if (!is(line, 1, numbers[i].name))
+        if (!sentinel_word_is(line, 1, numbers[i].name))
             continue;
         if ((master = master_of(masters, line)) != NULL)
-            number_read(masters, line, 3, numbers[i].most,
+            number_read(masters, line, 3, numbers[i].max_value,
                         (long *)((char *)master + numbers[i].at));
         return;
     }
-    option_left(masters, line);
+    skip_sentinel_option(masters, line);
 }
 
 /* Skips a redis.conf setting of the Sentinel process. */
-static void setting_left(struct masters *masters, const struct command *line)
+static void skip_sentinel_setting(struct masters *masters, const struct command *line)
 {
     bool ko = masters->import->language == LANGUAGE_KO;
     const char *reason = setting_reason(command_word(line, 0), masters->import->language);
-    import_left(masters->import, line->line, command_word(line, 0),
-                reason ? reason
-                : ko   ? "Sentinel에서는 시뮬레이션하지 않음"
-                       : "not simulated for Sentinel");
+    import_skip_line(masters->import, line->line, command_word(line, 0),
+                     reason ? reason
+                     : ko   ? "Sentinel에서는 시뮬레이션하지 않음"
+                            : "not simulated for Sentinel");
 }
 
 /* Parses either the `monitor` lines or all other lines. The masters are parsed first, because
  * their options may precede them. */
-static void lines_take(struct masters *masters, bool monitors)
+static void parse_sentinel_lines(struct masters *masters, bool monitors)
 {
     const char *at = masters->import->text, *line;
     size_t bytes;
@@ -266,17 +269,17 @@ static void lines_take(struct masters *masters, bool monitors)
         struct command command;
         struct error error;
         bool whole = conf_split(&command, line, bytes, number, &error);
-        bool sentinel = is(&command, 0, "sentinel") && command.count > 1;
+        bool sentinel = sentinel_word_is(&command, 0, "sentinel") && command.count > 1;
         if (!whole && error.id != ERROR_LINE_TOO_LONG) {
             if (monitors)
-                import_wrong(masters->import, number, error.column, &error);
-        } else if (sentinel && is(&command, 1, "monitor")) {
+                import_report_error(masters->import, number, error.column, &error);
+        } else if (sentinel && sentinel_word_is(&command, 1, "monitor")) {
             if (monitors)
-                monitor_take(masters, &command);
+                parse_sentinel_monitor(masters, &command);
         } else if (!monitors && sentinel) {
-            option_take(masters, &command);
+            parse_sentinel_option(masters, &command);
         } else if (!monitors && command.count > 0) {
-            setting_left(masters, &command);
+            skip_sentinel_setting(masters, &command);
         }
     }
 }
@@ -285,16 +288,16 @@ static void lines_take(struct masters *masters, bool monitors)
 
 /* If the file lists no known instances, the master gets one replica and three Sentinels, or as
  * many Sentinels as make the quorum a majority. */
-static void copies_count(const struct masters *masters, struct master *master)
+static void choose_instance_counts(const struct masters *masters, struct master *master)
 {
     uint32_t majority = master->quorum < 2 ? 3 : 2 * (uint32_t)master->quorum - 1;
     if (!masters->known)
         master->replicas = 1;
     master->sentinels = masters->known ? master->sentinels + 1 : majority;
-    if (master->replicas > COPIES_MOST)
-        master->replicas = COPIES_MOST;
-    if (master->sentinels > COPIES_MOST)
-        master->sentinels = COPIES_MOST;
+    if (master->replicas > MAX_INSTANCES_PER_MASTER)
+        master->replicas = MAX_INSTANCES_PER_MASTER;
+    if (master->sentinels > MAX_INSTANCES_PER_MASTER)
+        master->sentinels = MAX_INSTANCES_PER_MASTER;
 }
 
 static void stores_print(FILE *world, const struct master *master, const char *machine,
@@ -310,10 +313,11 @@ static void stores_print(FILE *world, const struct master *master, const char *m
     }
 }
 
-static void sentinel_print(FILE *world, const struct master *master, uint32_t name, uint32_t place)
+static void sentinel_print(FILE *world, const struct master *master, uint32_t name,
+                           uint32_t host_number)
 {
-    fprintf(world, "add sentinel s%u on sentinel-%u watch=%s quorum=%ld", name, place, master->part,
-            master->quorum);
+    fprintf(world, "add sentinel s%u on sentinel-%u watch=%s quorum=%ld", name, host_number,
+            master->part, master->quorum);
     if (master->down_after && master->down_after != 30000)
         fprintf(world, " down-after-milliseconds=%ld", master->down_after);
     if (master->failover_timeout && master->failover_timeout != 180000)
@@ -327,9 +331,9 @@ static void world_print(struct masters *masters)
 {
     FILE *world = masters->import->world;
     bool ko = masters->import->language == LANGUAGE_KO;
-    char target[COPIES_MOST * 5 + 8] = "via=";
+    char target[MAX_INSTANCES_PER_MASTER * 5 + 8] = "via=";
     char machine[32];
-    uint32_t machines = 0, places = 0, names = 0;
+    uint32_t machines = 0, sentinel_hosts = 0, names = 0;
     import_name(machine, masters->import->machine ? masters->import->machine : "redis", "redis", 0);
     if (masters->count > 1)
         fputs(ko ? "# 실제로는 Sentinel 하나가 모든 마스터를 감시하지만, 시뮬레이션에서는 "
@@ -339,15 +343,15 @@ static void world_print(struct masters *masters)
               world);
     for (uint32_t i = 0; i < masters->count; i++) {
         struct master *master = &masters->rows[i];
-        copies_count(masters, master);
+        choose_instance_counts(masters, master);
         stores_print(world, master, machine, &machines);
-        for (; places < master->sentinels; places++)
-            fprintf(world, "machine sentinel-%u\n", places + 1);
-        for (uint32_t place = 1; place <= master->sentinels; place++) {
-            sentinel_print(world, master, ++names, place);
+        for (; sentinel_hosts < master->sentinels; sentinel_hosts++)
+            fprintf(world, "machine sentinel-%u\n", sentinel_hosts + 1);
+        for (uint32_t host_number = 1; host_number <= master->sentinels; host_number++) {
+            sentinel_print(world, master, ++names, host_number);
             if (i == 0)
                 snprintf(target + strlen(target), sizeof target - strlen(target), "%ss%u",
-                         place > 1 ? "," : "", names);
+                         host_number > 1 ? "," : "", names);
         }
     }
     import_client(masters->import, target);
@@ -362,11 +366,11 @@ void sentinel_conf_import(struct import *import)
     struct masters *masters = xcalloc(1, sizeof *masters);
     struct error error;
     masters->import = import;
-    lines_take(masters, true);
-    lines_take(masters, false);
+    parse_sentinel_lines(masters, true);
+    parse_sentinel_lines(masters, false);
     if (import->wrong == 0 && masters->count == 0) {
         error_set(&error, ERROR_CONF_NO_MASTER, 0, "mymaster");
-        import_wrong(import, 1, 1, &error);
+        import_report_error(import, 1, 1, &error);
     }
     if (import->wrong == 0)
         world_print(masters);

@@ -13,8 +13,8 @@
 #include "lab/import/formats/redis/settings_internal.h"
 #include "sim/engine/need.h"
 
-#define GUESSES_MOST 1000u /* Limits the searches for a similar name, which are slow. */
-#define KEPT_MOST    200u
+#define MAX_NAME_SUGGESTIONS  1000u /* Limits the searches for a similar name, which are slow. */
+#define MAX_COPIED_WORD_BYTES 200u
 
 static const struct {
     const char *name;
@@ -40,13 +40,14 @@ static const char *const lists[] = {"bind",
                                     "slaveof",
                                     "user"};
 
-bool setting_wrong(struct settings *settings, const struct command *command, struct error *error)
+bool setting_report_error(struct settings *settings, const struct command *command,
+                          struct error *error)
 {
     /* The word that an error quotes may be part of a password. */
     if ((error->id == ERROR_EXTRA_WORD || error->id == ERROR_CONF_COMMENT) &&
         import_has(command_word(command, 0), "pass|masterauth"))
         snprintf(error->arguments[0], sizeof error->arguments[0], "...");
-    import_wrong(settings->import, command->line, language_column(command, error), error);
+    import_report_error(settings->import, command->line, language_column(command, error), error);
     return false;
 }
 
@@ -81,7 +82,7 @@ static int directive_find(const char *name)
 static void nearest_find(struct settings *settings, struct entry *entry, const char *name)
 {
     unsigned distance = 99;
-    if (settings->guesses++ >= GUESSES_MOST)
+    if (settings->guesses++ >= MAX_NAME_SUGGESTIONS)
         return;
     for (int i = 0; i < DIRECTIVES; i++)
         nearest_try(name, directives[i].name, &entry->other, &distance);
@@ -91,7 +92,7 @@ static void nearest_find(struct settings *settings, struct entry *entry, const c
 
 /* Returns whether the line makes this server a replica. The file cannot identify which simulated
  * server its master is. */
-static bool is_copy(const struct command *command, const struct entry *entry)
+static bool is_replica_directive(const struct command *command, const struct entry *entry)
 {
     return entry->row == STORE_REPLICAOF && !(text_same_key(command_word(command, 1), "no") &&
                                               text_same_key(command_word(command, 2), "one"));
@@ -100,8 +101,8 @@ static bool is_copy(const struct command *command, const struct entry *entry)
 char *setting_keep(const char *words)
 {
     size_t bytes = strlen(words);
-    if (bytes > KEPT_MOST)
-        for (bytes = KEPT_MOST; ((unsigned char)words[bytes] & 0xC0) == 0x80;)
+    if (bytes > MAX_COPIED_WORD_BYTES)
+        for (bytes = MAX_COPIED_WORD_BYTES; ((unsigned char)words[bytes] & 0xC0) == 0x80;)
             bytes--; /* Do not split a UTF-8 character. */
     char *copy = xstrndup(words, bytes);
     for (char *at = copy; *at; at++)
@@ -114,20 +115,20 @@ static void name_find(struct settings *settings, struct entry *entry, const stru
 {
     const char *name = command_word(command, 0);
     bool has = row_find(entry, name);
-    int place = has ? -1 : directive_find(name);
+    int directive_index = has ? -1 : directive_find(name);
     entry->fate = FATE_TAKEN;
     if (has && entry->row == STORE_REPLICAOF) {
-        entry->fate = is_copy(command, entry) ? FATE_ABOUT : FATE_DEFAULT;
+        entry->fate = is_replica_directive(command, entry) ? FATE_ABOUT : FATE_DEFAULT;
         entry->about = ABOUT_HOST;
         entry->row = -1;
     } else if (has && entry->row == STORE_PORT && strcmp(command_word(command, 1), "0") == 0) {
         entry->fate = FATE_ABOUT; /* With port 0, clients connect through TLS or a Unix socket. */
         entry->about = ABOUT_CONNECTIONS;
         entry->row = -1;
-    } else if (place >= 0) {
+    } else if (directive_index >= 0) {
         entry->fate = FATE_ABOUT;
-        entry->about = (uint8_t)directives[place].about;
-        entry->name = directives[place].name;
+        entry->about = (uint8_t)directives[directive_index].about;
+        entry->name = directives[directive_index].name;
     } else if (!has) {
         entry->fate = FATE_UNKNOWN;
         /* An included file could be any file, so none of its text may appear in the world. */
@@ -143,8 +144,8 @@ const char *setting_reason(const char *name, enum language language)
 #define ABOUT(id, en, ko) {en, ko},
 #include "lab/import/formats/redis/directives.def"
     };
-    int place = directive_find(name);
-    return place < 0 ? NULL : reasons[directives[place].about][language];
+    int directive_index = directive_find(name);
+    return directive_index < 0 ? NULL : reasons[directives[directive_index].about][language];
 }
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
@@ -167,30 +168,30 @@ static bool is_list(const char *name)
 }
 
 /* Rejects a comment after a value, which Redis would read as another value. */
-static bool comment_wrong(struct settings *settings, const struct command *command)
+static bool reject_trailing_comment(struct settings *settings, const struct command *command)
 {
     struct error error;
     for (uint16_t i = 2; i < command->count; i++) {
         if (command->words[i].quoted || command_word(command, i)[0] != '#')
             continue;
         error_set(&error, ERROR_CONF_COMMENT, i, command_word(command, i));
-        return !setting_wrong(settings, command, &error);
+        return !setting_report_error(settings, command, &error);
     }
     return false;
 }
 
-static bool words_good(struct settings *settings, const struct command *command)
+static bool validate_setting_words(struct settings *settings, const struct command *command)
 {
     const char *name = command_word(command, 0);
     char usage[SETTING_BYTES + 16];
     struct error error;
     if (strcmp(name, "user") == 0 || strcmp(name, "loadmodule") == 0)
         return true; /* In these lines, # may start a password hash. */
-    if (comment_wrong(settings, command))
+    if (reject_trailing_comment(settings, command))
         return false;
     text_printf(&TEXT(usage), "%s VALUE", name);
     return is_list(name) || need_count(command, 2, 2, usage, &error) ||
-           setting_wrong(settings, command, &error);
+           setting_report_error(settings, command, &error);
 }
 
 /* Copies the line with each placeholder such as ${NAME:-1gb} replaced by its default. Returns
@@ -216,7 +217,7 @@ static bool placeholders_fill(struct command *filled, const struct command *comm
 
 /* `whole` is false if the line had too many words to store. That is an error only if the setting
  * is simulated. */
-static void entry_take(struct settings *settings, const struct command *command, bool whole)
+static void add_setting_entry(struct settings *settings, const struct command *command, bool whole)
 {
     struct entry *entry = setting_entry(settings);
     struct command filled;
@@ -232,22 +233,22 @@ static void entry_take(struct settings *settings, const struct command *command,
         text_add(&TEXT_CLEARED(settings->directory), command_word(is_set ? &filled : command, 1));
     if (!whole && entry->row >= 0) {
         line_too_long(&error);
-        setting_wrong(settings, command, &error);
+        setting_report_error(settings, command, &error);
     } else if (!is_set && entry->row >= 0) {
         entry->fate = FATE_PLACEHOLDER;
         entry->row = -1;
-    } else if (is_set && words_good(settings, command)) {
+    } else if (is_set && validate_setting_words(settings, command)) {
         if (entry->row >= 0)
             setting_take(settings, &directive);
         else if (entry->about == ABOUT_INCLUDE && entry->fate == FATE_ABOUT)
-            include_take(settings, &directive);
+            settings_parse_include(settings, &directive);
     }
 }
 
-void settings_take_words(struct settings *settings, const struct command *words)
+void settings_parse_words(struct settings *settings, const struct command *words)
 {
     if (words->count > 0)
-        entry_take(settings, words, true);
+        add_setting_entry(settings, words, true);
 }
 
 void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number)
@@ -256,9 +257,9 @@ void settings_take(struct settings *settings, const char *line, size_t bytes, ui
     struct error error;
     bool whole = conf_split(&command, line, bytes, number, &error);
     if (!whole && error.id != ERROR_LINE_TOO_LONG)
-        import_wrong(settings->import, number, error.column, &error);
+        import_report_error(settings->import, number, error.column, &error);
     else if (command.count > 0)
-        entry_take(settings, &command, whole);
+        add_setting_entry(settings, &command, whole);
 }
 
 /* --- Finishing, opening and closing ----------------------------------------------------------- */
@@ -268,10 +269,10 @@ void settings_end(struct settings *settings)
     for (int row = 0; row < STORE_PARAMETERS; row++)
         setting_judge_default(settings, row);
     if (settings->import->wrong == 0)
-        settings_left(settings);
+        settings_report_skipped(settings);
 }
 
-void settings_are_all(struct settings *settings)
+void settings_mark_complete_dump(struct settings *settings)
 {
     settings->are_all = true;
 }
@@ -321,7 +322,7 @@ struct settings *settings_open(struct import *import, const char *name, const ch
     if (settings->session && world_begin(settings))
         return settings;
     if (!settings->session)
-        import_wrong(import, 1, 1, &error);
+        import_report_error(import, 1, 1, &error);
     settings_close(settings);
     return NULL;
 }

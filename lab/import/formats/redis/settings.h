@@ -17,20 +17,20 @@ void settings_close(struct settings *settings);
 
 /* Marks the input as a complete dump of all settings, rather than a file that someone wrote.
  * Settings that the world does not need are then counted instead of listed. */
-void settings_are_all(struct settings *settings);
+void settings_mark_complete_dump(struct settings *settings);
 
 /* Parses all lines of a redis.conf, and of the files that it includes. */
-void settings_take_text(struct settings *settings, const char *text);
+void settings_parse_text(struct settings *settings, const char *text);
 /* Like settings_parse_text, but for a text that starts at this line of another file, such as a
  * ConfigMap. */
-void settings_take_inline(struct settings *settings, const char *text, struct source_line place);
+void settings_parse_inline(struct settings *settings, const char *text, struct source_line place);
 /* Parses one line. `bytes` excludes the line ending. */
 void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number);
 /* settings_parse_file parses the file that redis-server is started with. */
 struct flag;
-void settings_take_file(struct settings *settings, const struct flag *path);
+void settings_parse_file(struct settings *settings, const struct flag *path);
 /* Parses a setting whose name and values are already split, as in CONFIG SET or --name VALUE. */
-void settings_take_words(struct settings *settings, const struct command *words);
+void settings_parse_words(struct settings *settings, const struct command *words);
 
 /* Call after the last line. Determines which values are defaults, and records the lines that
  * were not imported. */

@@ -13,8 +13,8 @@
 #include "lab/import/formats/redis/settings_internal.h"
 #include "lab/session/language/text_file.h"
 
-#define DEPTH_MOST 16u   /* The maximum nesting of includes. */
-#define FILES_MOST 1000u /* The maximum for one import. */
+#define MAX_REDIS_INCLUDE_DEPTH 16u   /* The maximum nesting of includes. */
+#define MAX_REDIS_FILES         1000u /* The maximum for one import. */
 
 uint32_t settings_file_add(struct settings *settings, const char *path)
 {
@@ -23,7 +23,7 @@ uint32_t settings_file_add(struct settings *settings, const char *path)
     return settings->file_count++;
 }
 
-static void lines_take(struct settings *settings, const char *text)
+static void parse_redis_conf_lines(struct settings *settings, const char *text)
 {
     const char *at = text, *line;
     size_t bytes;
@@ -31,13 +31,13 @@ static void lines_take(struct settings *settings, const char *text)
         settings_take(settings, line, bytes, number);
 }
 
-void settings_take_text(struct settings *settings, const char *text)
+void settings_parse_text(struct settings *settings, const char *text)
 {
     settings->save_is_over = false;
-    lines_take(settings, text);
+    parse_redis_conf_lines(settings, text);
 }
 
-void settings_take_inline(struct settings *settings, const char *text, struct source_line place)
+void settings_parse_inline(struct settings *settings, const char *text, struct source_line place)
 {
     const char *outer = settings->import->file, *line;
     uint32_t file = settings->file;
@@ -53,20 +53,21 @@ void settings_take_inline(struct settings *settings, const char *text, struct so
 
 /* --- Includes --------------------------------------------------------------------------------- */
 
-static bool too_many(struct settings *settings, const struct command *command)
+static bool exceeds_include_limits(struct settings *settings, const struct command *command)
 {
     char words[12];
     struct error error;
-    bool deep = settings->depth >= DEPTH_MOST;
-    if (!deep && settings->file_count < FILES_MOST)
+    bool deep = settings->depth >= MAX_REDIS_INCLUDE_DEPTH;
+    if (!deep && settings->file_count < MAX_REDIS_FILES)
         return false;
-    text_add_u64(&TEXT(words), deep ? DEPTH_MOST : FILES_MOST);
+    text_add_u64(&TEXT(words), deep ? MAX_REDIS_INCLUDE_DEPTH : MAX_REDIS_FILES);
     error_set(&error, deep ? ERROR_CONF_DEEP : ERROR_CONF_FILES, 1, command_word(command, 1),
               words);
-    return !setting_wrong(settings, command, &error);
+    return !setting_report_error(settings, command, &error);
 }
 
-static void file_take(struct settings *settings, const char *path, const struct command *command)
+static void parse_included_file(struct settings *settings, const char *path,
+                                const struct command *command)
 {
     struct import *import = settings->import;
     const char *outer = import->file;
@@ -75,14 +76,14 @@ static void file_take(struct settings *settings, const char *path, const struct 
     struct error error;
     char *text = text_file_read(path, &bytes, &error);
     if (!text) {
-        setting_wrong(settings, command, &error);
+        setting_report_error(settings, command, &error);
         return;
     }
     settings->file = settings_file_add(settings, path);
     import->file = settings->files[settings->file];
     settings->depth++;
-    if (import_text_good(import, text, bytes))
-        lines_take(settings, text);
+    if (import_validate_text(import, text, bytes))
+        parse_redis_conf_lines(settings, text);
     settings->depth--;
     settings->file = file;
     import->file = outer;
@@ -90,14 +91,15 @@ static void file_take(struct settings *settings, const char *path, const struct 
 }
 
 /* Parses all files that match a path, which may have wildcards. Returns false if there are none. */
-static bool files_take(struct settings *settings, const char *path, const struct command *command)
+static bool parse_matching_files(struct settings *settings, const char *path,
+                                 const struct command *command)
 {
     glob_t found;
     bool any = false;
     if (!strpbrk(path, "*?[")) {
         any = import_is_file(settings->import, path);
-        if (any && !too_many(settings, command))
-            file_take(settings, path, command);
+        if (any && !exceeds_include_limits(settings, command))
+            parse_included_file(settings, path, command);
         return any;
     }
     if (glob(path, 0, NULL, &found) != 0)
@@ -106,8 +108,8 @@ static bool files_take(struct settings *settings, const char *path, const struct
         if (!import_is_file(settings->import, found.gl_pathv[i]))
             continue;
         any = true;
-        if (!too_many(settings, command))
-            file_take(settings, found.gl_pathv[i], command);
+        if (!exceeds_include_limits(settings, command))
+            parse_included_file(settings, found.gl_pathv[i], command);
     }
     globfree(&found);
     return any;
@@ -115,24 +117,25 @@ static bool files_take(struct settings *settings, const char *path, const struct
 
 /* Resolves a relative path against the including file's folder. redis-server uses its working
  * directory, but such files are usually kept together. */
-static bool beside_take(struct settings *settings, const char *path, const struct command *command)
+static bool parse_sibling_files(struct settings *settings, const char *path,
+                                const struct command *command)
 {
     const char *file = settings->files[settings->file], *slash = strrchr(file, '/');
     char beside[4096];
     if (path[0] == '/' || !slash)
         return false;
     snprintf(beside, sizeof beside, "%.*s/%s", (int)(slash - file), file, path);
-    return files_take(settings, beside, command);
+    return parse_matching_files(settings, beside, command);
 }
 
-void include_take(struct settings *settings, const struct directive *directive)
+void settings_parse_include(struct settings *settings, const struct directive *directive)
 {
     const char *path = command_word(directive->command, 1);
     uint32_t index = directive->index;
     unsigned skipped_links = settings->import->skipped_links;
     settings->save_is_over = false;
-    bool found = files_take(settings, path, directive->command) ||
-                 beside_take(settings, path, directive->command);
+    bool found = parse_matching_files(settings, path, directive->command) ||
+                 parse_sibling_files(settings, path, directive->command);
     settings->save_is_over = true;
     /* A skipped symbolic link gets its own note. */
     found = found || settings->import->skipped_links != skipped_links;
@@ -142,7 +145,7 @@ void include_take(struct settings *settings, const struct directive *directive)
         entry->other = entry->own = setting_keep(path);
 }
 
-void settings_take_file(struct settings *settings, const struct flag *path)
+void settings_parse_file(struct settings *settings, const struct flag *path)
 {
     struct command command;
     struct error error;
@@ -151,13 +154,13 @@ void settings_take_file(struct settings *settings, const struct flag *path)
     command.words[0].column = (uint16_t)(path->column < UINT16_MAX ? path->column : UINT16_MAX);
     settings->save_is_over = false;
     unsigned skipped_links = settings->import->skipped_links;
-    if (files_take(settings, path->words, &command) ||
-        beside_take(settings, path->words, &command) ||
+    if (parse_matching_files(settings, path->words, &command) ||
+        parse_sibling_files(settings, path->words, &command) ||
         settings->import->skipped_links != skipped_links)
         return;
     if (settings->import->is_typed) {
         error_set(&error, ERROR_NO_FILE, 0, path->words, strerror(ENOENT));
-        setting_wrong(settings, &command, &error);
+        setting_report_error(settings, &command, &error);
         return;
     }
     struct entry *entry = setting_entry(settings);

@@ -87,19 +87,20 @@ void setting_judge_default(struct settings *settings, int row);
 /* --- settings_file.c -------------------------------------------------------------------------- */
 /* Returns the file's index. */
 uint32_t settings_file_add(struct settings *settings, const char *path);
-void include_take(struct settings *settings, const struct directive *directive);
+void settings_parse_include(struct settings *settings, const struct directive *directive);
 
 /* --- settings.c ------------------------------------------------------------------------------- */
 /* Returns a copy of text from the file that is safe to put in a comment, for entry->own. */
 char *setting_keep(const char *words);
 /* Makes room for one more entry, and returns it. */
 struct entry *setting_entry(struct settings *settings);
-bool setting_wrong(struct settings *settings, const struct command *command, struct error *error);
+bool setting_report_error(struct settings *settings, const struct command *command,
+                          struct error *error);
 
 /* --- settings_output.c --------------------------------------------------------------------------
  */
 /* Reports each line that was not imported as written, through import_skip_line or
  * import_changed. */
-void settings_left(const struct settings *settings);
+void settings_report_skipped(const struct settings *settings);
 
 #endif

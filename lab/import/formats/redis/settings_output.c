@@ -9,12 +9,12 @@
 
 static const struct {
     const char *en, *ko;
-} abouts[] = {
+} omission_reasons[] = {
 #define ABOUT(id, en, ko) {en, ko},
 #include "lab/import/formats/redis/directives.def"
 };
 
-static const struct setting *taken(const struct settings *settings, int row)
+static const struct setting *non_default_setting(const struct settings *settings, int row)
 {
     const struct setting *setting = row < 0 ? NULL : &settings->rows[row];
     return setting && setting->lines > 0 && !setting->is_default ? setting : NULL;
@@ -22,7 +22,7 @@ static const struct setting *taken(const struct settings *settings, int row)
 
 bool settings_has(const struct settings *settings, const char *name)
 {
-    return taken(settings, parameter_find(&store_kind, name)) != NULL;
+    return non_default_setting(settings, parameter_find(&store_kind, name)) != NULL;
 }
 
 struct source_line settings_source(const struct settings *settings, const char *name,
@@ -38,7 +38,7 @@ struct source_line settings_source(const struct settings *settings, const char *
 void settings_print(const struct settings *settings)
 {
     for (int row = 0; row < STORE_PARAMETERS; row++) {
-        const struct setting *setting = taken(settings, row);
+        const struct setting *setting = non_default_setting(settings, row);
         const struct parameter *parameter = &store_parameters[row];
         if (setting)
             fprintf(settings->import->world, parameter->unit == UNIT_TEXT ? " %s=\"%s\"" : " %s=%s",
@@ -48,8 +48,8 @@ void settings_print(const struct settings *settings)
 
 /* --- Reasons for leaving a line out ----------------------------------------------------------- */
 
-static void reason_add(struct text *text, const struct settings *settings,
-                       const struct entry *entry)
+static void append_omission_reason(struct text *text, const struct settings *settings,
+                                   const struct entry *entry)
 {
     enum language language = settings->import->language;
     if (entry->fate == FATE_DEFAULT) {
@@ -64,7 +64,8 @@ static void reason_add(struct text *text, const struct settings *settings,
         else
             text_printf(text, "line %u of %s replaces it", by->line, settings->files[by->file]);
     } else if (entry->fate == FATE_ABOUT) {
-        text_add(text, tr(language, abouts[entry->about].en, abouts[entry->about].ko));
+        text_add(text, tr(language, omission_reasons[entry->about].en,
+                          omission_reasons[entry->about].ko));
     } else if (entry->fate == FATE_PLACEHOLDER) {
         text_add(text, tr(language, "a template variable, so the default is used",
                           "템플릿 변수이므로 기본값을 사용함"));
@@ -87,7 +88,7 @@ static void reason_add(struct text *text, const struct settings *settings,
     }
 }
 
-void settings_left(const struct settings *settings)
+void settings_report_skipped(const struct settings *settings)
 {
     struct import *import = settings->import;
     const char *file = import->file;
@@ -111,8 +112,8 @@ void settings_left(const struct settings *settings)
             import_changed(import, entry->line, entry->name, words);
             continue;
         }
-        reason_add(&TEXT(words), settings, entry);
-        import_left(import, entry->line, entry->name, words);
+        append_omission_reason(&TEXT(words), settings, entry);
+        import_skip_line(import, entry->line, entry->name, words);
     }
     import->file = file;
     if (others > 0)

@@ -16,7 +16,7 @@ static struct world *world_of(const struct settings *settings)
     return session_variant(settings->session, 0)->world;
 }
 
-static uint32_t store_of(const struct settings *settings)
+static uint32_t store_component_index(const struct settings *settings)
 {
     return component_find(world_of(settings), settings->name);
 }
@@ -31,12 +31,13 @@ static bool store_set(struct settings *settings, int row, const char *value, str
     return world_command(world_of(settings), &command, &TEXT(answer), error);
 }
 
-static bool redis_takes(struct settings *settings, int row, const char *words, uint64_t *value,
-                        struct text *why)
+static bool redis_accepts_value(struct settings *settings, int row, const char *words,
+                                uint64_t *value, struct text *why)
 {
     struct world *world = world_of(settings);
     text_clear(why);
-    bool takes = config_value(world, store_of(settings), (unsigned)row, words, value, why);
+    bool takes =
+        config_value(world, store_component_index(settings), (unsigned)row, words, value, why);
     if (takes && store_parameters[row].unit == UNIT_TEXT)
         string_give(world, (ref)*value);
     return takes;
@@ -58,7 +59,7 @@ static void replace_earlier(struct settings *settings, const struct directive *d
     setting->lines = 0;
 }
 
-static void line_count(struct settings *settings, const struct directive *directive)
+static void record_setting_line(struct settings *settings, const struct directive *directive)
 {
     struct setting *setting = &settings->rows[directive->entry->row];
     if (setting->lines++ == 0)
@@ -68,25 +69,25 @@ static void line_count(struct settings *settings, const struct directive *direct
 
 /* --- Settings with a single value ------------------------------------------------------------- */
 
-static bool refuse(struct settings *settings, const struct directive *directive, const char *value,
-                   const char *why)
+static bool reject_setting_value(struct settings *settings, const struct directive *directive,
+                                 const char *value, const char *why)
 {
     struct error error;
     int row = directive->entry->row;
     char limits[2][24];
-    int64_t least;
-    uint64_t most;
+    int64_t min;
+    uint64_t max;
     if (strstr(why, "between")) {
-        config_limits((unsigned)row, &least, &most);
-        text_add_i64(&TEXT(limits[0]), least);
-        text_add_u64(&TEXT(limits[1]), most);
+        config_limits((unsigned)row, &min, &max);
+        text_add_i64(&TEXT(limits[0]), min);
+        text_add_u64(&TEXT(limits[1]), max);
         error_set(&error, ERROR_OUT_OF_RANGE, 1, value, limits[0], limits[1]);
     } else if (store_set(settings, row, value, &error)) {
         error_set(&error, ERROR_CONF_REFUSED, 1, value, why);
     }
     error.word = 1;
     error.byte = 0;
-    return setting_wrong(settings, directive->command, &error);
+    return setting_report_error(settings, directive->command, &error);
 }
 
 /* Returns true if `value` is exactly the number that Redis reads from `words`, so it was not
@@ -100,21 +101,21 @@ static bool is_exact(int row, const char *words, uint64_t value)
     return config_memory(words, &bytes) && bytes == value && row >= 0;
 }
 
-static bool value_take(struct settings *settings, const struct directive *directive)
+static bool apply_single_value(struct settings *settings, const struct directive *directive)
 {
     int row = directive->entry->row;
     const struct parameter *parameter = &store_parameters[row];
     struct setting *setting = &settings->rows[row];
-    char typed[SETTING_BYTES], said[160];
-    struct text why = TEXT(said), words = TEXT(setting->words), value = TEXT_CLEARED(typed);
+    char typed[SETTING_BYTES], reason[160];
+    struct text why = TEXT(reason), words = TEXT(setting->words), value = TEXT_CLEARED(typed);
     struct error error;
     uint64_t number;
     (parameter->unit == UNIT_TEXT ? text_add : text_add_lower)(&value,
                                                                command_word(directive->command, 1));
-    if (!redis_takes(settings, row, typed, &number, &why))
-        return refuse(settings, directive, typed, said);
+    if (!redis_accepts_value(settings, row, typed, &number, &why))
+        return reject_setting_value(settings, directive, typed, reason);
     replace_earlier(settings, directive);
-    line_count(settings, directive);
+    record_setting_line(settings, directive);
     text_clear(&words);
     if (store_set(settings, row, typed, &error) &&
         (parameter->unit != UNIT_REDIS || strpbrk(typed, "kmgb")))
@@ -159,17 +160,18 @@ static uint16_t word_of(const struct command *command, unsigned i)
     return (uint16_t)(command->count > 2 && i + 1 < command->count ? i + 1 : 1);
 }
 
-static bool rules_wrong(struct settings *settings, const struct command *command, unsigned i,
-                        const char *word)
+static bool reject_save_rule(struct settings *settings, const struct command *command, unsigned i,
+                             const char *word)
 {
     struct error error;
     error_set(&error, ERROR_CONF_SAVE, word_of(command, i), word);
-    return setting_wrong(settings, command, &error);
+    return setting_report_error(settings, command, &error);
 }
 
 /* Parses pairs of seconds (at least 1) and changes (at least 0). As in strtoll, +60 and 060 both
  * mean 60. */
-static bool rules_read(struct settings *settings, const struct command *command, struct text *rules)
+static bool parse_save_rules(struct settings *settings, const struct command *command,
+                             struct text *rules)
 {
     char line[COMMAND_BYTES], word[SETTING_BYTES];
     const char *list = line;
@@ -180,40 +182,40 @@ static bool rules_read(struct settings *settings, const struct command *command,
         errno = 0;
         long long number = strtoll(word, &end, 10);
         if (*end || end == word || errno || number < (count % 2 == 0))
-            return rules_wrong(settings, command, count, word);
+            return reject_save_rule(settings, command, count, word);
         text_add(rules, rules->used ? " " : "");
         text_add_i64(rules, number);
         count++;
     }
-    return count % 2 == 0 || rules_wrong(settings, command, count - 1, word);
+    return count % 2 == 0 || reject_save_rule(settings, command, count - 1, word);
 }
 
 /* `save` lines accumulate. `save ""` clears the earlier rules, and so does every `save` line
  * after an `include`, because redis-server then no longer knows that it is reading a file
  * (setConfigSaveOption). */
-static bool save_take(struct settings *settings, const struct directive *directive)
+static bool apply_save_directive(struct settings *settings, const struct directive *directive)
 {
     const struct command *command = directive->command;
     struct setting *setting = &settings->rows[STORE_SAVE];
     char line[RULES_BYTES];
     struct text more = TEXT_CLEARED(line), rules = TEXT(setting->words);
     struct error error;
-    bool nothing = command->count == 2 && !command_word(command, 1)[0];
-    if (!rules_read(settings, command, &more))
+    bool clears_rules = command->count == 2 && !command_word(command, 1)[0];
+    if (!parse_save_rules(settings, command, &more))
         return false;
-    if (nothing || settings->save_is_over || !settings->save_is_read || !setting->words[0]) {
+    if (clears_rules || settings->save_is_over || !settings->save_is_read || !setting->words[0]) {
         replace_earlier(settings, directive);
         text_clear(&rules);
     }
     settings->save_is_read = settings->save_is_read || !settings->save_is_over;
-    line_count(settings, directive);
+    record_setting_line(settings, directive);
     rules.used = strlen(setting->words);
     text_add(&rules, rules.used && more.used ? " " : "");
     text_add(&rules, line);
     if (!more.cut && !rules.cut && store_set(settings, STORE_SAVE, setting->words, &error))
         return true;
     error_set(&error, ERROR_CONF_RULES, 0, NULL);
-    return setting_wrong(settings, command, &error);
+    return setting_report_error(settings, command, &error);
 }
 
 /* --- client-output-buffer-limit ----------------------------------------------------------------
@@ -231,19 +233,19 @@ static int class_of(const char *word)
 }
 
 /* Validates one word of a group of four: class, hard limit, soft limit and seconds. */
-static bool limit_word_good(unsigned place, const char *word)
+static bool is_valid_limit_word(unsigned position, const char *word)
 {
     uint64_t bytes;
     char *end;
-    if (place == 0)
+    if (position == 0)
         return class_of(word) >= 0;
-    if (place < 3)
+    if (position < 3)
         return config_memory(word, &bytes);
     return strtoll(word, &end, 10) >= 0 && *end == 0 && end != word;
 }
 
-static void limit_keep(struct settings *settings, const struct directive *directive, int class,
-                       const char *words)
+static void record_class_limit(struct settings *settings, const struct directive *directive,
+                               int class, const char *words)
 {
     struct text text = TEXT(settings->limits[class]);
     uint32_t before = settings->limit_lines[class];
@@ -257,7 +259,7 @@ static void limit_keep(struct settings *settings, const struct directive *direct
     settings->entries[before - 1].by = directive->index;
 }
 
-static bool limits_take(struct settings *settings, const struct directive *directive)
+static bool apply_output_limits(struct settings *settings, const struct directive *directive)
 {
     const struct command *command = directive->command;
     char line[COMMAND_BYTES], word[SETTING_BYTES], limit[SETTING_BYTES];
@@ -269,7 +271,7 @@ static bool limits_take(struct settings *settings, const struct directive *direc
     arguments_join(&text, command);
     bool good = true;
     for (; good && word_next(&list, word); count += good) {
-        good = limit_word_good(count % 4, word);
+        good = is_valid_limit_word(count % 4, word);
         if (count % 4 == 0) {
             class = class_of(word);
             text_clear(&words);
@@ -277,15 +279,15 @@ static bool limits_take(struct settings *settings, const struct directive *direc
         text_add(&words, count % 4 == 0 ? (good ? classes[class] : "") : " ");
         text_add(&words, count % 4 == 0 ? "" : word);
         if (good && count % 4 == 3)
-            limit_keep(settings, directive, class, limit);
+            record_class_limit(settings, directive, class, limit);
     }
     if (good && count > 0 && count % 4 == 0) {
-        line_count(settings, directive);
+        record_setting_line(settings, directive);
         return true;
     }
     error_set(&error, ERROR_CONF_LIMIT, word_of(command, good && count ? count - 1 : count),
               count ? word : "client-output-buffer-limit");
-    return setting_wrong(settings, command, &error);
+    return setting_report_error(settings, command, &error);
 }
 
 /* Builds the setting's value from the classes whose limits differ from the Redis defaults. */
@@ -309,11 +311,11 @@ bool setting_take(struct settings *settings, const struct directive *directive)
 {
     switch (directive->entry->row) {
     case STORE_SAVE:
-        return save_take(settings, directive);
+        return apply_save_directive(settings, directive);
     case STORE_OUTPUT_BUFFER_LIMIT:
-        return limits_take(settings, directive);
+        return apply_output_limits(settings, directive);
     default:
-        return value_take(settings, directive);
+        return apply_single_value(settings, directive);
     }
 }
 

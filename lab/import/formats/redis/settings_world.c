@@ -10,7 +10,7 @@
 
 /* Returns the length of a name without its numeric suffix, such as the "-1" of redis-1, so that
  * the other nodes can be numbered after the same stem. */
-static int stem_of(const char *name)
+static int name_stem_length(const char *name)
 {
     size_t bytes = strlen(name), end = bytes;
     while (end > 0 && name[end - 1] >= '0' && name[end - 1] <= '9')
@@ -20,21 +20,21 @@ static int stem_of(const char *name)
 
 /* Writes a whole cluster, because all nodes share the same configuration file and a single node
  * cannot serve requests. */
-static void cluster_print(const struct settings *settings)
+static void print_redis_cluster(const struct settings *settings)
 {
     struct import *import = settings->import;
     const char *name = settings->name, *machine = settings->machine;
     char target[4 * NAME_BYTES];
-    int stem = stem_of(name), place = stem_of(machine);
+    int stem = name_stem_length(name), machine_stem = name_stem_length(machine);
     fputs(tr(import->language,
              "# This is a cluster node's configuration, so the world has three masters, each "
              "with a replica\n",
              "# 클러스터 노드의 설정이므로 마스터 3대와 레플리카 3대로 구성합니다.\n"),
           import->world);
     for (unsigned number = 1; number <= CLUSTER_NODES; number++) {
-        fprintf(import->world, "machine %.*s-%u\n", place, machine, number);
-        fprintf(import->world, "add store %.*s-%u on %.*s-%u", stem, name, number, place, machine,
-                number);
+        fprintf(import->world, "machine %.*s-%u\n", machine_stem, machine, number);
+        fprintf(import->world, "add store %.*s-%u on %.*s-%u", stem, name, number, machine_stem,
+                machine, number);
         settings_print(settings);
         fputc('\n', import->world);
     }
@@ -50,7 +50,7 @@ static void cluster_print(const struct settings *settings)
     import_client(import, target);
 }
 
-static void store_print(const struct settings *settings)
+static void print_standalone_redis(const struct settings *settings)
 {
     struct import *import = settings->import;
     char target[NAME_BYTES + 4];
@@ -66,7 +66,7 @@ void settings_world(struct settings *settings)
 {
     settings_end(settings);
     if (settings_has(settings, "cluster-enabled"))
-        cluster_print(settings);
+        print_redis_cluster(settings);
     else
-        store_print(settings);
+        print_standalone_redis(settings);
 }

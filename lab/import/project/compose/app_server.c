@@ -155,8 +155,8 @@ static void puma_read(const struct compose *compose, const struct compose_servic
     free(text);
 }
 
-static void threads_take(struct compose *compose, struct given *given, const char *runtime,
-                         const struct concurrency *found)
+static void apply_thread_count(struct compose *compose, struct given *given, const char *runtime,
+                               const struct concurrency *found)
 {
     char words[24];
     unsigned long total = found->workers * found->threads;
@@ -215,6 +215,6 @@ void app_server_take(struct compose *compose, const struct compose_service *serv
         uwsgi_read(compose, service, command, &found);
     else if (import_has_word(command, "puma|rails"))
         puma_read(compose, service, &found);
-    threads_take(compose, given, runtime, &found);
+    apply_thread_count(compose, given, runtime, &found);
     free(found.path);
 }

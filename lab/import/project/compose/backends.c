@@ -106,13 +106,13 @@ static int outside_add(struct compose *compose, const struct backend *backend, c
 {
     char name[64];
     snprintf(name, sizeof name, "%s%s", backend->name, is_replica ? "-replica" : "");
-    int place = compose_outside_add(compose, name, backend->part, source);
-    if (place < 0)
+    int index = compose_outside_add(compose, name, backend->part, source);
+    if (index < 0)
         return -1;
-    struct compose_service *added = &compose->services[place];
+    struct compose_service *added = &compose->services[index];
     snprintf(added->program, sizeof added->program, "%s", backend->name);
     compose_host_add(added, host);
-    return place;
+    return index;
 }
 
 /* Connects the caller to the backend at an address. A host name without a dot can only be

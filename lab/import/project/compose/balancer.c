@@ -7,7 +7,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/world.h"
 
-void compose_way_note(struct compose_service *service, const char *name, const char *user)
+void compose_add_extra_balancer(struct compose_service *service, const char *name, const char *user)
 {
     /* A further location or frontend belongs to the same process, so it cannot fail alone. */
     const char *outer = service->import->component;
@@ -30,7 +30,7 @@ static bool is_web(const struct compose_service *service)
 
 /* Returns the default balancer settings. After an error, nginx tries another server and avoids
  * the failed one for 10 s (max_fails=1). */
-static const char *settings_of(const struct compose_service *service)
+static const char *default_balancer_settings(const struct compose_service *service)
 {
     bool haproxy = compose_haproxy_is(service);
     return haproxy ? "redispatch=no httpchk=no keepalive_timeout=5s"
@@ -39,9 +39,9 @@ static const char *settings_of(const struct compose_service *service)
 
 /* Writes one balancer for all services that are equivalent to `first`. Returns the number of
  * servers. */
-static unsigned group_make(struct compose *compose, struct compose_service *service,
-                           const struct compose_service *first, const char *name,
-                           const char *machine)
+static unsigned write_group_balancer(struct compose *compose, struct compose_service *service,
+                                     const struct compose_service *first, const char *name,
+                                     const char *machine)
 {
     FILE *to = compose->import->world;
     unsigned count = 0;
@@ -55,47 +55,50 @@ static unsigned group_make(struct compose *compose, struct compose_service *serv
             if (count < REPLICAS_MOST)
                 fprintf(to, "%s%s", count > 0 ? "," : "", used->names[j]);
             else
-                compose_left(compose, used->line, used->name,
-                             "a simulated load balancer supports at most 16 servers",
-                             "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
+                compose_report_skipped(
+                    compose, used->line, used->name,
+                    "a simulated load balancer supports at most 16 servers",
+                    "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
             count++;
         }
     }
-    fprintf(to, " %s\n", settings_of(service));
+    fprintf(to, " %s\n", default_balancer_settings(service));
     return count;
 }
 
 /* Writes a balancer for each group of equivalent servers. Returns false if the service uses no
  * web server. */
-static bool groups_make(struct compose *compose, struct compose_service *service, const char *name)
+static bool write_group_balancers(struct compose *compose, struct compose_service *service,
+                                  const char *name)
 {
     char machine[PLAN_NAME], own[PLAN_NAME], longer[2 * PLAN_NAME];
     bool made = false;
     for (uint32_t i = 0; i < service->use_count; i++) {
         const struct compose_service *first = &compose->services[service->uses[i].service];
-        bool again = !is_web(first);
-        for (uint32_t j = 0; j < i && !again; j++)
-            again = is_web(&compose->services[service->uses[j].service]) &&
-                    compose_are_alike(compose, &compose->services[service->uses[j].service], first);
-        if (again)
+        bool should_skip = !is_web(first);
+        for (uint32_t j = 0; j < i && !should_skip; j++)
+            should_skip =
+                is_web(&compose->services[service->uses[j].service]) &&
+                compose_are_alike(compose, &compose->services[service->uses[j].service], first);
+        if (should_skip)
             continue;
         if (!made) {
             made = true;
             compose_machine(compose, service, name, machine);
-            group_make(compose, service, first, name, machine);
+            write_group_balancer(compose, service, first, name, machine);
             continue;
         }
         snprintf(longer, sizeof longer, "%.15s-%.15s", name, first->name);
         plan_name(compose->plan, own, longer, "lb");
-        group_make(compose, service, first, own, machine);
-        compose_way_note(service, own, "op=http");
+        write_group_balancer(compose, service, first, own, machine);
+        compose_add_extra_balancer(service, own, "op=http");
     }
     if (made)
         service->user = "op=http";
     if (made && !service->nginx)
-        compose_left(compose, service->line, service->name,
-                     "no configuration was read, so the load balancer uses defaults",
-                     "설정을 읽지 못해 로드 밸런서에 기본값을 적용했습니다");
+        compose_report_skipped(compose, service->line, service->name,
+                               "no configuration was read, so the load balancer uses defaults",
+                               "설정을 읽지 못해 로드 밸런서에 기본값을 적용했습니다");
     return made;
 }
 
@@ -118,7 +121,7 @@ static bool haproxy_make(struct compose *compose, struct compose_service *servic
     if (made)
         fputs(lines, world);
     else
-        plan_names_back(compose->plan, names);
+        plan_release_names(compose->plan, names);
     free(lines);
     return made;
 }
@@ -127,7 +130,8 @@ bool compose_balancer_make(struct compose *compose, struct compose_service *serv
                            const char *name)
 {
     service->balances = compose_nginx_make(compose, service, name) ||
-                        haproxy_make(compose, service, name) || groups_make(compose, service, name);
+                        haproxy_make(compose, service, name) ||
+                        write_group_balancers(compose, service, name);
     return service->balances;
 }
 

@@ -13,25 +13,25 @@ static const struct compose_service *
 cluster_find(const struct compose *compose, struct compose_service *service,
              bool (*joined)(const struct compose *, uint32_t, uint32_t))
 {
-    uint32_t place = (uint32_t)(service - compose->services);
+    uint32_t index = (uint32_t)(service - compose->services);
     for (uint32_t i = 0; i < compose->service_count && !service->group; i++)
-        if (i != place && compose->services[i].part == service->part &&
-            compose->services[i].made > 0 && joined(compose, place, i))
+        if (i != index && compose->services[i].part == service->part &&
+            compose->services[i].made > 0 && joined(compose, index, i))
             service->group = compose->services[i].group;
-    if (service->made > 0 && service->group == place + 1)
-        return service->part == PART_LOG || joined(compose, place, place)
+    if (service->made > 0 && service->group == index + 1)
+        return service->part == PART_LOG || joined(compose, index, index)
                    ? service
                    : NULL; /* This is a further replica of the same service. */
-    service->group = service->group ? service->group : place + 1;
-    return service->group == place + 1 ? NULL : &compose->services[service->group - 1];
+    service->group = service->group ? service->group : index + 1;
+    return service->group == index + 1 ? NULL : &compose->services[service->group - 1];
 }
 
 /* --- RabbitMQ --------------------------------------------------------------------------------- */
 
 /* Returns true if the service's variables, command or mounted files say that it clusters with
  * node `other`. */
-static bool queue_names(const struct compose *compose, const struct compose_service *service,
-                        uint32_t other)
+static bool rabbitmq_names_peer(const struct compose *compose,
+                                const struct compose_service *service, uint32_t other)
 {
     bool named = import_has(service->command, "cluster") &&
                  compose_is_named(compose, service->command, other);
@@ -55,49 +55,51 @@ static bool queue_names(const struct compose *compose, const struct compose_serv
     return named;
 }
 
-static bool queues_joined(const struct compose *compose, uint32_t one, uint32_t other)
+static bool rabbitmq_nodes_joined(const struct compose *compose, uint32_t one, uint32_t other)
 {
-    return queue_names(compose, &compose->services[one], other) ||
-           queue_names(compose, &compose->services[other], one);
+    return rabbitmq_names_peer(compose, &compose->services[one], other) ||
+           rabbitmq_names_peer(compose, &compose->services[other], one);
 }
 
-static void queue_line_take(struct given *given, uint32_t line, const char *name, const char *value)
+static void apply_rabbitmq_line(struct given *given, uint32_t line, const char *name,
+                                const char *value)
 {
     char number[32];
     snprintf(number, sizeof number, "%.24s%s", value, strcmp(name, "heartbeat") == 0 ? "s" : "ms");
     if (strcmp(name, "heartbeat") == 0 || strcmp(name, "consumer_timeout") == 0)
-        given_take(given, line, name, number);
+        given_import_setting(given, line, name, number);
     else if (strcmp(name, "vm_memory_high_watermark.relative") == 0)
-        given_take(given, line, "vm_memory_high_watermark", value);
+        given_import_setting(given, line, "vm_memory_high_watermark", value);
     else if (strcmp(name, "disk_free_limit.absolute") == 0)
-        given_take(given, line, "disk_free_limit", value);
+        given_import_setting(given, line, "disk_free_limit", value);
     else if (strcmp(name, "default_queue_type") == 0)
-        given_take(given, line, "type", value);
+        given_import_setting(given, line, "type", value);
     else if (strncmp(name, "cluster_formation.classic_config", 32) != 0)
-        given_take(given, line, name, value);
+        given_import_setting(given, line, name, value);
 }
 
-static void queue_text_take(struct given *given, const char *text)
+static void apply_rabbitmq_config(struct given *given, const char *text)
 {
-    given_lines(given, text, NULL, queue_line_take);
+    given_lines(given, text, NULL, apply_rabbitmq_line);
 }
 
-void compose_queue_make(struct compose *compose, struct compose_service *service, const char *name)
+void compose_rabbitmq_make(struct compose *compose, struct compose_service *service,
+                           const char *name)
 {
     static const char *const files[] = {"/etc/rabbitmq/rabbitmq.conf",
                                         "/etc/rabbitmq/conf.d/*.conf",
                                         "/bitnami/rabbitmq/conf/custom.conf"};
     struct given given = compose_given(compose, KIND_RABBITMQ);
-    const struct compose_service *first = cluster_find(compose, service, queues_joined);
+    const struct compose_service *first = cluster_find(compose, service, rabbitmq_nodes_joined);
     compose_variables_take(service, "RABBITMQ_", &given);
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
-        compose_files_take(compose, service, files[i], &given, queue_text_take);
+        compose_files_take(compose, service, files[i], &given, apply_rabbitmq_config);
     compose_part_begin(compose, service, "rabbitmq", name);
     if (first)
         fprintf(compose->import->world, " join=%s", first->address);
     else
         service->user = "op=publish confirms=yes";
-    given_put(&given);
+    given_write_settings(&given);
     fputc('\n', compose->import->world);
     variables_free(&given.values);
 }
@@ -117,7 +119,7 @@ static const char *variable(const struct compose_service *service, const char *n
 
 /* Returns true if two lists of voters or ZooKeeper servers have the same root path and share an
  * address other than localhost. */
-static bool lists_meet(const char *one, const char *other)
+static bool address_lists_overlap(const char *one, const char *other)
 {
     char word[128], other_word[128];
     if (strcmp(one + strcspn(one, "/"), other + strcspn(other, "/")) != 0)
@@ -131,13 +133,13 @@ static bool lists_meet(const char *one, const char *other)
     return false;
 }
 
-static bool logs_joined(const struct compose *compose, uint32_t one, uint32_t other)
+static bool kafka_brokers_joined(const struct compose *compose, uint32_t one, uint32_t other)
 {
     static const char *const names[] = {"CONTROLLER_QUORUM_VOTERS",
                                         "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "ZOOKEEPER_CONNECT"};
     const struct compose_service *a = &compose->services[one], *b = &compose->services[other];
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (lists_meet(variable(a, names[i]), variable(b, names[i])))
+        if (address_lists_overlap(variable(a, names[i]), variable(b, names[i])))
             return true;
     return strstr(a->command, "--seeds") &&
            compose_is_named(compose, strstr(a->command, "--seeds"), other); /* Redpanda */
@@ -147,52 +149,57 @@ static bool logs_joined(const struct compose *compose, uint32_t one, uint32_t ot
  * precedence. */
 static const struct {
     const char *variable, *parameter, *unit;
-} log_settings[] = {{"NUM_PARTITIONS", "partitions", ""},
-                    {"DEFAULT_REPLICATION_FACTOR", "replication.factor", ""},
-                    {"MIN_INSYNC_REPLICAS", "min.insync.replicas", ""},
-                    {"MESSAGE_MAX_BYTES", "message.max.bytes", ""},
-                    {"UNCLEAN_LEADER_ELECTION_ENABLE", "unclean.leader.election.enable", ""},
-                    {"LOG_RETENTION_HOURS", "retention", "h"},
-                    {"LOG_RETENTION_MINUTES", "retention", "min"},
-                    {"LOG_RETENTION_MS", "retention", "ms"},
-                    {"REPLICA_LAG_TIME_MAX_MS", "replica.lag.time.max", "ms"},
-                    {"BROKER_SESSION_TIMEOUT_MS", "broker.session.timeout", "ms"}};
+} kafka_variable_settings[] = {
+    {"NUM_PARTITIONS", "partitions", ""},
+    {"DEFAULT_REPLICATION_FACTOR", "replication.factor", ""},
+    {"MIN_INSYNC_REPLICAS", "min.insync.replicas", ""},
+    {"MESSAGE_MAX_BYTES", "message.max.bytes", ""},
+    {"UNCLEAN_LEADER_ELECTION_ENABLE", "unclean.leader.election.enable", ""},
+    {"LOG_RETENTION_HOURS", "retention", "h"},
+    {"LOG_RETENTION_MINUTES", "retention", "min"},
+    {"LOG_RETENTION_MS", "retention", "ms"},
+    {"REPLICA_LAG_TIME_MAX_MS", "replica.lag.time.max", "ms"},
+    {"BROKER_SESSION_TIMEOUT_MS", "broker.session.timeout", "ms"}};
 
-static void log_settings_take(const struct compose *compose, const struct compose_service *service,
-                              const struct compose_service *first, struct given *given)
+static void apply_kafka_variables(const struct compose *compose,
+                                  const struct compose_service *service,
+                                  const struct compose_service *first, struct given *given)
 {
-    for (size_t i = 0; i < sizeof log_settings / sizeof *log_settings; i++) {
-        const char *value = variable(service, log_settings[i].variable);
-        bool ever = strcmp(value, "-1") == 0 && strcmp(log_settings[i].parameter, "retention") == 0;
+    for (size_t i = 0; i < sizeof kafka_variable_settings / sizeof *kafka_variable_settings; i++) {
+        const char *value = variable(service, kafka_variable_settings[i].variable);
+        bool is_unlimited = strcmp(value, "-1") == 0 &&
+                            strcmp(kafka_variable_settings[i].parameter, "retention") == 0;
         char words[64];
-        snprintf(words, sizeof words, "%.40s%s", value, log_settings[i].unit);
+        snprintf(words, sizeof words, "%.40s%s", value, kafka_variable_settings[i].unit);
         if (value[0] && !first)
-            given_take(given, service->line, log_settings[i].parameter, ever ? "36500d" : words);
-        else if (value[0] && strcmp(value, variable(first, log_settings[i].variable)) != 0)
-            compose_left(compose, service->line, log_settings[i].parameter,
-                         "the whole cluster uses the first broker's value",
-                         "클러스터 전체에 첫 번째 브로커의 값을 적용합니다");
+            given_import_setting(given, service->line, kafka_variable_settings[i].parameter,
+                                 is_unlimited ? "36500d" : words);
+        else if (value[0] &&
+                 strcmp(value, variable(first, kafka_variable_settings[i].variable)) != 0)
+            compose_report_skipped(compose, service->line, kafka_variable_settings[i].parameter,
+                                   "the whole cluster uses the first broker's value",
+                                   "클러스터 전체에 첫 번째 브로커의 값을 적용합니다");
     }
 }
 
-void compose_log_make(struct compose *compose, struct compose_service *service, const char *name)
+void compose_kafka_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     if (strcmp(variable(service, "PROCESS_ROLES"), "controller") == 0) {
-        compose_left(compose, service->line, service->name,
-                     "the simulated brokers also act as controllers",
-                     "시뮬레이션에서는 브로커가 컨트롤러를 겸합니다");
+        compose_report_skipped(compose, service->line, service->name,
+                               "the simulated brokers also act as controllers",
+                               "시뮬레이션에서는 브로커가 컨트롤러를 겸합니다");
         service->none = true;
         return;
     }
     struct given given = compose_given(compose, KIND_KAFKA);
-    const struct compose_service *first = cluster_find(compose, service, logs_joined);
-    log_settings_take(compose, service, first, &given);
+    const struct compose_service *first = cluster_find(compose, service, kafka_brokers_joined);
+    apply_kafka_variables(compose, service, first, &given);
     compose_part_begin(compose, service, "kafka", name);
     if (first)
         fprintf(compose->import->world, " join=%s", first->address);
     else
         service->user = "op=produce";
-    given_put(&given);
+    given_write_settings(&given);
     fputc('\n', compose->import->world);
     variables_free(&given.values);
 }

@@ -7,13 +7,13 @@
 
 #include "lab/import/project/compose/world.h"
 
-#define NODES_MOST 28u /* The node names must fit on one line. */
+#define MAX_CLUSTER_NODES 28u /* The node names must fit on one line. */
 
 /* Returns the cluster nodes that a service lists, either in REDIS_NODES (Bitnami's image) or
  * after `redis-cli --cluster create`, or NULL if it lists none. Sets `replicas` to the number of
  * replicas per master. */
-static const char *nodes_of(const struct compose *compose, const struct compose_service *service,
-                            long *replicas)
+static const char *listed_cluster_nodes(const struct compose *compose,
+                                        const struct compose_service *service, long *replicas)
 {
     const char *create = strstr(service->command, "--cluster create"),
                *option = strstr(service->command, "--cluster-replicas");
@@ -38,30 +38,31 @@ static const char *nodes_of(const struct compose *compose, const struct compose_
  * NULL. If `replicas` is negative, half of the nodes become replicas when there are six or more. */
 static void cluster_make(struct compose *compose, const char *named, long replicas)
 {
-    uint32_t places[NODES_MOST], count = 0, nodes = 0, put = 0;
+    uint32_t indexes[MAX_CLUSTER_NODES], count = 0, nodes = 0, written = 0;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *node = &compose->services[i];
-        if (!node->cluster || node->group || node->made == 0 || nodes + node->made > NODES_MOST ||
+        if (!node->cluster || node->group || node->made == 0 ||
+            nodes + node->made > MAX_CLUSTER_NODES ||
             (named && !compose_is_named(compose, named, i)))
             continue;
-        places[count++] = i;
+        indexes[count++] = i;
         nodes += node->made;
     }
     if (nodes < 3)
         return;
     uint32_t masters = replicas < 0 ? (nodes >= 6 ? (nodes + 1) / 2 : nodes)
-                                    : nodes / ((uint32_t)(replicas % NODES_MOST) + 1);
+                                    : nodes / ((uint32_t)(replicas % MAX_CLUSTER_NODES) + 1);
     masters = masters < 3 ? 3 : masters;
     fputs("cluster create ", compose->import->world);
     for (uint32_t i = 0; i < count; i++) {
-        struct compose_service *node = &compose->services[places[i]];
-        node->group = places[0] + 1;
+        struct compose_service *node = &compose->services[indexes[i]];
+        node->group = indexes[0] + 1;
         node->user = i == 0 ? node->user : NULL;
-        for (uint32_t j = 0; j < node->made; j++, put++)
+        for (uint32_t j = 0; j < node->made; j++, written++)
             fprintf(compose->import->world, "%s%s",
-                    put == 0         ? ""
-                    : put == masters ? " replicas="
-                                     : ",",
+                    written == 0         ? ""
+                    : written == masters ? " replicas="
+                                         : ",",
                     node->names[j]);
     }
     fputc('\n', compose->import->world);
@@ -71,8 +72,9 @@ void compose_clusters_make(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++) {
         long replicas;
-        const char *named =
-            compose->services[i].group ? NULL : nodes_of(compose, &compose->services[i], &replicas);
+        const char *named = compose->services[i].group
+                                ? NULL
+                                : listed_cluster_nodes(compose, &compose->services[i], &replicas);
         if (named)
             cluster_make(compose, named, replicas);
     }

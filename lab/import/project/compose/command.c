@@ -8,7 +8,7 @@
 static void append_command_word(struct flag **flags, uint32_t *count, char *words, uint32_t line,
                                 uint32_t column)
 {
-    *flags = plan_more(*flags, *count, sizeof **flags);
+    *flags = plan_grow_array(*flags, *count, sizeof **flags);
     (*flags)[(*count)++] = (struct flag){words, line, column};
 }
 

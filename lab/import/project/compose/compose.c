@@ -11,8 +11,8 @@
 #include "lab/import/project/spring/applications.h"
 #include "lab/import/project/compose/world.h"
 
-#define CLIENTS_MOST 8u
-#define TR(en, ko)   tr(compose->import->language, en, ko)
+#define MAX_IMPORTED_CLIENTS 8u
+#define TR(en, ko)           tr(compose->import->language, en, ko)
 
 bool compose_is(const struct import *import)
 {
@@ -86,13 +86,14 @@ static void names_add(struct names *names, const char *name)
     text_add_bytes(&names->text, name, name_length(name));
 }
 
-static void names_left(struct names *names, const struct compose *compose,
-                       const struct compose_service *service, const char *en, const char *ko)
+static void report_skipped_names(struct names *names, const struct compose *compose,
+                                 const struct compose_service *service, const char *en,
+                                 const char *ko)
 {
     if (names->more > 0)
         text_printf(&names->text, " +%u", names->more);
     if (names->text.used > names->begin)
-        compose_left(compose, service->line, names->words, en, ko);
+        compose_report_skipped(compose, service->line, names->words, en, ko);
     names_begin(names, service);
 }
 
@@ -129,34 +130,35 @@ static void keys_add(const struct compose *compose, const struct compose_service
 
 /* Writes one comment each for the service's keys, variables and mounts that have no effect on
  * the world. */
-static void service_left(const struct compose *compose, const struct compose_service *service)
+static void report_unused_service_keys(const struct compose *compose,
+                                       const struct compose_service *service)
 {
     struct names names;
     const char *before = service_enter(compose, service);
     names_begin(&names, service);
     for (uint32_t i = 0; i < service->level_count; i++)
         keys_add(compose, service, service->levels[i], 0, &names);
-    names_left(&names, compose, service, "these keys are not simulated",
-               "시뮬레이션하지 않는 키입니다");
+    report_skipped_names(&names, compose, service, "these keys are not simulated",
+                         "시뮬레이션하지 않는 키입니다");
     for (uint32_t i = 0; i < service->environment.count; i++) {
         const struct variable *row = &service->environment.rows[i];
         if (!row->read && row->value[0] &&
             variables_find(&service->environment, row->name) == row->value)
             names_add(&names, row->name);
     }
-    names_left(&names, compose, service, "these environment variables are not simulated",
-               "시뮬레이션하지 않는 환경 변수입니다");
+    report_skipped_names(&names, compose, service, "these environment variables are not simulated",
+                         "시뮬레이션하지 않는 환경 변수입니다");
     for (uint32_t i = 0; i < service->mount_count; i++)
         if (!service->mounts[i].read && !service->mounts[i].copied)
             names_add(&names, service->mounts[i].target);
-    names_left(&names, compose, service, "no settings were read from these mounts",
-               "이 마운트에서는 설정을 읽지 않았습니다");
+    report_skipped_names(&names, compose, service, "no settings were read from these mounts",
+                         "이 마운트에서는 설정을 읽지 않았습니다");
     document_leave(compose, before);
 }
 
 /* `docker compose up` merges NAME.override.yml automatically, so report an override file that
  * exists but was not read. */
-static void override_left(const struct compose *compose)
+static void report_unread_override(const struct compose *compose)
 {
     const char *file = compose->import->file, *dot = strrchr(file, '.');
     char path[4096];
@@ -164,18 +166,19 @@ static void override_left(const struct compose *compose)
              dot ? dot : "");
     if (dot && import_is_file(compose->import, path) &&
         !variables_find(&compose->import->more_files, path))
-        compose_left(compose, 1, path, "not read; to merge both files, name it after this one",
-                     "읽지 않았습니다. 두 파일을 합치려면 이 파일 뒤에 함께 지정하세요");
+        compose_report_skipped(compose, 1, path,
+                               "not read; to merge both files, name it after this one",
+                               "읽지 않았습니다. 두 파일을 합치려면 이 파일 뒤에 함께 지정하세요");
 }
 
-static void top_left(const struct compose *compose)
+static void report_top_level_keys(const struct compose *compose)
 {
-    override_left(compose);
+    report_unread_override(compose);
     yaml_value root = yaml_root(compose->yaml);
     for (yaml_value i = yaml_first(compose->yaml, root); i; i = yaml_next(compose->yaml, i)) {
         const char *key = yaml_key(compose->yaml, i);
         if (key && strcmp(key, "networks") == 0)
-            compose_left(
+            compose_report_skipped(
                 compose, yaml_line(compose->yaml, i), key,
                 "networks are not simulated; all hosts can reach each other",
                 "네트워크 분리는 시뮬레이션하지 않습니다. 모든 호스트가 서로 통신할 수 있습니다");
@@ -199,7 +202,7 @@ static bool is_isolated(const struct compose_service *service)
 
 /* Returns true if users enter the system here. They connect to published ports, but they do not
  * bypass a load balancer. */
-static bool is_door(const struct compose *compose, const struct compose_service *service)
+static bool is_public_endpoint(const struct compose *compose, const struct compose_service *service)
 {
     bool has_better = false;
     for (uint32_t i = 0; i < compose->service_count && is_isolated(service); i++)
@@ -215,14 +218,14 @@ static bool is_door(const struct compose *compose, const struct compose_service 
  * the web services that nothing calls are used, and without web services the data stores. A
  * broker that no server publishes to receives its messages from a client. */
 static bool is_entry(const struct compose *compose, const struct compose_service *service,
-                     bool has_door, bool has_web)
+                     bool has_public_endpoint, bool has_web)
 {
     if (service->made == 0 || !service->user)
         return false;
     if (service->part == PART_QUEUE || service->part == PART_LOG)
         return !service->called && (!has_web || service->has_consumer);
-    if (has_door)
-        return is_door(compose, service);
+    if (has_public_endpoint)
+        return is_public_endpoint(compose, service);
     if (is_web(service))
         return !service->called && !service->at_start && !service->background;
     return !has_web && !service->called;
@@ -230,14 +233,15 @@ static bool is_entry(const struct compose *compose, const struct compose_service
 
 /* Writes a client. The first web client carries most of the traffic (200/s against 20/s for
  * later clients), so its dependencies are the ones that matter most. */
-static void client_put(struct compose *compose, const char *way, const char *does)
+static void write_compose_client(struct compose *compose, const char *client_target,
+                                 const char *workload)
 {
     char words[1200], name[PLAN_NAME], machine[PLAN_NAME];
-    bool web = strcmp(does, "op=http") == 0;
+    bool web = strcmp(workload, "op=http") == 0;
     const char *rate = compose->has_visitors ? "20/s" : "200/s";
     const char *assumed =
-        import_has(does, "op=publish|op=produce") ? "publisher" : "assumed-client";
-    snprintf(words, sizeof words, "%s %s rate=%s", way, does, rate);
+        import_has(workload, "op=publish|op=produce") ? "publisher" : "assumed-client";
+    snprintf(words, sizeof words, "%s %s rate=%s", client_target, workload, rate);
     compose->has_visitors = compose->has_visitors || web;
     plan_name(compose->plan, name,
               web                        ? "visitors"
@@ -250,7 +254,7 @@ static void client_put(struct compose *compose, const char *way, const char *doe
             TR("The client %s is not in the files. Its workload is assumed to be %s, at a default "
                "rate of %s.",
                "%s 클라이언트는 파일에 없습니다. %s 부하를 가정하며, 기본 요청량은 %s입니다."),
-            name, does, rate);
+            name, workload, rate);
     plan_name(compose->plan, machine, web ? "users" : "app-host", "client-host");
     import_client_as(compose->import, name, machine, words);
 }
@@ -266,22 +270,22 @@ static const char *mix_of(const struct compose *compose, const struct compose_se
 }
 
 /* Adds a client for the service, and one for each of its additional balancers. */
-static void client_make(struct compose *compose, uint32_t place)
+static void client_make(struct compose *compose, uint32_t index)
 {
-    struct compose_service *service = &compose->services[place];
+    struct compose_service *service = &compose->services[index];
     char words[1024];
     service->has_client = true;
-    if (compose->import->clients >= CLIENTS_MOST) {
-        compose_left(compose, service->line, service->name,
-                     "no client was added, because the limit is 8 clients",
-                     "한도(8개)에 도달해 클라이언트를 추가하지 않았습니다");
+    if (compose->import->clients >= MAX_IMPORTED_CLIENTS) {
+        compose_report_skipped(compose, service->line, service->name,
+                               "no client was added, because the limit is 8 clients",
+                               "한도(8개)에 도달해 클라이언트를 추가하지 않았습니다");
         return;
     }
-    struct text way = TEXT_CLEARED(words);
-    compose_way_add(compose, place, "to", &way);
+    struct text client_target = TEXT_CLEARED(words);
+    compose_append_target(compose, index, "to", &client_target);
     if (mix_of(compose, service)[0])
-        text_printf(&way, " route=%s", mix_of(compose, service));
-    client_put(compose, words + 1, service->user);
+        text_printf(&client_target, " route=%s", mix_of(compose, service));
+    write_compose_client(compose, words + 1, service->user);
     for (uint32_t i = 0;
          i < compose->service_count && (service->part == PART_LOG || service->part == PART_QUEUE);
          i++) {
@@ -297,9 +301,10 @@ static void client_make(struct compose *compose, uint32_t place)
                           service->name, app->name,
                           import_short_path(compose->import, template.file), template.line);
     }
-    for (uint32_t i = 0; i < service->way_count && compose->import->clients < CLIENTS_MOST; i++) {
+    for (uint32_t i = 0; i < service->way_count && compose->import->clients < MAX_IMPORTED_CLIENTS;
+         i++) {
         snprintf(words, sizeof words, "to=%s", service->ways[i].name);
-        client_put(compose, words, service->ways[i].user);
+        write_compose_client(compose, words, service->ways[i].user);
     }
 }
 
@@ -319,7 +324,8 @@ static unsigned rank_of(const struct compose_service *service)
 
 /* Reports a service that receives no requests. Its callers may have its address in files that
  * were not read. */
-static void uncalled_left(const struct compose *compose, const struct compose_service *service)
+static void report_uncalled_service(const struct compose *compose,
+                                    const struct compose_service *service)
 {
     const char *before = service_enter(compose, service);
     bool is_idle = service->made > 0 && service->user && !service->called && !service->at_start &&
@@ -341,7 +347,7 @@ static void uncalled_left(const struct compose *compose, const struct compose_se
                     service->part == PART_LOG || service->part == PART_QUEUE ? "publish" : "calls",
                     service->address);
     else if (is_idle)
-        compose_left(
+        compose_report_skipped(
             compose, service->line, service->name,
             "receives no requests in the model; if a server calls it, add it to that server's "
             "calls=",
@@ -355,29 +361,29 @@ static void uncalled_left(const struct compose *compose, const struct compose_se
  * can accept a client gets one. */
 static void clients_make(struct compose *compose)
 {
-    bool has_door = false, has_web = false;
+    bool has_public_endpoint = false, has_web = false;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
-        has_door = has_door || is_door(compose, service);
+        has_public_endpoint = has_public_endpoint || is_public_endpoint(compose, service);
         has_web = has_web || (is_web(service) && !service->background);
     }
     for (unsigned rank = 0; rank < 4; rank++)
         for (uint32_t i = 0; i < compose->service_count; i++)
             if (rank_of(&compose->services[i]) == rank &&
-                is_entry(compose, &compose->services[i], has_door, has_web))
+                is_entry(compose, &compose->services[i], has_public_endpoint, has_web))
                 client_make(compose, i);
     for (uint32_t i = 0; i < compose->service_count && compose->import->clients == 0; i++)
         if (compose->services[i].made > 0 && compose->services[i].user)
             client_make(compose, i);
     for (uint32_t i = 0; i < compose->service_count; i++)
-        uncalled_left(compose, &compose->services[i]);
+        report_uncalled_service(compose, &compose->services[i]);
 }
 
 /* --- Building the world ----------------------------------------------------------------------- */
 
 /* Redis servers are generated first, because an app server needs to know their clusters and
  * Sentinels. */
-static void parts_make(struct compose *compose)
+static void generate_components(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (compose->services[i].part == PART_STORE || compose->services[i].part == PART_SENTINEL)
@@ -386,7 +392,7 @@ static void parts_make(struct compose *compose)
     for (uint32_t i = 0; i < compose->service_count; i++)
         compose_make(compose, i);
     for (uint32_t i = 0; i < compose->service_count; i++) {
-        compose_standbys_put(compose, i);
+        compose_write_standbys(compose, i);
         compose_consumer_assume(compose, i);
     }
     if (compose->monitor)
@@ -416,7 +422,7 @@ static void host_make(struct compose *compose)
 }
 
 /* If every service has a profile, the user has to choose one. */
-static void nothing_made(struct compose *compose)
+static void report_empty_world(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
@@ -441,16 +447,16 @@ void compose_import_from(struct import *import, void (*read)(struct compose *com
     }
     if (compose_read(&compose, import, plan, read)) {
         host_make(&compose);
-        parts_make(&compose);
+        generate_components(&compose);
         for (uint32_t i = 0; i < compose.service_count; i++) {
             if (compose.services[i].made > 0)
-                service_left(&compose, &compose.services[i]);
+                report_unused_service_keys(&compose, &compose.services[i]);
             made = made || compose.services[i].made > 0;
         }
-        top_left(&compose);
+        report_top_level_keys(&compose);
         clients_make(&compose);
         if (!made && import->wrong == 0)
-            nothing_made(&compose);
+            report_empty_world(&compose);
     }
     compose_free(&compose);
     plan_close(plan);

@@ -5,11 +5,11 @@
 #include "lab/import/project/compose/file.h"
 #include "lab/import/common/quotes.h"
 
-#define MERGES_MOST 8u
+#define MAX_ENVIRONMENT_MERGES 8u
 
 /* A variable without a value gets it from the same source as the file's own ${NAME} references. */
-static void variable_take(const struct compose *compose, struct variables *to, yaml_value item,
-                          const char *name, const char *value)
+static void add_container_variable(const struct compose *compose, struct variables *to,
+                                   yaml_value item, const char *name, const char *value)
 {
     if (yaml_merge_of(compose->yaml, item) == YAML_RESETS) {
         for (uint32_t i = 0; i < to->count; i++)
@@ -33,7 +33,7 @@ static void environment_read(const struct compose *compose, struct variables *to
     const struct yaml *yaml = compose->yaml;
     bool map = yaml_is_map(yaml, environment);
     for (yaml_value i = yaml_first(yaml, environment); i && map; i = yaml_next(yaml, i)) {
-        if (strcmp(yaml_key(yaml, i), "<<") != 0 || merges == MERGES_MOST)
+        if (strcmp(yaml_key(yaml, i), "<<") != 0 || merges == MAX_ENVIRONMENT_MERGES)
             continue;
         if (yaml_is_map(yaml, i))
             environment_read(compose, to, i, merges + 1);
@@ -50,11 +50,11 @@ static void environment_read(const struct compose *compose, struct variables *to
         const char *text = yaml_text(yaml, i), *sign = text && !map ? strchr(text, '=') : NULL;
         char name[128];
         if (map && strcmp(yaml_key(yaml, i), "<<") != 0)
-            variable_take(compose, to, i, yaml_key(yaml, i), text);
+            add_container_variable(compose, to, i, yaml_key(yaml, i), text);
         if (map || !text)
             continue;
         snprintf(name, sizeof name, "%.*s", (int)strcspn(text, "="), text);
-        variable_take(compose, to, i, name, sign ? sign + 1 : NULL);
+        add_container_variable(compose, to, i, name, sign ? sign + 1 : NULL);
     }
 }
 

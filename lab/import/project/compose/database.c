@@ -9,8 +9,8 @@
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-static void files_take(const struct compose *compose, const struct compose_service *service,
-                       struct given *given)
+static void apply_database_config_files(const struct compose *compose,
+                                        const struct compose_service *service, struct given *given)
 {
     static const char *const postgres[] = {
         "/var/lib/postgresql/data/postgresql.conf",     "/bitnami/postgresql/conf/postgresql.conf",
@@ -28,59 +28,62 @@ static void files_take(const struct compose *compose, const struct compose_servi
     static const char *const options[] = {
         "config_file=", "config-file=", "defaults-file=", "defaults-extra-file="};
     for (const char *const *at = service->part == PART_POSTGRES ? postgres : mysql; *at; at++)
-        compose_files_take(compose, service, *at, given, database_text_take);
+        compose_files_take(compose, service, *at, given, database_import_text);
     for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
         const char *at = strstr(service->command, options[i]);
         char path[512];
         if (at &&
             sscanf(at + strlen(options[i]) + strspn(at + strlen(options[i]), "'\""),
                    "%511[^ '\"\n]", path) == 1 &&
-            !compose_files_take(compose, service, path, given, database_text_take))
+            !compose_files_take(compose, service, path, given, database_import_text))
             free(compose_config_read(compose, service, NULL));
     }
 }
 
 /* Applies command-line options: -c NAME=VALUE and -N COUNT for postgres, and --NAME=VALUE,
  * --NAME VALUE and --NAME for every server. */
-static void flags_take(struct given *given, const struct flag *flags, uint32_t count)
+static void apply_database_flags(struct given *given, const struct flag *flags, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
         const char *word = flags[i].words, *next = i + 1 < count ? flags[i + 1].words : "";
         char name[128];
         if (strcmp(word, "-N") == 0)
-            database_take(given, flags[i].line, "max_connections", next);
+            database_import_setting(given, flags[i].line, "max_connections", next);
         if (strcmp(word, "-D") == 0 && given->kind == KIND_POSTGRES && !given->data_directory[0])
             text_add(&TEXT(given->data_directory), next);
         if (strcmp(word, "-F") == 0)
-            database_take(given, flags[i].line, "fsync", "off");
+            database_import_setting(given, flags[i].line, "fsync", "off");
         if (strncmp(word, "-c", 2) != 0 && strncmp(word, "--", 2) != 0)
             continue;
         word = word[2] || word[1] == '-' ? word + 2 + strspn(word + 2, " ") : next;
         const char *sign = strchr(word, '=');
         snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
         if (name[0] && !import_has(name, "config_file|config-file|defaults-"))
-            database_take(given, flags[i].line, name, sign ? sign + 1 : next[0] == '-' ? "" : next);
+            database_import_setting(given, flags[i].line, name,
+                                    sign             ? sign + 1
+                                    : next[0] == '-' ? ""
+                                                     : next);
     }
 }
 
-static void line_take(struct given *given, const char *words, uint32_t line)
+static void apply_database_flag_string(struct given *given, const char *words, uint32_t line)
 {
     uint32_t count;
     struct flag *flags = flags_split(words, line, 1, &count);
-    flags_take(given, flags, count);
+    apply_database_flags(given, flags, count);
     flags_free(flags, count);
 }
 
 /* In a shell script, only the words after the last invocation of the server are its options. */
-static void command_take(const struct compose *compose, const struct compose_service *service,
-                         struct given *given)
+static void apply_database_command(const struct compose *compose,
+                                   const struct compose_service *service, struct given *given)
 {
     static const char *const starts[] = {"postgres -", "mysqld -", "mariadbd -"};
     const char *last = NULL;
     uint32_t count;
     if (!strstr(service->command, "sh -")) {
         struct flag *flags = compose_split_command(compose, service, &count);
-        flags_take(given, flags, count);
+        apply_database_flags(given, flags, count);
         flags_free(flags, count);
         return;
     }
@@ -89,10 +92,10 @@ static void command_take(const struct compose *compose, const struct compose_ser
             if (at - service->command < 3 || !strchr("Uud", at[-2]) || at[-3] != '-')
                 last = at;
     if (last)
-        line_take(given, last, service->line);
-    compose_left(compose, service->line, service->name,
-                 "only the server options were imported from the script",
-                 "스크립트에서 서버 옵션만 가져왔습니다");
+        apply_database_flag_string(given, last, service->line);
+    compose_report_skipped(compose, service->line, service->name,
+                           "only the server options were imported from the script",
+                           "스크립트에서 서버 옵션만 가져왔습니다");
 }
 
 /* Returns the variable with the first prefix that is set, such as POSTGRESQL_NAME or MYSQL_NAME,
@@ -112,7 +115,7 @@ static const char *variable(const struct compose_service *service, const char *n
 }
 
 /* The images of Bitnami and Red Hat take settings from variables; the official ones do not. */
-static void variables_take(const struct compose_service *service, struct given *given)
+static void apply_database_variables(const struct compose_service *service, struct given *given)
 {
     if (!import_has(service->image, "bitnami|sclorg|centos|rhel"))
         return;
@@ -124,10 +127,10 @@ static void variables_take(const struct compose_service *service, struct given *
     const char *mode = variable(service, "SYNCHRONOUS_COMMIT_MODE");
     unsigned long standbys = strtoul(variable(service, "NUM_SYNCHRONOUS_REPLICAS"), NULL, 10);
     if (mode[0])
-        given_take(given, service->line, "synchronous_commit", mode);
+        given_import_setting(given, service->line, "synchronous_commit", mode);
     if (standbys > 0)
         snprintf(given->standbys, sizeof given->standbys, "%lu (*)", standbys);
-    line_take(given, variable(service, "EXTRA_FLAGS"), service->line);
+    apply_database_flag_string(given, variable(service, "EXTRA_FLAGS"), service->line);
 }
 
 /* --- Replication topology --------------------------------------------------------------------- */
@@ -162,7 +165,7 @@ static int primary_of_script(const struct compose *compose, const struct compose
     return found;
 }
 
-static bool is_called_copy(const struct compose_service *service)
+static bool has_replica_name(const struct compose_service *service)
 {
     return import_has_word(service->name, "replica|slave|standby|secondary");
 }
@@ -174,8 +177,8 @@ static int primary_by_name(const struct compose *compose, const struct compose_s
 {
     int found = -1;
     unsigned count = 0;
-    for (uint32_t i = 0; i < compose->service_count && is_called_copy(service); i++) {
-        if (compose->services[i].part != service->part || is_called_copy(&compose->services[i]))
+    for (uint32_t i = 0; i < compose->service_count && has_replica_name(service); i++) {
+        if (compose->services[i].part != service->part || has_replica_name(&compose->services[i]))
             continue;
         if (compose_uses(service, i))
             return (int)i;
@@ -197,7 +200,7 @@ static bool report_unknown_primary(const struct compose *compose,
         if (!hosts[i][0] || strchr(hosts[i], '$'))
             continue;
         snprintf(label, sizeof label, "%s: %s", service->name, hosts[i]);
-        compose_left(
+        compose_report_skipped(
             compose, service->line, label,
             "no other imported database has this address, so the replica is simulated as a "
             "standalone server",
@@ -210,12 +213,14 @@ static bool report_unknown_primary(const struct compose *compose,
 static int primary_of(const struct compose *compose, const struct compose_service *service,
                       const struct given *given)
 {
-    bool leads = import_has(variable(service, "REPLICATION_MODE"), "master|primary");
+    bool is_primary = import_has(variable(service, "REPLICATION_MODE"), "master|primary");
     int found = peer_find(compose, service, given->primary);
-    found =
-        found >= 0 || leads ? found : peer_find(compose, service, variable(service, "MASTER_HOST"));
-    found = found >= 0 || leads ? found
-                                : peer_find(compose, service, variable(service, "PRIMARY_HOST"));
+    found = found >= 0 || is_primary
+                ? found
+                : peer_find(compose, service, variable(service, "MASTER_HOST"));
+    found = found >= 0 || is_primary
+                ? found
+                : peer_find(compose, service, variable(service, "PRIMARY_HOST"));
     found = found >= 0 ? found : primary_of_script(compose, service, service->command);
     for (uint32_t i = 0; i < service->mount_count && found < 0; i++) {
         char pattern[1024];
@@ -227,7 +232,7 @@ static int primary_of(const struct compose *compose, const struct compose_servic
         service->mounts[i].read = read || found >= 0;
         free(script);
     }
-    if (found < 0 && (leads || report_unknown_primary(compose, service, given)))
+    if (found < 0 && (is_primary || report_unknown_primary(compose, service, given)))
         return -1;
     if (found < 0 && (found = primary_by_name(compose, service)) >= 0)
         fprintf(compose->import->world,
@@ -247,20 +252,21 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
     struct given given = compose_given(compose, service->part == PART_POSTGRES ? KIND_POSTGRES
                                                 : service->part == PART_MYSQL  ? KIND_MYSQL
                                                                                : KIND_MARIADB);
-    files_take(compose, service, &given);
-    variables_take(service, &given);
-    command_take(compose, service, &given);
+    apply_database_config_files(compose, service, &given);
+    apply_database_variables(service, &given);
+    apply_database_command(compose, service, &given);
     int found = primary_of(compose, service, &given);
     if (found >= 0)
         compose_make(compose, (uint32_t)found);
     if (import_has(service->program, "galera|xtradb|patroni|spilo|repmgr|citus"))
-        compose_left(compose, service->line, service->name,
-                     "built-in clustering and automatic failover are not simulated; use `promote` "
-                     "to fail over",
-                     "자체 클러스터링과 자동 페일오버는 시뮬레이션하지 않습니다. `promote`로 직접 "
-                     "승격하세요");
+        compose_report_skipped(
+            compose, service->line, service->name,
+            "built-in clustering and automatic failover are not simulated; use `promote` "
+            "to fail over",
+            "자체 클러스터링과 자동 페일오버는 시뮬레이션하지 않습니다. `promote`로 직접 "
+            "승격하세요");
     compose_part_begin(compose, service, catalog[given.kind]->name, name);
-    given_put(&given);
+    given_write_settings(&given);
     if (found >= 0 && compose->services[found].made > 0) {
         service->copies = (uint32_t)found + 1;
         fprintf(compose->import->world, " replicaof=%s", compose->services[found].address);
@@ -274,9 +280,9 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
 
 /* Writes synchronous_standby_names. The original setting lists names that the standbys choose
  * for themselves, so all replicas are listed if none of those names matches one. */
-void compose_standbys_put(const struct compose *compose, uint32_t place)
+void compose_write_standbys(const struct compose *compose, uint32_t index)
 {
-    struct compose_service *primary = &compose->services[place];
+    struct compose_service *primary = &compose->services[index];
     char count[32], names[512];
     struct text text = TEXT_CLEARED(names);
     if (!primary->standbys[0] || primary->copies)
@@ -284,19 +290,20 @@ void compose_standbys_put(const struct compose *compose, uint32_t place)
     const char *list = database_standbys(primary->standbys, count);
     for (int all = 0; all < 2 && !names[0]; all++)
         for (uint32_t i = 0; i < compose->service_count; i++) {
-            const struct compose_service *copy = &compose->services[i];
-            bool counts = copy->copies == place + 1 && (all || compose_is_named(compose, list, i));
+            const struct compose_service *replica = &compose->services[i];
+            bool counts =
+                replica->copies == index + 1 && (all || compose_is_named(compose, list, i));
             for (uint32_t j = 0;
-                 counts && j < copy->made && text.used + PLAN_NAME + 2 < sizeof names; j++)
-                text_printf(&text, "%s%s", names[0] ? ", " : "", copy->names[j]);
+                 counts && j < replica->made && text.used + PLAN_NAME + 2 < sizeof names; j++)
+                text_printf(&text, "%s%s", names[0] ? ", " : "", replica->names[j]);
         }
     if (names[0])
         fprintf(compose->import->world, "set %s synchronous_standby_names=\"%s%s%s%s\"\n",
                 primary->address, count, count[0] ? "(" : "", names, count[0] ? ")" : "");
     else
-        compose_left(compose, primary->line, "synchronous_standby_names",
-                     "no service in this file replicates this database",
-                     "이 DB를 복제하는 서비스가 파일에 없습니다");
+        compose_report_skipped(compose, primary->line, "synchronous_standby_names",
+                               "no service in this file replicates this database",
+                               "이 DB를 복제하는 서비스가 파일에 없습니다");
 }
 
 void compose_bouncer_make(struct compose *compose, struct compose_service *service,
@@ -305,11 +312,12 @@ void compose_bouncer_make(struct compose *compose, struct compose_service *servi
     struct given given = compose_given(compose, KIND_PGBOUNCER);
     compose_variables_take(service, "", &given);
     compose_variables_take(service, "PGBOUNCER_", &given);
-    compose_files_take(compose, service, "/etc/pgbouncer/pgbouncer.ini", &given, bouncer_text_take);
+    compose_files_take(compose, service, "/etc/pgbouncer/pgbouncer.ini", &given,
+                       bouncer_import_text);
     compose_files_take(compose, service, "/bitnami/pgbouncer/conf/pgbouncer.ini", &given,
-                       bouncer_text_take);
+                       bouncer_import_text);
     int found = compose_find(compose, given.primary, strlen(given.primary));
-    for (uint32_t how = USE_NAMES; how > 0; how = how == USE_NAMES ? USE_AWAITS : 0)
+    for (uint32_t how = USE_NAMES; how > 0; how = how == USE_NAMES ? USE_DEPENDS_ON : 0)
         for (uint32_t i = 0; i < service->use_count && found < 0; i++)
             if ((service->uses[i].how & how) &&
                 compose->services[service->uses[i].service].part == PART_POSTGRES)
@@ -321,13 +329,14 @@ void compose_bouncer_make(struct compose *compose, struct compose_service *servi
     service->none = found < 0 || compose->services[found].made == 0 ||
                     compose->services[found].part != PART_POSTGRES;
     if (service->none) {
-        compose_left(compose, service->line, service->name,
-                     "this service does not connect to any PostgreSQL server in this file",
-                     "연결 대상인 PostgreSQL이 이 파일에 없습니다");
+        compose_report_skipped(
+            compose, service->line, service->name,
+            "this service does not connect to any PostgreSQL server in this file",
+            "연결 대상인 PostgreSQL이 이 파일에 없습니다");
     } else {
         compose_part_begin(compose, service, "pgbouncer", name);
         fprintf(compose->import->world, " to=%s", compose->services[found].address);
-        given_put(&given);
+        given_write_settings(&given);
         fputc('\n', compose->import->world);
         compose->services[found].called = true;
         service->pools = (uint32_t)found + 1;

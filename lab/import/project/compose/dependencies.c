@@ -65,15 +65,15 @@ void compose_use_add(struct compose *compose, struct compose_service *service, i
             service->uses[i].how |= how;
             return;
         }
-    service->uses = plan_more(service->uses, service->use_count, sizeof *service->uses);
+    service->uses = plan_grow_array(service->uses, service->use_count, sizeof *service->uses);
     service->uses[service->use_count++] = (struct compose_use){(uint32_t)other, how, source};
 }
 
-bool compose_is_named(const struct compose *compose, const char *text, uint32_t place)
+bool compose_is_named(const struct compose *compose, const char *text, uint32_t index)
 {
     for (const char *at = text; *at;) {
         size_t bytes = strspn(at, letters);
-        if (bytes > 0 && compose_find(compose, at, bytes) == (int)place)
+        if (bytes > 0 && compose_find(compose, at, bytes) == (int)index)
             return true;
         at += bytes > 0 ? bytes : 1;
     }
@@ -145,8 +145,8 @@ static void environment_take(struct compose *compose, struct compose_service *se
 }
 
 /* Reads `depends_on` (a list, or a map with conditions) or `links` (SERVICE or SERVICE:ALIAS). */
-static void list_take(struct compose *compose, struct compose_service *service, const char *key,
-                      uint32_t how)
+static void read_dependency_list(struct compose *compose, struct compose_service *service,
+                                 const char *key, uint32_t how)
 {
     const struct yaml *yaml = compose->yaml;
     for (uint32_t level = compose_levels(compose, service, key); level-- > 0;)
@@ -183,8 +183,9 @@ bool compose_is_registry(const struct compose_service *service)
 }
 
 /* Traefik and nginx-proxy discover their backends through the backends' own labels or variables. */
-static bool asks_for_proxy(const struct compose *compose, const struct compose_service *service,
-                           const struct compose_service *proxy)
+static bool registers_with_proxy(const struct compose *compose,
+                                 const struct compose_service *service,
+                                 const struct compose_service *proxy)
 {
     const struct yaml *yaml = compose->yaml;
     yaml_value labels = compose_at(compose, service, "labels");
@@ -199,7 +200,7 @@ static bool asks_for_proxy(const struct compose *compose, const struct compose_s
     return false;
 }
 
-static void proxy_take(struct compose *compose, struct compose_service *service)
+static void read_proxy_backends(struct compose *compose, struct compose_service *service)
 {
     static const char *const patterns[] = {"/etc/caddy/*", "/etc/envoy/*"};
     char *path = compose_haproxy_path(compose, service);
@@ -225,12 +226,12 @@ static void proxy_take(struct compose *compose, struct compose_service *service)
     bool finds =
         strcmp(service->program, "traefik") == 0 || strcmp(service->program, "nginx-proxy") == 0;
     for (uint32_t i = 0; finds && i < compose->service_count; i++)
-        if (asks_for_proxy(compose, &compose->services[i], service))
+        if (registers_with_proxy(compose, &compose->services[i], service))
             compose_use_add(compose, service, (int)i, USE_NAMES, service->source);
 }
 
 /* A prebuilt web server's configuration is usually in the folder that has the service's name. */
-static void forwards_take(struct compose *compose, struct compose_service *service)
+static void read_forwarding_rules(struct compose *compose, struct compose_service *service)
 {
     const struct project *project = compose->import->project;
     char pattern[128];
@@ -284,7 +285,7 @@ static bool runs_once(const struct compose *compose, const struct compose_servic
            (import_has_word(command, "migrate|alembic upgrade") && !strpbrk(command, "&;\n"));
 }
 
-static void ends_set(struct compose_service *service)
+static void mark_one_off_job(struct compose_service *service)
 {
     static const char *const once[LANGUAGES] = {"a one-off job",
                                                 "한 번 실행하고 종료되는 컨테이너입니다"};
@@ -294,16 +295,16 @@ static void ends_set(struct compose_service *service)
 }
 
 /* A service that waits for a migration depends on the database being migrated. */
-static void finished_follow(struct compose *compose, struct compose_service *service)
+static void inherit_job_dependencies(struct compose *compose, struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_service *once = &compose->services[service->uses[i].service];
         if (!(service->uses[i].how & USE_FINISHED))
             continue;
-        ends_set(once);
+        mark_one_off_job(once);
         for (uint32_t j = 0; service->part == PART_SERVER && j < once->use_count; j++)
             if (compose->services[once->uses[j].service].part != PART_SERVER)
-                compose_use_add(compose, service, (int)once->uses[j].service, USE_AWAITS,
+                compose_use_add(compose, service, (int)once->uses[j].service, USE_DEPENDS_ON,
                                 service->source);
     }
 }
@@ -312,18 +313,19 @@ static void finished_follow(struct compose *compose, struct compose_service *ser
 
 /* Drops reverse dependencies. A backend that has the address of its frontend is assumed not to
  * call it if the frontend depends on that backend. */
-static void backwards_drop(const struct compose *compose, uint32_t place)
+static void drop_reverse_dependencies(const struct compose *compose, uint32_t index)
 {
-    struct compose_service *service = &compose->services[place];
+    struct compose_service *service = &compose->services[index];
     uint32_t kept = 0;
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_use use = service->uses[i];
         const struct compose_service *other = &compose->services[use.service];
-        uint32_t back = compose_uses(other, place);
+        uint32_t back = compose_uses(other, index);
         bool backwards =
             other->part == PART_BALANCER
-                ? (back & USE_NAMES) || ((back & USE_AWAITS) && !(use.how & USE_AWAITS))
-                : other->part == PART_SERVER && (back & USE_AWAITS) && !(use.how & USE_AWAITS);
+                ? (back & USE_NAMES) || ((back & USE_DEPENDS_ON) && !(use.how & USE_DEPENDS_ON))
+                : other->part == PART_SERVER && (back & USE_DEPENDS_ON) &&
+                      !(use.how & USE_DEPENDS_ON);
         if (service->part != PART_SERVER || !backwards)
             service->uses[kept++] = use;
     }
@@ -332,7 +334,7 @@ static void backwards_drop(const struct compose *compose, uint32_t place)
 
 /* Returns true if a variable such as POSTGRES_DB suggests a database dependency that is not yet
  * known. The address itself is then in the app's own files. */
-static bool hints_at(const struct compose *compose, const struct compose_service *service)
+static bool hints_at_database(const struct compose *compose, const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++)
         if (compose_is_sql(&compose->services[service->uses[i].service]))
@@ -355,7 +357,8 @@ static void database_guess(struct compose *compose)
         database = (int)i;
     }
     for (uint32_t i = 0; database >= 0 && i < compose->service_count; i++)
-        if (compose->services[i].part == PART_SERVER && hints_at(compose, &compose->services[i]))
+        if (compose->services[i].part == PART_SERVER &&
+            hints_at_database(compose, &compose->services[i]))
             compose_use_add(compose, &compose->services[i], database, USE_GUESSED,
                             compose->services[i].source);
 }
@@ -416,7 +419,7 @@ static void proxy_guess(struct compose *compose, struct compose_service *proxy)
             (app && !compose_are_alike(compose, app, other)))
             continue;
         app = other;
-        compose_use_add(compose, proxy, (int)i, USE_AWAITS, proxy->source);
+        compose_use_add(compose, proxy, (int)i, USE_DEPENDS_ON, proxy->source);
         import_assume(
             compose->import,
             tr(compose->import->language,
@@ -442,19 +445,19 @@ static void dockerfile_guess(struct compose *compose)
         compose_dockerfile_guess(compose, only, compose->import->project->prefix);
 }
 
-static void declared_read(struct compose *compose, struct compose_service *service)
+static void read_declared_dependencies(struct compose *compose, struct compose_service *service)
 {
-    list_take(compose, service, "depends_on", USE_AWAITS);
-    list_take(compose, service, "links", USE_AWAITS | USE_NAMES | USE_LIKELY);
+    read_dependency_list(compose, service, "depends_on", USE_DEPENDS_ON);
+    read_dependency_list(compose, service, "links", USE_DEPENDS_ON | USE_NAMES | USE_LIKELY);
     environment_take(compose, service);
     compose_hosts_take(compose, service, service->command, false, USE_NAMES,
                        compose_source(compose, service, "command"));
     if (service->part == PART_BALANCER)
-        proxy_take(compose, service);
+        read_proxy_backends(compose, service);
     if (service->part == PART_SERVER && !service->spring && service->use_count == 0)
-        forwards_take(compose, service);
+        read_forwarding_rules(compose, service);
     if (runs_once(compose, service))
-        ends_set(service);
+        mark_one_off_job(service);
 }
 
 void uses_read(struct compose *compose)
@@ -467,7 +470,7 @@ void uses_read(struct compose *compose)
             struct compose_service *service = &compose->services[i];
             const char *before = service_enter(compose, service);
             if (pass == 0)
-                declared_read(compose, service);
+                read_declared_dependencies(compose, service);
             else if (pass == 1 && service->part == PART_SERVER)
                 compose_backends_find(compose, service);
             else if (pass == 2 && service->nginx)
@@ -482,8 +485,8 @@ void uses_read(struct compose *compose)
     }
     for (uint32_t i = 0; i < compose->service_count; i++) {
         proxy_guess(compose, &compose->services[i]);
-        finished_follow(compose, &compose->services[i]);
-        backwards_drop(compose, i);
+        inherit_job_dependencies(compose, &compose->services[i]);
+        drop_reverse_dependencies(compose, i);
     }
     database_guess(compose);
     for (uint32_t i = 0; i < compose->service_count; i++)

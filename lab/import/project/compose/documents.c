@@ -14,8 +14,8 @@
 #include "lab/import/common/quotes.h"
 #include "lab/session/language/text_file.h"
 
-#define DEPTH_MOST     16u
-#define DOCUMENTS_MOST 100u
+#define MAX_INCLUDE_DEPTH     16u
+#define MAX_COMPOSE_DOCUMENTS 100u
 
 /* --- Paths ------------------------------------------------------------------------------------ */
 
@@ -49,7 +49,7 @@ static char *joined(const char *folder, const char *path)
 }
 
 /* Returns true if the path has a ".." component. */
-static bool leads_up(const char *path)
+static bool has_parent_component(const char *path)
 {
     for (const char *at = path; (at = strstr(at, "..")) != NULL; at += 2)
         if ((at == path || at[-1] == '/') && (at[2] == 0 || at[2] == '/'))
@@ -72,7 +72,7 @@ char *document_path(const struct compose *compose, yaml_value value, const char 
         named = ".";
     /* An untrusted compose file must not be able to read arbitrary files on this computer. */
     if (named[0] == 0 || named[0] == '/' || named[0] == '~' ||
-        (leads_up(named) && !import->project))
+        (has_parent_component(named) && !import->project))
         return NULL;
     if (import->project) /* import_is_file keeps it inside the project. */
         return path_join(document_of(compose, value)->folder, named);
@@ -89,14 +89,15 @@ void document_missing(const struct compose *compose, yaml_value value, const cha
              path);
     snprintf(ko, sizeof ko, "같은 폴더에 `%.200s` 파일이 없어 해당 설정을 가져오지 못했습니다",
              path);
-    compose_left(compose, yaml_line(compose->yaml, value), name, en, ko);
+    compose_report_skipped(compose, yaml_line(compose->yaml, value), name, en, ko);
 }
 
-static bool text_good(const struct compose *compose, const char *path, char *text, size_t bytes)
+static bool validate_document_text(const struct compose *compose, const char *path, char *text,
+                                   size_t bytes)
 {
     const char *before = compose->import->file;
     compose->import->file = path;
-    bool good = import_text_good(compose->import, text, bytes);
+    bool good = import_validate_text(compose->import, text, bytes);
     compose->import->file = before;
     return good;
 }
@@ -114,10 +115,10 @@ char *document_text(const struct compose *compose, yaml_value value, const char 
     }
     char *text = text_file_read(path, &bytes, &error);
     if (!text)
-        import_wrong(import, value ? yaml_line(compose->yaml, value) : 1,
-                     value ? yaml_column(compose->yaml, value) : 1, &error);
+        import_report_error(import, value ? yaml_line(compose->yaml, value) : 1,
+                            value ? yaml_column(compose->yaml, value) : 1, &error);
     import_file_read(import, path);
-    if (!text || text_good(compose, path, text, bytes))
+    if (!text || validate_document_text(compose, path, text, bytes))
         return text;
     free(text);
     return NULL;
@@ -133,10 +134,10 @@ struct change {
     uint32_t line;
 };
 
-static void shell_say(void *user, const char *name, const char *value)
+static void note_shell_variable(void *user, const char *name, const char *value)
 {
-    struct change *change = user;
-    struct compose *compose = change->compose;
+    struct change *expansion = user;
+    struct compose *compose = expansion->compose;
     bool ko = compose->import->language == LANGUAGE_KO;
     char shown[140];
     /* A path has no effect on the model. */
@@ -144,34 +145,34 @@ static void shell_say(void *user, const char *name, const char *value)
         return;
     variables_add(&compose->told, name, "");
     snprintf(shown, sizeof shown, "${%s}", name);
-    import_changed(compose->import, change->line, shown,
+    import_changed(compose->import, expansion->line, shown,
                    ko ? "현재 셸의 환경 변수 값을 사용했습니다"
                       : "the value comes from your shell's environment");
 }
 
 /* A review continues without the value, because a repository rarely contains its secrets. */
-static void missing_refuse(void *user, const char *name)
+static void reject_missing_variable(void *user, const char *name)
 {
-    const struct change *change = user;
-    if (!change->compose->import->project)
-        import_refuse(change->compose->import, change->line, ERROR_COMPOSE_REQUIRED, name);
+    const struct change *expansion = user;
+    if (!expansion->compose->import->project)
+        import_refuse(expansion->compose->import, expansion->line, ERROR_COMPOSE_REQUIRED, name);
 }
 
-static char *value_change(void *user, const char *text, uint32_t line)
+static char *expand_document_value(void *user, const char *text, uint32_t line)
 {
-    struct change *change = user;
-    change->line = line;
-    return variables_expand(change->variables, text);
+    struct change *expansion = user;
+    expansion->line = line;
+    return variables_expand(expansion->variables, text);
 }
 
 /* Parses the text and appends it to the documents. Returns false after reporting an error with
- * import_wrong. */
+ * import_report_error. */
 static bool document_add(struct compose *compose, const struct compose_document *wanted,
                          const char *text)
 {
     struct compose_document *document = xmalloc(sizeof *document);
-    compose->documents =
-        plan_more(compose->documents, compose->document_count, sizeof(struct compose_document *));
+    compose->documents = plan_grow_array(compose->documents, compose->document_count,
+                                         sizeof(struct compose_document *));
     *document = *wanted;
     compose->documents[compose->document_count++] = document;
     const char *before = compose->import->file;
@@ -184,11 +185,11 @@ static bool document_add(struct compose *compose, const struct compose_document 
     if (compose->document_count == 1 && good)
         document->root = yaml_root(compose->yaml);
     if (good) {
-        struct change change = {.compose = compose, .variables = document->variables};
-        document->variables->from_shell = shell_say;
-        document->variables->missing = missing_refuse;
-        document->variables->user = &change;
-        yaml_change(compose->yaml, document->root, value_change, &change);
+        struct change expansion = {.compose = compose, .variables = document->variables};
+        document->variables->from_shell = note_shell_variable;
+        document->variables->missing = reject_missing_variable;
+        document->variables->user = &expansion;
+        yaml_change(compose->yaml, document->root, expand_document_value, &expansion);
         document->variables->from_shell = NULL;
         document->variables->missing = NULL;
     }
@@ -223,7 +224,8 @@ static void env_read(const struct compose *compose, yaml_value value, struct var
     free(text);
 }
 
-static void env_beside(const struct compose *compose, const struct compose_document *document)
+static void read_adjacent_env_file(const struct compose *compose,
+                                   const struct compose_document *document)
 {
     char *path = joined(document->folder, ".env");
     char *example = joined(path, ".example");
@@ -250,13 +252,13 @@ static const struct compose_document *document_find(const struct compose *compos
 static bool is_too_deep(const struct compose *compose, yaml_value value, const char *path,
                         uint32_t depth)
 {
-    bool deep = depth > DEPTH_MOST;
+    bool deep = depth > MAX_INCLUDE_DEPTH;
     struct error error;
-    if (!deep && compose->document_count < DOCUMENTS_MOST)
+    if (!deep && compose->document_count < MAX_COMPOSE_DOCUMENTS)
         return false;
     error_set(&error, deep ? ERROR_CONF_DEEP : ERROR_CONF_FILES, 0, path, deep ? "16" : "100");
-    import_wrong(compose->import, yaml_line(compose->yaml, value),
-                 yaml_column(compose->yaml, value), &error);
+    import_report_error(compose->import, yaml_line(compose->yaml, value),
+                        yaml_column(compose->yaml, value), &error);
     return true;
 }
 
@@ -294,8 +296,8 @@ static void includes_read(struct compose *compose, yaml_value root)
 
 /* Sets an included document's folder and variables from `project_directory` and `env_file`.
  * Without `env_file`, the .env file in its folder is read. */
-static void include_settle(const struct compose *compose, struct compose_document *document,
-                           yaml_value include)
+static void apply_include_options(const struct compose *compose, struct compose_document *document,
+                                  yaml_value include)
 {
     const struct yaml *yaml = compose->yaml;
     bool map = yaml_is_map(yaml, include);
@@ -317,7 +319,7 @@ static void include_settle(const struct compose *compose, struct compose_documen
         free(file);
     }
     if (!files)
-        env_beside(compose, document);
+        read_adjacent_env_file(compose, document);
 }
 
 static const struct compose_document *document_load(struct compose *compose, yaml_value value,
@@ -342,7 +344,7 @@ static const struct compose_document *document_load(struct compose *compose, yam
                                             .variables = variables_new(from->variables)};
         path = NULL;
         if (include)
-            include_settle(compose, &document, include);
+            apply_include_options(compose, &document, include);
         if (document_add(compose, &document, text)) {
             found = compose->documents[compose->document_count - 1];
             if (include)
@@ -383,9 +385,9 @@ yaml_value document_base(struct compose *compose, yaml_value service, const char
     yaml_value services = document ? document_services(compose, document->root) : 0;
     yaml_value found = services ? yaml_at(yaml, services, base) : 0;
     if (document && !found)
-        compose_left(compose, yaml_line(yaml, extends), name,
-                     "the service named in extends does not exist",
-                     "extends 대상 서비스가 없습니다");
+        compose_report_skipped(compose, yaml_line(yaml, extends), name,
+                               "the service named in extends does not exist",
+                               "extends 대상 서비스가 없습니다");
     return found;
 }
 
@@ -427,7 +429,8 @@ yaml_value compose_at(const struct compose *compose, const struct compose_servic
 /* --- Opening and closing the project ---------------------------------------------------------- */
 
 /* The paths and variables of an override file are those of the first file. */
-static void top_add(struct compose *compose, const char *path, const char *text, bool reads_env)
+static void add_top_level_document(struct compose *compose, const char *path, const char *text,
+                                   bool reads_env)
 {
     struct compose_document document = {.path = xstrdup(path),
                                         .folder = folder_of(compose->import->file),
@@ -436,7 +439,7 @@ static void top_add(struct compose *compose, const char *path, const char *text,
                                         .variables = variables_new(NULL)};
     uint32_t index = compose->document_count;
     if (reads_env)
-        env_beside(compose, &document);
+        read_adjacent_env_file(compose, &document);
     if (document_add(compose, &document, text))
         includes_read(compose, compose->documents[index]->root);
 }
@@ -444,17 +447,18 @@ static void top_add(struct compose *compose, const char *path, const char *text,
 bool documents_open(struct compose *compose, const char *text)
 {
     const struct import *import = compose->import;
-    top_add(compose, import->file, text ? text : "", text != NULL);
+    add_top_level_document(compose, import->file, text ? text : "", text != NULL);
     for (uint32_t i = 0; text && i < import->more_files.count && import->wrong == 0; i++) {
         const char *path = import->more_files.rows[i].name;
         struct error error;
         size_t bytes;
         char *more = text_file_read(path, &bytes, &error);
         if (!more)
-            import_wrong(compose->import, 1, 1, &error);
+            import_report_error(compose->import, 1, 1, &error);
         import_file_read(compose->import, path);
-        if (more && !is_too_deep(compose, 0, path, 0) && text_good(compose, path, more, bytes))
-            top_add(compose, path, more, true);
+        if (more && !is_too_deep(compose, 0, path, 0) &&
+            validate_document_text(compose, path, more, bytes))
+            add_top_level_document(compose, path, more, true);
         free(more);
     }
     return import->wrong == 0;

@@ -24,7 +24,7 @@ struct compose_document {
 
 /* Reads the Compose files and everything that they include. `text` is the content of the first
  * file, and NULL gives one empty document. Returns false after reporting an error with
- * import_wrong. */
+ * import_report_error. */
 bool documents_open(struct compose *compose, const char *text);
 void documents_close(struct compose *compose);
 
@@ -53,8 +53,8 @@ void document_missing(const struct compose *compose, yaml_value value, const cha
                       const char *path);
 
 /* Reads a file that `value` names, and the caller frees the text. Returns NULL if the file is
- * missing, which is noted in a comment unless `silent` is set, or if import_wrong reported an
- * error. */
+ * missing, which is noted in a comment unless `silent` is set, or if import_report_error reported
+ * an error. */
 char *document_text(const struct compose *compose, yaml_value value, const char *name,
                     const char *path, bool silent);
 

@@ -17,7 +17,7 @@
 
 static const struct {
     const char *words[LANGUAGES];
-} besides[] = {
+} skip_reasons[] = {
 #define BESIDE(id, en, ko) {{en, ko}},
 #include "lab/import/project/compose/images.def"
 };
@@ -42,10 +42,10 @@ static const struct {
 
 enum { IMAGES = sizeof images / sizeof images[0] };
 
-void compose_left(const struct compose *compose, uint32_t line, const char *name, const char *en,
-                  const char *ko)
+void compose_report_skipped(const struct compose *compose, uint32_t line, const char *name,
+                            const char *en, const char *ko)
 {
-    plan_say(compose->plan, line, name, en, ko);
+    plan_skip_line_tr(compose->plan, line, name, en, ko);
 }
 
 /* --- Values ----------------------------------------------------------------------------------- */
@@ -91,7 +91,7 @@ static const char *word_at(const struct compose *compose, const struct compose_s
 
 /* --- Host names ------------------------------------------------------------------------------- */
 
-static bool is_called(const char *name, const char *host, size_t bytes)
+static bool host_name_matches(const char *name, const char *host, size_t bytes)
 {
     return strncasecmp(name, host, bytes) == 0 && name[bytes] == 0;
 }
@@ -104,11 +104,11 @@ int compose_find(const struct compose *compose, const char *host, size_t bytes)
     if (bytes == 0)
         return -1;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (is_called(compose->services[i].name, host, bytes))
+        if (host_name_matches(compose->services[i].name, host, bytes))
             return (int)i;
     for (uint32_t i = 0; i < compose->service_count; i++)
         for (uint32_t j = 0; j < compose->services[i].host_count; j++)
-            if (is_called(compose->services[i].hosts[j], host, bytes))
+            if (host_name_matches(compose->services[i].hosts[j], host, bytes))
                 return (int)i;
     return -1;
 }
@@ -117,8 +117,8 @@ void compose_host_add(struct compose_service *service, const char *host)
 {
     if (!host || !host[0])
         return;
-    service->hosts =
-        (char **)plan_more((void *)service->hosts, service->host_count, sizeof *service->hosts);
+    service->hosts = (char **)plan_grow_array((void *)service->hosts, service->host_count,
+                                              sizeof *service->hosts);
     service->hosts[service->host_count++] = xstrdup(host);
 }
 
@@ -153,7 +153,7 @@ static int image_find(const char *program)
 
 /* Extracts the program from an image name. For example, docker.io/bitnami/redis:7.2@sha256:...
  * gives redis. */
-static void program_take(struct compose_service *service, const char *image)
+static void set_program_from_image(struct compose_service *service, const char *image)
 {
     const char *slash = strrchr(image, '/'), *name = slash ? slash + 1 : image;
     snprintf(service->program, sizeof service->program, "%.*s", (int)strcspn(name, ":@"), name);
@@ -178,19 +178,19 @@ static int image_by_name(const struct compose_service *service)
 bool compose_is_stock_image(const char *image)
 {
     struct compose_service service = {0};
-    program_take(&service, image);
+    set_program_from_image(&service, image);
     return image_find(service.program) >= 0;
 }
 
 void compose_identify(struct compose_service *service)
 {
     const char *image = service->image;
-    program_take(service, service->base);
+    set_program_from_image(service, service->base);
     int row = image_find(service->program);
     if (row >= 0 && images[row].part == PART_STORE && import_has_word(service->name, "sentinel"))
         row = image_find("redis-sentinel");
     if (row < 0) {
-        program_take(service, image);
+        set_program_from_image(service, image);
         row = image[0] ? image_find(service->program) : image_by_name(service);
     }
     /* A database image under the project's own name still takes the official image's variables. */
@@ -200,13 +200,13 @@ void compose_identify(struct compose_service *service)
               : variables_find(&service->environment, "MYSQL_ROOT_PASSWORD") ? image_find("mysql")
                                                                              : -1;
     if (row >= 0 && !service->program[0] && images[row].name[0] != '*')
-        program_take(service, images[row].name);
+        set_program_from_image(service, images[row].name);
     service->part = row >= 0 ? images[row].part : PART_SERVER;
-    service->beside = besides[row >= 0 ? images[row].beside : BESIDE_NOTHING].words;
+    service->beside = skip_reasons[row >= 0 ? images[row].beside : BESIDE_NOTHING].words;
     for (uint32_t i = 0; i < service->mount_count && row < 0; i++)
         if (import_has(service->mounts[i].target, "/haproxy.cfg")) {
             service->part = PART_BALANCER;
-            program_take(service, "haproxy");
+            set_program_from_image(service, "haproxy");
         }
     if (service->part == PART_STORE &&
         import_has(service->command, "redis-sentinel|valkey-sentinel|--sentinel"))
@@ -225,9 +225,9 @@ static void replicas_read(const struct compose *compose, struct compose_service 
     if (yaml_merge_of(yaml, service->levels[0]) == YAML_RESETS)
         service->replicas = 0;
     if (count > REPLICAS_MOST)
-        compose_left(compose, yaml_line(yaml, replicas), service->name,
-                     "only 16 replicas were imported, which is the load balancer's limit",
-                     "로드 밸런서의 한도에 맞춰 레플리카를 16개만 가져왔습니다");
+        compose_report_skipped(compose, yaml_line(yaml, replicas), service->name,
+                               "only 16 replicas were imported, which is the load balancer's limit",
+                               "로드 밸런서의 한도에 맞춰 레플리카를 16개만 가져왔습니다");
 }
 
 void compose_reserve(struct compose *compose, uint32_t count)
@@ -260,8 +260,8 @@ struct compose_service *compose_service_add(struct compose *compose, const char 
 
 void compose_keep_yaml(struct compose *compose, struct yaml *yaml)
 {
-    compose->manifests = (struct yaml **)plan_more((void *)compose->manifests,
-                                                   compose->manifest_count, sizeof(void *));
+    compose->manifests = (struct yaml **)plan_grow_array((void *)compose->manifests,
+                                                         compose->manifest_count, sizeof(void *));
     compose->manifests[compose->manifest_count++] = yaml;
 }
 
@@ -285,7 +285,8 @@ static void service_read(struct compose *compose, struct compose_service *servic
 {
     const char *before = service_enter(compose, service);
     /* The list grows during the loop, so a base that extends another is followed too. */
-    for (uint32_t i = 0; i < service->level_count && service->level_count < EXTENDS_MOST; i++) {
+    for (uint32_t i = 0; i < service->level_count && service->level_count < COMPOSE_MAX_DEFINITIONS;
+         i++) {
         yaml_value base = document_base(compose, service->levels[i], service->name);
         if (base)
             service->levels[service->level_count++] = base;
@@ -321,7 +322,7 @@ static void definition_add(struct compose *compose, const struct compose_documen
         service = compose_service_add(compose, name, PART_SERVER, (struct source_line){0});
     if (yaml_merge_of(compose->yaml, value) != YAML_MERGES)
         service->level_count = 0;
-    if (service->level_count == EXTENDS_MOST)
+    if (service->level_count == COMPOSE_MAX_DEFINITIONS)
         return;
     if (!service->value || (!compose_at(compose, service, "image") &&
                             !compose_at(compose, service, "build") && !document->is_top)) {

@@ -12,8 +12,9 @@
 
 #define REPLICAS_MOST 16u /* The most servers that one balancer supports. */
 #define WAYS_MOST     8u
-#define EXTENDS_MOST  16u /* Limits the definitions of one service, counting overrides and bases.  \
-                           */
+#define COMPOSE_MAX_DEFINITIONS                                                                    \
+    16u /* Limits the definitions of one service, counting overrides and bases.                    \
+         */
 
 enum compose_part {
     PART_SERVER, /* Built from a Dockerfile, or an unknown image. */
@@ -34,14 +35,14 @@ enum compose_part {
 };
 
 /* Flags for the ways in which a service declares that it uses another. */
-#define USE_AWAITS   1u  /* depends_on */
-#define USE_HEALTHY  2u  /* depends_on with condition: service_healthy */
-#define USE_FINISHED 4u  /* depends_on with condition: service_completed_successfully */
-#define USE_NAMES    8u  /* Named as a host in links, a variable, the command or a file. */
-#define USE_CACHES   16u /* Named in a variable that has CACHE in its name. */
-#define USE_GUESSED  32u
-#define USE_ROUTE    128u /* The target of a gateway's route. */
-#define USE_LIKELY   64u  /* The address is not in the files, but this service fits it. */
+#define USE_DEPENDS_ON 1u  /* depends_on */
+#define USE_HEALTHY    2u  /* depends_on with condition: service_healthy */
+#define USE_FINISHED   4u  /* depends_on with condition: service_completed_successfully */
+#define USE_NAMES      8u  /* Named as a host in links, a variable, the command or a file. */
+#define USE_CACHES     16u /* Named in a variable that has CACHE in its name. */
+#define USE_GUESSED    32u
+#define USE_ROUTE      128u /* The target of a gateway's route. */
+#define USE_LIKELY     64u  /* The address is not in the files, but this service fits it. */
 
 struct compose_use {
     uint32_t service, how;
@@ -94,7 +95,7 @@ struct compose_service {
     struct source_line image_command_source;
     /* The service's definitions, from the highest precedence to the lowest: overrides, then its
      * bases. */
-    yaml_value levels[EXTENDS_MOST];
+    yaml_value levels[COMPOSE_MAX_DEFINITIONS];
     uint32_t level_count;
     struct variables environment; /* The container's environment. */
     enum compose_part part;
@@ -180,7 +181,7 @@ struct compose {
 };
 
 /* Reads the Compose files, or lets `read` add the services. Returns false after reporting an
- * error with import_wrong. */
+ * error with import_report_error. */
 bool compose_read(struct compose *compose, struct import *import, struct plan *plan,
                   void (*read)(struct compose *compose));
 /* Reserves room for `count` more services, and for the backends that they may imply. */
@@ -316,10 +317,11 @@ bool compose_are_alike(const struct compose *compose, const struct compose_servi
                        const struct compose_service *other);
 
 /* Records an additional balancer of the service, together with the workload of its client. */
-void compose_way_note(struct compose_service *service, const char *name, const char *user);
+void compose_add_extra_balancer(struct compose_service *service, const char *name,
+                                const char *user);
 
 /* Reports that something was left out of the world, with the reason in English and Korean. */
-void compose_left(const struct compose *compose, uint32_t line, const char *name, const char *en,
-                  const char *ko);
+void compose_report_skipped(const struct compose *compose, uint32_t line, const char *name,
+                            const char *en, const char *ko);
 
 #endif

@@ -40,8 +40,8 @@ static bool is_known(const struct haproxy_site *site, const char *address)
 }
 
 /* Adds the components of the service that a server's address refers to. */
-static void parts_add(struct compose *compose, const struct compose_service *balancer,
-                      struct haproxy_site *site, const char *address)
+static void add_haproxy_backends(struct compose *compose, const struct compose_service *balancer,
+                                 struct haproxy_site *site, const char *address)
 {
     int found = compose_find(compose, address, strcspn(address, ":"));
     if (found < 0 || &compose->services[found] == balancer || is_known(site, address))
@@ -51,7 +51,7 @@ static void parts_add(struct compose *compose, const struct compose_service *bal
                (service->part == PART_BALANCER && !service->balances);
     service->called = service->behind = true;
     for (uint32_t i = 0; i < (service->made > 0 ? service->made : 1); i++) {
-        site->parts = plan_more(site->parts, site->part_count, sizeof *site->parts);
+        site->parts = plan_grow_array(site->parts, site->part_count, sizeof *site->parts);
         struct haproxy_part *part = &site->parts[site->part_count++];
         part->store = service->part == PART_STORE;
         part->foreign = service->made == 0 || !(part->store || (web && service->user));
@@ -62,7 +62,7 @@ static void parts_add(struct compose *compose, const struct compose_service *bal
 
 /* Returns the workload of a balancer's client without the rate, which is added later for every
  * client. */
-static const char *user_of(const char *words)
+static const char *client_workload_of(const char *words)
 {
     if (strncmp(words, "op=http", 7) == 0)
         return "op=http";
@@ -86,16 +86,17 @@ bool compose_haproxy_make(struct compose *compose, struct compose_service *servi
         haproxy_read(&file, import, compose->plan);
         for (uint32_t i = 0; i < file.proxy_count; i++)
             for (uint32_t j = 0; j < file.proxies[i].server_count; j++)
-                parts_add(compose, service, &site, file.proxies[i].servers[j].address);
+                add_haproxy_backends(compose, service, &site, file.proxies[i].servers[j].address);
         haproxy_site_make(&site, import, compose->plan, &file);
         haproxy_free(&file);
         import->text = whole;
         import->file = outer;
     }
     for (uint32_t i = 1; i < site.way_count; i++)
-        compose_way_note(service, site.ways[i].name, user_of(site.ways[i].words));
+        compose_add_extra_balancer(service, site.ways[i].name,
+                                   client_workload_of(site.ways[i].words));
     if (site.way_count > 0)
-        service->user = user_of(site.ways[0].words);
+        service->user = client_workload_of(site.ways[0].words);
     free(site.parts);
     free(text);
     free(path);

@@ -72,20 +72,21 @@ static uint64_t duration_at(const struct config *config, yaml_value map, const c
     return words ? promql_duration_read(words, strlen(words)) : 0;
 }
 
-static void duration_put(const struct config *config, const char *parameter, uint64_t ns)
+static void write_duration_parameter(const struct config *config, const char *parameter,
+                                     uint64_t ns)
 {
     if (ns > 0)
-        plan_put(config->compose->import->world, parameter, ns, UNIT_DURATION);
+        plan_write_setting(config->compose->import->world, parameter, ns, UNIT_DURATION);
 }
 
 /* Reports each key of the map that is not in `read`, a list of the form "a|b". */
-static void keys_left(const struct config *config, yaml_value map, const char *read)
+static void report_unsimulated_keys(const struct config *config, yaml_value map, const char *read)
 {
     for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {
         const char *key = yaml_key(config->yaml, i);
         if (key && !import_has_word(key, read))
-            compose_left(config->compose, yaml_line(config->yaml, i), key, "not simulated",
-                         "시뮬레이션하지 않음");
+            compose_report_skipped(config->compose, yaml_line(config->yaml, i), key,
+                                   "not simulated", "시뮬레이션하지 않음");
     }
 }
 
@@ -93,7 +94,7 @@ static void keys_left(const struct config *config, yaml_value map, const char *r
 
 /* Returns one scrape setting for all targets: the global value, or else that of the first job
  * that sets it. */
-static uint64_t scraped_by(const struct config *config, const char *key)
+static uint64_t scrape_setting_ns(const struct config *config, const char *key)
 {
     const struct yaml *yaml = config->yaml;
     yaml_value root = yaml_root(yaml), jobs = yaml_at(yaml, root, "scrape_configs");
@@ -102,9 +103,9 @@ static uint64_t scraped_by(const struct config *config, const char *key)
         uint64_t own_ns = duration_at(config, job, key);
         ns = ns ? ns : own_ns;
         if (own_ns && own_ns != ns)
-            compose_left(config->compose, yaml_line(yaml, yaml_at(yaml, job, key)), key,
-                         "the simulated monitor uses one value for all targets",
-                         "monitor는 모든 타깃에 같은 값을 적용합니다");
+            compose_report_skipped(config->compose, yaml_line(yaml, yaml_at(yaml, job, key)), key,
+                                   "the simulated monitor uses one value for all targets",
+                                   "monitor는 모든 타깃에 같은 값을 적용합니다");
     }
     return ns;
 }
@@ -112,19 +113,24 @@ static uint64_t scraped_by(const struct config *config, const char *key)
 static const char *const prometheus_paths[] = {"/etc/prometheus/prometheus.yml",
                                                "/opt/bitnami/prometheus/conf/prometheus.yml", NULL};
 
-static void prometheus_put(struct compose *compose, const struct compose_service *service)
+static void write_prometheus_settings(struct compose *compose,
+                                      const struct compose_service *service)
 {
     struct config config;
     config_open(&config, compose, service, prometheus_paths);
     if (config.yaml) {
         yaml_value global = yaml_at(config.yaml, yaml_root(config.yaml), "global");
-        uint64_t interval_ns = scraped_by(&config, "scrape_interval");
+        uint64_t interval_ns = scrape_setting_ns(&config, "scrape_interval");
         uint64_t evaluation_ns = duration_at(&config, global, "evaluation_interval");
-        duration_put(&config, "scrape_interval", interval_ns ? interval_ns : MINUTE_NS);
-        duration_put(&config, "scrape_timeout", scraped_by(&config, "scrape_timeout"));
-        duration_put(&config, "evaluation_interval", evaluation_ns ? evaluation_ns : MINUTE_NS);
-        keys_left(&config, yaml_root(config.yaml), "global|scrape_configs|rule_files|alerting");
-        keys_left(&config, global, "scrape_interval|scrape_timeout|evaluation_interval");
+        write_duration_parameter(&config, "scrape_interval", interval_ns ? interval_ns : MINUTE_NS);
+        write_duration_parameter(&config, "scrape_timeout",
+                                 scrape_setting_ns(&config, "scrape_timeout"));
+        write_duration_parameter(&config, "evaluation_interval",
+                                 evaluation_ns ? evaluation_ns : MINUTE_NS);
+        report_unsimulated_keys(&config, yaml_root(config.yaml),
+                                "global|scrape_configs|rule_files|alerting");
+        report_unsimulated_keys(&config, global,
+                                "scrape_interval|scrape_timeout|evaluation_interval");
     }
     config_close(&config);
 }
@@ -152,8 +158,8 @@ static void jobs_read(const struct config *config, struct variables *jobs)
         const char *name = yaml_text(yaml, yaml_at(yaml, job, "job_name"));
         char words[1024];
         struct text parts = TEXT_CLEARED(words);
-        keys_left(config, job,
-                  "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
+        report_unsimulated_keys(
+            config, job, "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
         for (yaml_value i = yaml_first(yaml, yaml_at(yaml, job, "static_configs")); i;
              i = yaml_next(yaml, i))
             for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "targets")); j;
@@ -164,8 +170,8 @@ static void jobs_read(const struct config *config, struct variables *jobs)
     }
 }
 
-static void rule_files_take(const struct config *config, const struct compose_service *service,
-                            yaml_value value, const struct variables *jobs)
+static void import_rule_files(const struct config *config, const struct compose_service *service,
+                              yaml_value value, const struct variables *jobs)
 {
     struct compose *compose = config->compose;
     const char *named = yaml_text(config->yaml, value);
@@ -177,9 +183,9 @@ static void rule_files_take(const struct config *config, const struct compose_se
              named + (strncmp(named, "./", 2) == 0 ? 2 : 0));
     compose_mounted_all(service, pattern, &files);
     if (files.count == 0)
-        compose_left(compose, yaml_line(config->yaml, value), named,
-                     "the file is not mounted, so its alerts were not imported",
-                     "파일이 마운트되지 않아 해당 알림을 가져오지 못했습니다");
+        compose_report_skipped(compose, yaml_line(config->yaml, value), named,
+                               "the file is not mounted, so its alerts were not imported",
+                               "파일이 마운트되지 않아 해당 알림을 가져오지 못했습니다");
     for (uint32_t i = 0; i < files.count; i++) {
         char *text = compose_config_read(compose, service, files.rows[i].value);
         compose->import->file = files.rows[i].value;
@@ -203,7 +209,7 @@ void compose_alerts_make(struct compose *compose, const struct compose_service *
         for (yaml_value i = yaml_first(config.yaml,
                                        yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
              i; i = yaml_next(config.yaml, i))
-            rule_files_take(&config, service, i, &jobs);
+            import_rule_files(&config, service, i, &jobs);
     }
     variables_free(&jobs);
     config_close(&config);
@@ -234,7 +240,7 @@ void prometheus_yml_import(struct import *import)
 
 /* Returns the simulator's name for a label, or NULL if simulated alerts lack it, in which case
  * it cannot separate groups. */
-static const char *label_here(const char *label)
+static const char *simulated_label_name(const char *label)
 {
     static const char *const labels[] = {"alertname", "severity", "le", "..."};
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
@@ -243,27 +249,29 @@ static const char *label_here(const char *label)
     return strcmp(label, "instance") == 0 ? "name" : NULL;
 }
 
-static void group_by_put(const struct config *config, yaml_value route)
+static void write_group_by(const struct config *config, yaml_value route)
 {
     const struct yaml *yaml = config->yaml;
     yaml_value labels = yaml_at(yaml, route, "group_by");
     const char *before = "";
     fputs(" group_by=\"", config->compose->import->world);
     for (yaml_value i = labels ? yaml_first(yaml, labels) : 0; i; i = yaml_next(yaml, i)) {
-        const char *label = yaml_text(yaml, i), *here = label ? label_here(label) : NULL;
-        if (here) {
-            fprintf(config->compose->import->world, "%s%s", before, here);
+        const char *label = yaml_text(yaml, i),
+                   *simulated = label ? simulated_label_name(label) : NULL;
+        if (simulated) {
+            fprintf(config->compose->import->world, "%s%s", before, simulated);
             before = ",";
         } else if (label) {
-            compose_left(config->compose, yaml_line(yaml, i), label,
-                         "simulated alerts do not have this label",
-                         "시뮬레이션의 알림에는 없는 레이블입니다");
+            compose_report_skipped(config->compose, yaml_line(yaml, i), label,
+                                   "simulated alerts do not have this label",
+                                   "시뮬레이션의 알림에는 없는 레이블입니다");
         }
     }
     fputc('"', config->compose->import->world);
 }
 
-static void manager_put(struct compose *compose, const struct compose_service *service)
+static void write_alertmanager_settings(struct compose *compose,
+                                        const struct compose_service *service)
 {
     static const char *const usual[] = {"/etc/alertmanager/alertmanager.yml",
                                         "/etc/alertmanager/config.yml",
@@ -273,27 +281,29 @@ static void manager_put(struct compose *compose, const struct compose_service *s
     if (config.yaml) {
         yaml_value route = yaml_at(config.yaml, yaml_root(config.yaml), "route");
         yaml_value routes = yaml_at(config.yaml, route, "routes");
-        duration_put(&config, "group_wait", duration_at(&config, route, "group_wait"));
-        duration_put(&config, "group_interval", duration_at(&config, route, "group_interval"));
-        duration_put(&config, "repeat_interval", duration_at(&config, route, "repeat_interval"));
-        group_by_put(&config, route);
-        keys_left(&config, yaml_root(config.yaml), "route");
-        keys_left(&config, route,
-                  "group_wait|group_interval|repeat_interval|group_by|routes|receiver");
+        write_duration_parameter(&config, "group_wait", duration_at(&config, route, "group_wait"));
+        write_duration_parameter(&config, "group_interval",
+                                 duration_at(&config, route, "group_interval"));
+        write_duration_parameter(&config, "repeat_interval",
+                                 duration_at(&config, route, "repeat_interval"));
+        write_group_by(&config, route);
+        report_unsimulated_keys(&config, yaml_root(config.yaml), "route");
+        report_unsimulated_keys(
+            &config, route, "group_wait|group_interval|repeat_interval|group_by|routes|receiver");
         if (routes)
-            compose_left(compose, yaml_line(config.yaml, routes), "routes",
-                         "not simulated; all alerts use the first route",
-                         "시뮬레이션하지 않습니다. 모든 알림이 첫 번째 route를 따릅니다");
+            compose_report_skipped(compose, yaml_line(config.yaml, routes), "routes",
+                                   "not simulated; all alerts use the first route",
+                                   "시뮬레이션하지 않습니다. 모든 알림이 첫 번째 route를 따릅니다");
     }
     config_close(&config);
 }
 
-void compose_monitor_put(struct compose *compose, const struct compose_service *service)
+void compose_write_monitor_settings(struct compose *compose, const struct compose_service *service)
 {
-    prometheus_put(compose, service);
+    write_prometheus_settings(compose, service);
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (strcmp(compose->services[i].program, "alertmanager") == 0) {
-            manager_put(compose, &compose->services[i]);
+            write_alertmanager_settings(compose, &compose->services[i]);
             return;
         }
 }

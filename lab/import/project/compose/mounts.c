@@ -21,7 +21,8 @@ static struct compose_mount *mount_add(const struct compose *compose,
                                        struct compose_service *service, yaml_value value,
                                        const char *source, const char *target)
 {
-    service->mounts = plan_more(service->mounts, service->mount_count, sizeof *service->mounts);
+    service->mounts =
+        plan_grow_array(service->mounts, service->mount_count, sizeof *service->mounts);
     struct compose_mount *mount = &service->mounts[service->mount_count++];
     mount->source = document_path(compose, value, source);
     mount->target = xstrdup(target);
@@ -41,7 +42,8 @@ static struct compose_mount *mount_add(const struct compose *compose,
 struct compose_mount *compose_mount_inline(struct compose_service *service, const char *target,
                                            const char *text, struct source_line place)
 {
-    service->mounts = plan_more(service->mounts, service->mount_count, sizeof *service->mounts);
+    service->mounts =
+        plan_grow_array(service->mounts, service->mount_count, sizeof *service->mounts);
     struct compose_mount *mount = &service->mounts[service->mount_count++];
     *mount = (struct compose_mount){.target = xstrdup(target), .text = text, .place = place};
     return mount;
@@ -107,8 +109,8 @@ static void config_read(const struct compose *compose, struct compose_service *s
 /* --- Dockerfile ------------------------------------------------------------------------------- */
 
 /* Reads COPY SOURCE TARGET, where the target may be the folder that the file is copied into. */
-static void copy_read(const struct compose *compose, struct compose_service *service,
-                      yaml_value build, const char *context, const char *words)
+static void read_copy_instruction(const struct compose *compose, struct compose_service *service,
+                                  yaml_value build, const char *context, const char *words)
 {
     char source[512], target[512], from[PATH_BYTES], to[PATH_BYTES];
     if (strstr(words, "--from="))
@@ -137,11 +139,11 @@ static bool instruction_read(const char **at, uint32_t *line, char words[PATH_BY
     const char *from;
     size_t bytes;
     text_clear(&text);
-    for (bool goes_on = true; goes_on; ++*line) {
+    for (bool continues = true; continues; ++*line) {
         if ((from = import_line(at, &bytes)) == NULL)
             return text.used > 0;
-        goes_on = bytes > 0 && from[bytes - 1] == '\\';
-        for (size_t i = text.used ? 0 : strspn(from, " \t"); i + goes_on < bytes; i++)
+        continues = bytes > 0 && from[bytes - 1] == '\\';
+        for (size_t i = text.used ? 0 : strspn(from, " \t"); i + continues < bytes; i++)
             text_add_char(&text, (char)(strchr("[]\",\t", from[i]) &&
                                                 (from[i] != ',' || (i > 0 && from[i - 1] == '"'))
                                             ? ' '
@@ -222,7 +224,7 @@ static void dockerfile_read(const struct compose *compose, struct compose_servic
     for (uint32_t next = 1, line = 1; instruction_read(&at, &next, words); line = next) {
         const char *rest = words + strcspn(words, " ");
         if (build && (strncasecmp(words, "COPY ", 5) == 0 || strncasecmp(words, "ADD ", 4) == 0))
-            copy_read(compose, service, build, context, rest);
+            read_copy_instruction(compose, service, build, context, rest);
         if (strncasecmp(words, "ENV ", 4) == 0 || strncasecmp(words, "ARG ", 4) == 0)
             defaults_read(&defaults, rest, (struct source_line){path, line});
         if (strncasecmp(words, "CMD ", 4) == 0 || strncasecmp(words, "ENTRYPOINT ", 11) == 0) {
@@ -302,7 +304,7 @@ void mounts_free(struct compose_service *service)
 
 /* Returns the mount that covers the path, or NULL. A later mount wins if its target is at least
  * as long, or if it is a volume and the earlier one is a COPY. */
-static struct compose_mount *mount_over(const struct compose_service *service, const char *path)
+static struct compose_mount *covering_mount(const struct compose_service *service, const char *path)
 {
     struct compose_mount *found = NULL;
     for (uint32_t i = 0; i < service->mount_count && !strstr(path, "/.."); i++) {
@@ -316,7 +318,7 @@ static struct compose_mount *mount_over(const struct compose_service *service, c
     return found;
 }
 
-static char *path_beside(const struct compose_mount *mount, const char *path)
+static char *host_path_of(const struct compose_mount *mount, const char *path)
 {
     char joined[2 * PATH_BYTES];
     if (!mount || !mount->source)
@@ -331,24 +333,24 @@ static char *path_beside(const struct compose_mount *mount, const char *path)
 
 char *compose_mounted(const struct compose_service *service, const char *path)
 {
-    struct compose_mount *mount = mount_over(service, path);
-    char *beside = path_beside(mount, path);
-    if (beside)
+    struct compose_mount *mount = covering_mount(service, path);
+    char *host_path = host_path_of(mount, path);
+    if (host_path)
         mount->read = true;
-    return beside;
+    return host_path;
 }
 
 static void file_add(const struct compose_service *service, const char *pattern, const char *path,
                      struct variables *files)
 {
-    struct compose_mount *mount = mount_over(service, path);
-    char *beside =
-        fnmatch(pattern, path, FNM_PATHNAME | FNM_PERIOD) == 0 ? path_beside(mount, path) : NULL;
-    if (beside && import_is_file(service->import, beside) && !variables_find(files, path)) {
-        variables_add(files, path, beside);
+    struct compose_mount *mount = covering_mount(service, path);
+    char *host_path =
+        fnmatch(pattern, path, FNM_PATHNAME | FNM_PERIOD) == 0 ? host_path_of(mount, path) : NULL;
+    if (host_path && import_is_file(service->import, host_path) && !variables_find(files, path)) {
+        variables_add(files, path, host_path);
         mount->read = true;
     }
-    free(beside);
+    free(host_path);
 }
 
 static int by_name(const void *a, const void *b)
@@ -364,15 +366,15 @@ void compose_mounted_all(const struct compose_service *service, const char *patt
     for (uint32_t i = 0; i < service->mount_count; i++)
         file_add(service, pattern, service->mounts[i].target, files);
     snprintf(folder, sizeof folder, "%.*s", (int)(path_base(pattern) - pattern), pattern);
-    char *beside = path_beside(mount_over(service, folder), folder);
-    DIR *list = beside ? opendir(beside[0] ? beside : ".") : NULL;
+    char *host_path = host_path_of(covering_mount(service, folder), folder);
+    DIR *list = host_path ? opendir(host_path[0] ? host_path : ".") : NULL;
     for (const struct dirent *entry; list && (entry = readdir(list)) != NULL;) {
         snprintf(path, sizeof path, "%s%s", folder, entry->d_name);
         file_add(service, pattern, path, files);
     }
     if (list)
         closedir(list);
-    free(beside);
+    free(host_path);
     if (files->count > before)
         qsort(files->rows + before, files->count - before, sizeof *files->rows, by_name);
 }
@@ -415,10 +417,11 @@ char *compose_config_read(const struct compose *compose, const struct compose_se
             service, compose_source(compose, service, "command"),
             tr(compose->import->language, "its configuration file", "설정 파일"));
     if (!text && !(path && import_skips_link(compose->import, path)))
-        compose_left(compose, service->line, service->name,
-                     service->pod ? "its configuration file was not found in a mounted ConfigMap"
-                                  : "its configuration file was not found next to the Compose file",
-                     service->pod ? "마운트된 ConfigMap에서 설정 파일을 찾지 못했습니다"
-                                  : "Compose 파일이 있는 폴더에서 설정 파일을 찾지 못했습니다");
+        compose_report_skipped(
+            compose, service->line, service->name,
+            service->pod ? "its configuration file was not found in a mounted ConfigMap"
+                         : "its configuration file was not found next to the Compose file",
+            service->pod ? "마운트된 ConfigMap에서 설정 파일을 찾지 못했습니다"
+                         : "Compose 파일이 있는 폴더에서 설정 파일을 찾지 못했습니다");
     return text;
 }

@@ -26,7 +26,8 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
     return files->count > 0 || strchr(pattern, '*');
 }
 
-static void files_take(struct nginx_file *file, const struct compose_service *service)
+static void include_nginx_config_files(struct nginx_file *file,
+                                       const struct compose_service *service)
 {
     static const char *const mains[] = {"/etc/nginx/nginx.conf",
                                         "/opt/bitnami/nginx/conf/nginx.conf",
@@ -58,7 +59,7 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     site->file.find = files_find;
     site->file.user = &container;
     site->file.environment = &environment;
-    files_take(&site->file, service);
+    include_nginx_config_files(&site->file, service);
     site->file.user = NULL;
     site->file.environment = NULL;
     nginx_version_read(site, service->base[0] ? service->base : service->image);
@@ -71,9 +72,9 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
         environment.rows[i].read = true; /* Any variable may be used by the templates. */
 }
 
-static uint32_t parts_find(void *user, const struct nginx_route *route,
-                           const struct nginx_server *server, char (*names)[PLAN_NAME],
-                           uint32_t room)
+static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
+                                    const struct nginx_server *server, char (*names)[PLAN_NAME],
+                                    uint32_t room)
 {
     struct container *container = user;
     int found = compose_find(container->compose, server->address, strcspn(server->address, ":"));
@@ -105,7 +106,7 @@ bool compose_nginx_make(struct compose *compose, struct compose_service *service
     struct container container = {compose, service, NULL};
     struct nginx_maker maker = {.site = service->nginx,
                                 .name = name,
-                                .parts = parts_find,
+                                .parts = find_nginx_backends,
                                 .machine = machine_make,
                                 .user = &container};
     if (!service->nginx)
@@ -113,7 +114,7 @@ bool compose_nginx_make(struct compose *compose, struct compose_service *service
     nginx_make(&maker);
     for (uint32_t i = 1; i < maker.way_count; i++)
         if (maker.tcp[i] == maker.tcp[0])
-            compose_way_note(service, maker.ways[i], container.user);
+            compose_add_extra_balancer(service, maker.ways[i], container.user);
     service->user = container.user;
     for (uint32_t i = service->nginx->route_count; i-- > 0;) {
         const struct nginx_route *route = &service->nginx->routes[i];

@@ -13,11 +13,11 @@
 
 /* Returns the USE_ bits with which the caller refers to the Sentinels of this Redis. */
 static uint32_t sentinel_use_flags(const struct compose *compose,
-                                   const struct compose_service *caller, uint32_t place)
+                                   const struct compose_service *caller, uint32_t index)
 {
     uint32_t flags = 0;
     for (uint32_t i = 0; i < caller->use_count; i++)
-        if (compose->services[caller->uses[i].service].watches == place + 1)
+        if (compose->services[caller->uses[i].service].watches == index + 1)
             flags |= caller->uses[i].how;
     return flags;
 }
@@ -30,7 +30,7 @@ static bool is_sentinel_address(const char *key, const char *value)
 }
 
 static bool settings_name_sentinels(const struct compose *compose,
-                                    const struct compose_service *caller, uint32_t place)
+                                    const struct compose_service *caller, uint32_t index)
 {
     for (uint32_t i = 0; caller->spring && i < caller->spring->properties.active_count; i++) {
         const struct properties *properties = &caller->spring->properties;
@@ -51,31 +51,31 @@ static bool settings_name_sentinels(const struct compose *compose,
         if (value && is_sentinel_address(name, value))
             return true;
     }
-    return (sentinel_use_flags(compose, caller, place) & USE_NAMES) != 0;
+    return (sentinel_use_flags(compose, caller, index) & USE_NAMES) != 0;
 }
 
 bool compose_uses_discovery(const struct compose *compose, const struct compose_service *caller,
-                            uint32_t place)
+                            uint32_t index)
 {
-    if (!compose_has_via(compose, place))
+    if (!compose_has_via(compose, index))
         return false;
-    if (compose->services[place].cluster || settings_name_sentinels(compose, caller, place) ||
+    if (compose->services[index].cluster || settings_name_sentinels(compose, caller, index) ||
         spring_feature(caller, FEATURE_SENTINEL).file)
         return true;
     /* If the files have no address at all, depends_on is the only evidence. */
-    return !(compose_uses(caller, place) & USE_NAMES) && !spring_has_sources(caller) &&
-           sentinel_use_flags(compose, caller, place) != 0;
+    return !(compose_uses(caller, index) & USE_NAMES) && !spring_has_sources(caller) &&
+           sentinel_use_flags(compose, caller, index) != 0;
 }
 
 void compose_discovery_assume(const struct compose *compose, const struct compose_service *caller,
-                              uint32_t place)
+                              uint32_t index)
 {
-    const struct compose_service *store = &compose->services[place];
+    const struct compose_service *store = &compose->services[index];
     struct import *import = compose->import;
-    if (caller->works || store->cluster || !compose_has_via(compose, place) ||
-        settings_name_sentinels(compose, caller, place))
+    if (caller->works || store->cluster || !compose_has_via(compose, index) ||
+        settings_name_sentinels(compose, caller, index))
         return;
-    if (compose_uses_discovery(compose, caller, place))
+    if (compose_uses_discovery(compose, caller, index))
         import_assume(
             import,
             tr(import->language,

@@ -104,7 +104,7 @@ void compose_start_order_drop(const struct compose *compose, struct compose_serv
     for (uint32_t i = 0; i < service->use_count; i++) {
         const struct compose_service *used = &compose->services[service->uses[i].service];
         if (used->part != PART_SERVER || compose_is_registry(used) ||
-            (service->uses[i].how & ~(USE_AWAITS | USE_HEALTHY)))
+            (service->uses[i].how & ~(USE_DEPENDS_ON | USE_HEALTHY)))
             service->uses[kept++] = service->uses[i];
     }
     service->use_count = kept;
@@ -122,7 +122,7 @@ void compose_host_network_use(struct compose *compose, struct compose_service *p
         return;
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (compose->services[i].spring && is_on_host_network(compose, &compose->services[i]))
-            compose_use_add(compose, proxy, (int)i, USE_AWAITS, proxy->source);
+            compose_use_add(compose, proxy, (int)i, USE_DEPENDS_ON, proxy->source);
 }
 
 /* Returns true if another app gets this variable from the same line of a ConfigMap, env_file or

@@ -19,7 +19,7 @@ static const struct {
 };
 
 /* Returns true if an exporter's `up` metric, such as redis_up, describes this service. */
-static bool is_up_of(const char *name, const struct compose_service *service)
+static bool is_up_metric_of(const char *name, const struct compose_service *service)
 {
     if (strcmp(name, "redis_up") == 0)
         return service->part == PART_STORE;
@@ -65,8 +65,8 @@ static void selector_add(struct text *to, const char *metric, const char *parts)
 
 /* Appends the word at `at`, translating a metric to the simulator's name. Returns the rest of
  * the text, or NULL if the word's labels match no component. */
-static const char *word_add(const struct compose *compose, const char *at,
-                            const struct variables *jobs, struct text *to)
+static const char *append_translated_word(const struct compose *compose, const char *at,
+                                          const struct variables *jobs, struct text *to)
 {
     char name[128], words[1024];
     struct text parts = TEXT_CLEARED(words);
@@ -75,8 +75,8 @@ static const char *word_add(const struct compose *compose, const char *at,
     if (*end == '{' && !labels_read(compose, end, jobs, &parts))
         return NULL;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        for (uint32_t j = 0; j < compose->services[i].made && is_up_of(name, &compose->services[i]);
-             j++) {
+        for (uint32_t j = 0;
+             j < compose->services[i].made && is_up_metric_of(name, &compose->services[i]); j++) {
             metric = "up";
             if (*end != '{')
                 TEXT_TEMPLATE(&parts, "{0}{1}", parts.used > 0 ? "," : "",
@@ -96,7 +96,7 @@ static bool expression_add(const struct compose *compose, const char *at,
 {
     while (at && *at) {
         if (strchr(letters, *at)) {
-            at = word_add(compose, at, jobs, to);
+            at = append_translated_word(compose, at, jobs, to);
             continue;
         }
         if (strchr("\"\\#", *at))
@@ -172,23 +172,24 @@ void compose_rules_make(struct compose *compose, const char *text, const struct 
     for (yaml_value group = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "groups")); group;
          group = yaml_next(yaml, group)) {
         if (yaml_at(yaml, group, "interval"))
-            compose_left(compose, yaml_line(yaml, yaml_at(yaml, group, "interval")), "interval",
-                         "all alerts use evaluation_interval",
-                         "모든 알림에 evaluation_interval을 적용합니다");
+            compose_report_skipped(compose, yaml_line(yaml, yaml_at(yaml, group, "interval")),
+                                   "interval", "all alerts use evaluation_interval",
+                                   "모든 알림에 evaluation_interval을 적용합니다");
         for (yaml_value rule = yaml_first(yaml, yaml_at(yaml, group, "rules")); rule;
              rule = yaml_next(yaml, rule)) {
             const char *name = yaml_text(yaml, yaml_at(yaml, rule, "alert"));
             if (!name)
-                compose_left(compose, yaml_line(yaml, rule), "record",
-                             "recording rules are not simulated",
-                             "recording rule은 시뮬레이션하지 않습니다");
+                compose_report_skipped(compose, yaml_line(yaml, rule), "record",
+                                       "recording rules are not simulated",
+                                       "recording rule은 시뮬레이션하지 않습니다");
             else if (!alert_make(compose, yaml, rule, jobs, trial))
-                compose_left(compose, yaml_line(yaml, rule), name,
-                             "this rule uses a metric, label or function that is not simulated",
-                             "지원하지 않는 지표, 레이블 또는 함수를 사용하는 규칙입니다");
+                compose_report_skipped(
+                    compose, yaml_line(yaml, rule), name,
+                    "this rule uses a metric, label or function that is not simulated",
+                    "지원하지 않는 지표, 레이블 또는 함수를 사용하는 규칙입니다");
             else if (yaml_at(yaml, rule, "keep_firing_for"))
-                compose_left(compose, yaml_line(yaml, rule), "keep_firing_for", "not simulated",
-                             "시뮬레이션하지 않음");
+                compose_report_skipped(compose, yaml_line(yaml, rule), "keep_firing_for",
+                                       "not simulated", "시뮬레이션하지 않음");
         }
     }
     session_close(trial);

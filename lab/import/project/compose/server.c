@@ -6,14 +6,20 @@
 #include "lab/import/project/spring/clients.h"
 #include "lab/import/project/spring/timeouts.h"
 
-#define CALLS_MOST PARAMETER_LIST_MOST
-#define TR(en, ko) tr(compose->import->language, en, ko)
+#define MAX_SERVER_CALLS PARAMETER_LIST_MOST
+#define TR(en, ko)       tr(compose->import->language, en, ko)
 
 /* How a service uses one of its dependencies. */
-enum role_of { OF_NOTHING, OF_CALL, OF_START, OF_CACHE, OF_QUEUE };
+enum dependency_role {
+    DEPENDENCY_UNUSED,
+    DEPENDENCY_CALL,
+    DEPENDENCY_STARTUP,
+    DEPENDENCY_CACHE,
+    DEPENDENCY_BROKER
+};
 
 struct calls {
-    uint32_t places[CALLS_MOST], count;
+    uint32_t indexes[MAX_SERVER_CALLS], count;
     int cache, queue, sessions; /* Service indexes, or -1 if there is none. */
     bool has_database, calls_http;
 };
@@ -23,8 +29,8 @@ struct calls {
 /* Returns true if a dependency is called only at startup. That applies to a configuration
  * server, and to any other server whose health the service merely waits for, unless it looks
  * like this service's backend. */
-static bool is_for_start(const struct compose_service *service, const struct compose_service *used,
-                         uint32_t how)
+static bool is_startup_dependency(const struct compose_service *service,
+                                  const struct compose_service *used, uint32_t how)
 {
     if (used->part != PART_SERVER || service->part != PART_SERVER)
         return false;
@@ -44,99 +50,105 @@ static bool is_cache(const struct compose_service *service, const struct compose
     if (spring_has_sources(service) && used->part == PART_STORE)
         return spring_caches_in_redis(service) &&
                spring_feature(service, FEATURE_CACHE_HANDLER).file;
-    bool said = used->part == PART_MEMCACHED || (used->part == PART_STORE && (how & USE_CACHES));
+    bool is_declared =
+        used->part == PART_MEMCACHED || (used->part == PART_STORE && (how & USE_CACHES));
     for (uint32_t i = 0; used->part == PART_STORE && i < service->environment.count; i++) {
         struct variable *row = &service->environment.rows[i];
         if (import_has(row->name, "CACHE") && import_has(row->name, "TYPE|DRIVER|STORE|BACKEND") &&
             import_has(row->value, "redis"))
-            said = row->read = true;
+            is_declared = row->read = true;
     }
-    return said;
+    return is_declared;
 }
 
 /* Returns the service that really handles the calls: a Sentinel's Redis server, the backend of
  * an omitted proxy, or the first node of a cluster. */
-static uint32_t answerer_of(const struct compose *compose, uint32_t place)
+static uint32_t resolve_call_target(const struct compose *compose, uint32_t index)
 {
-    const struct compose_service *used = &compose->services[place];
+    const struct compose_service *used = &compose->services[index];
     uint32_t other = used->watches      ? used->watches
                      : used->stands_for ? used->stands_for
                                         : used->group;
-    return other ? other - 1 : place;
+    return other ? other - 1 : index;
 }
 
 /* Returns true if the service depends on a database but does not call it directly. That applies
  * to the database behind its PgBouncer, to a replica of its database, and to a database other
  * than the one that its URL names. */
 static bool is_bypassed(const struct compose *compose, const struct compose_service *service,
-                        uint32_t place, uint32_t how)
+                        uint32_t index, uint32_t how)
 {
-    const struct compose_service *used = &compose->services[place];
+    const struct compose_service *used = &compose->services[index];
     for (uint32_t i = 0; i < service->use_count; i++) {
-        uint32_t other = answerer_of(compose, service->uses[i].service);
+        uint32_t other = resolve_call_target(compose, service->uses[i].service);
         if (used->copies == other + 1 && (!(how & USE_NAMES) || used->part == PART_STORE))
             return true;
         if (compose_is_sql(used) && !(how & USE_NAMES) &&
             compose_is_sql(&compose->services[other]) && (service->uses[i].how & USE_NAMES))
             return true;
-        if (compose->services[other].pools == place + 1 &&
+        if (compose->services[other].pools == index + 1 &&
             (!(how & USE_NAMES) || (service->uses[i].how & USE_NAMES)))
             return true;
     }
     return false;
 }
 
-static void use_left(const struct compose *compose, const struct compose_service *service,
-                     const struct compose_service *used, const char *en, const char *ko)
+static void report_skipped_call(const struct compose *compose,
+                                const struct compose_service *service,
+                                const struct compose_service *used, const char *en, const char *ko)
 {
     char name[256];
     snprintf(name, sizeof name, "%s: %s", service->name, used->name);
-    compose_left(compose, service->line, name, en, ko);
+    compose_report_skipped(compose, service->line, name, en, ko);
 }
 
-static enum role_of role_of(const struct compose *compose, const struct compose_service *service,
-                            uint32_t place, uint32_t how)
+static enum dependency_role dependency_role(const struct compose *compose,
+                                            const struct compose_service *service, uint32_t index,
+                                            uint32_t how)
 {
-    const struct compose_service *used = &compose->services[place];
+    const struct compose_service *used = &compose->services[index];
     if (used->made == 0 && used->part != PART_BESIDE && !used->none && used->replicas > 0)
-        use_left(compose, service, used,
-                 "circular dependency; only the call in the other direction is simulated",
-                 "순환 의존입니다. 반대 방향의 호출만 시뮬레이션합니다");
+        report_skipped_call(
+            compose, service, used,
+            "circular dependency; only the call in the other direction is simulated",
+            "순환 의존입니다. 반대 방향의 호출만 시뮬레이션합니다");
     if (used->made == 0 || used->part == PART_MONITOR || used->background || used->works ||
-        is_bypassed(compose, service, place, how))
-        return OF_NOTHING;
+        is_bypassed(compose, service, index, how))
+        return DEPENDENCY_UNUSED;
     if (used->part == PART_QUEUE || used->part == PART_LOG)
-        return OF_QUEUE;
+        return DEPENDENCY_BROKER;
     if (service->background && used->part == PART_SERVER && !(how & USE_NAMES))
-        return OF_NOTHING;
-    return is_for_start(service, used, how) ? OF_START
-           : is_cache(service, used, how)   ? OF_CACHE
-                                            : OF_CALL;
+        return DEPENDENCY_UNUSED;
+    return is_startup_dependency(service, used, how) ? DEPENDENCY_STARTUP
+           : is_cache(service, used, how)            ? DEPENDENCY_CACHE
+                                                     : DEPENDENCY_CALL;
 }
 
 static void call_add(struct compose *compose, const struct compose_service *service,
-                     struct calls *calls, uint32_t place)
+                     struct calls *calls, uint32_t index)
 {
-    struct compose_service *used = &compose->services[place];
+    struct compose_service *used = &compose->services[index];
     for (uint32_t i = 0; i < calls->count; i++)
-        if (calls->places[i] == place)
+        if (calls->indexes[i] == index)
             return;
     /* A worker has only one call, and the database takes priority. */
     if (service->works && calls->count == 1) {
         bool replaces = compose_is_sql(used) && !calls->has_database;
-        use_left(compose, service, replaces ? &compose->services[calls->places[0]] : used,
-                 "a simulated worker calls only one component",
-                 "워커는 구성 요소를 하나만 호출할 수 있습니다");
+        report_skipped_call(compose, service,
+                            replaces ? &compose->services[calls->indexes[0]] : used,
+                            "a simulated worker calls only one component",
+                            "워커는 구성 요소를 하나만 호출할 수 있습니다");
         if (!replaces)
             return;
         calls->count = 0;
     }
-    if (calls->count == CALLS_MOST) {
-        use_left(compose, service, used, "the server has reached its limit of downstream calls",
-                 "서버 하나의 다운스트림 호출 수 한도를 넘었습니다");
+    if (calls->count == MAX_SERVER_CALLS) {
+        report_skipped_call(compose, service, used,
+                            "the server has reached its limit of downstream calls",
+                            "서버 하나의 다운스트림 호출 수 한도를 넘었습니다");
         return;
     }
-    calls->places[calls->count++] = place;
+    calls->indexes[calls->count++] = index;
     calls->has_database = calls->has_database || compose_is_sql(used);
     calls->calls_http =
         calls->calls_http || used->part == PART_SERVER || used->part == PART_STAND_IN;
@@ -154,55 +166,58 @@ static bool publishes(const struct compose_service *service, const struct compos
 }
 
 static void broker_add(struct compose *compose, const struct compose_service *service,
-                       struct calls *calls, uint32_t place)
+                       struct calls *calls, uint32_t index)
 {
-    if (!service->works && !publishes(service, &compose->services[place]))
+    if (!service->works && !publishes(service, &compose->services[index]))
         return;
-    if (calls->queue < 0 || calls->queue == (int)place)
-        calls->queue = (int)place;
+    if (calls->queue < 0 || calls->queue == (int)index)
+        calls->queue = (int)index;
     else
-        use_left(compose, service, &compose->services[place],
-                 "a simulated process uses only one message broker",
-                 "프로세스 하나는 메시지 브로커를 하나만 사용할 수 있습니다");
+        report_skipped_call(compose, service, &compose->services[index],
+                            "a simulated process uses only one message broker",
+                            "프로세스 하나는 메시지 브로커를 하나만 사용할 수 있습니다");
 }
 
 static void calls_find(struct compose *compose, const struct compose_service *service,
                        struct calls *calls)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
-        uint32_t place = answerer_of(compose, service->uses[i].service), how = service->uses[i].how;
-        enum role_of role = role_of(compose, service, place, how);
+        uint32_t index = resolve_call_target(compose, service->uses[i].service),
+                 how = service->uses[i].how;
+        enum dependency_role role = dependency_role(compose, service, index, how);
         if (how == USE_GUESSED && !compose_is_gateway(service))
             fprintf(compose->import->world,
                     tr(compose->import->language,
                        "# %s: assumed to call %s because of its environment variables\n",
                        "# %s: 환경 변수를 근거로 %s 서비스를 호출한다고 가정했습니다.\n"),
-                    service->names[service->made], compose->services[place].address);
-        const struct compose_service *used = &compose->services[place];
-        bool is_cached = role == OF_CACHE && calls->cache < 0 && !service->works && !used->cluster;
-        bool has_sessions = role != OF_NOTHING && used->part == PART_STORE && !service->works &&
-                            calls->sessions < 0 && spring_keeps_sessions_in_redis(service);
+                    service->names[service->made], compose->services[index].address);
+        const struct compose_service *used = &compose->services[index];
+        bool is_cached =
+            role == DEPENDENCY_CACHE && calls->cache < 0 && !service->works && !used->cluster;
+        bool has_sessions = role != DEPENDENCY_UNUSED && used->part == PART_STORE &&
+                            !service->works && calls->sessions < 0 &&
+                            spring_keeps_sessions_in_redis(service);
         bool is_read = (how & (USE_NAMES | USE_LIKELY)) == USE_NAMES;
-        if (role != OF_NOTHING)
+        if (role != DEPENDENCY_UNUSED)
             import_fact(compose->import, FACT_CALL, used->address, service->uses[i].source,
                         is_read ? TR("%s connects to %s", "%s → %s 연결")
                                 : TR("%s is assumed to call %s", "%s → %s 호출 가정"),
                         service->name, used->name)
                 ->basis = is_read ? BASIS_READ : BASIS_ASSUMED;
-        if (role != OF_NOTHING) {
+        if (role != DEPENDENCY_UNUSED) {
             source_backend_facts(compose, service, used);
-            compose_discovery_assume(compose, service, place);
+            compose_discovery_assume(compose, service, index);
         }
-        calls->cache = is_cached ? (int)place : calls->cache;
-        calls->sessions = has_sessions ? (int)place : calls->sessions;
-        if (role == OF_QUEUE)
-            broker_add(compose, service, calls, place);
-        else if ((role == OF_CALL || role == OF_CACHE) &&
+        calls->cache = is_cached ? (int)index : calls->cache;
+        calls->sessions = has_sessions ? (int)index : calls->sessions;
+        if (role == DEPENDENCY_BROKER)
+            broker_add(compose, service, calls, index);
+        else if ((role == DEPENDENCY_CALL || role == DEPENDENCY_CACHE) &&
                  (spring_feature(service, FEATURE_REDIS_TEMPLATE).file ||
                   spring_feature(service, FEATURE_REDIS_HASH).file ||
                   spring_feature(service, FEATURE_REDISSON).file ||
                   !(is_cached || (has_sessions && !spring_caches_in_redis(service)))))
-            call_add(compose, service, calls, place);
+            call_add(compose, service, calls, index);
     }
     if (calls->cache >= 0 && !calls->has_database) {
         call_add(compose, service, calls, (uint32_t)calls->cache);
@@ -231,7 +246,7 @@ static const char *op_of(const struct compose *compose, const struct compose_ser
     if (!compose_is_sql(used))
         return used->part == PART_STORE && writes_to_redis(compose, service, used) ? "set" : "get";
     bool cached = calls->cache >= 0;
-    for (const uint32_t *before = calls->places; &compose->services[*before] != used; before++)
+    for (const uint32_t *before = calls->indexes; &compose->services[*before] != used; before++)
         cached = cached && !compose_is_sql(&compose->services[*before]);
     return cached || !used->user || strstr(used->user, "select") ? "select" : "update";
 }
@@ -243,69 +258,70 @@ static int via_find(const struct compose *compose, const struct compose_service 
 {
     int via = -1;
     for (uint32_t i = 0; i < calls->count; i++) {
-        uint32_t place = calls->places[i];
-        if (!compose_uses_discovery(compose, service, place))
+        uint32_t index = calls->indexes[i];
+        if (!compose_uses_discovery(compose, service, index))
             continue;
         if (via >= 0 || service->works) {
-            use_left(compose, service, &compose->services[place],
-                     "the service calls this node directly, without Sentinel or cluster discovery",
-                     "Sentinel이나 클러스터를 거치지 않고 이 노드를 직접 호출합니다");
+            report_skipped_call(
+                compose, service, &compose->services[index],
+                "the service calls this node directly, without Sentinel or cluster discovery",
+                "Sentinel이나 클러스터를 거치지 않고 이 노드를 직접 호출합니다");
             continue;
         }
-        via = (int)place;
-        calls->places[i] = calls->places[0];
-        calls->places[0] = place;
+        via = (int)index;
+        calls->indexes[i] = calls->indexes[0];
+        calls->indexes[0] = index;
     }
     return via;
 }
 
-static void calls_put(struct compose *compose, const struct compose_service *service,
-                      struct calls *calls)
+static void write_server_calls(struct compose *compose, const struct compose_service *service,
+                               struct calls *calls)
 {
     FILE *to = compose->import->world;
     bool has_ops = calls->has_database;
     int via = via_find(compose, service, calls);
     for (uint32_t i = 0; i < calls->count; i++) {
-        struct compose_service *used = &compose->services[calls->places[i]];
+        struct compose_service *used = &compose->services[calls->indexes[i]];
         used->called = used->called || !service->background || service->works;
         has_ops = has_ops || op_of(compose, service, used, calls)[0] == 's';
         if (via < 0 || calls->count > 1)
             fprintf(to, "%s%s", i > 0 ? "," : " calls=", used->address);
     }
     if (via >= 0)
-        compose_way_put(compose, (uint32_t)via, "calls");
+        compose_write_target(compose, (uint32_t)via, "calls");
     for (uint32_t i = 0; has_ops && !service->works && i < calls->count; i++)
         fprintf(to, "%s%s", i > 0 ? "," : " calls_op=",
-                op_of(compose, service, &compose->services[calls->places[i]], calls));
+                op_of(compose, service, &compose->services[calls->indexes[i]], calls));
 }
 
 /* Writes " KEY=NAMES" with the Redis server or broker, or with the cluster nodes or Sentinels
  * through which it is found. */
-static void backend_put(struct compose *compose, const struct compose_service *service,
-                        const char *key, int place)
+static void write_backend_parameter(struct compose *compose, const struct compose_service *service,
+                                    const char *key, int index)
 {
     char words[1024];
-    if (place < 0)
+    if (index < 0)
         return;
-    if (compose->services[place].part == PART_STORE &&
-        !compose_uses_discovery(compose, service, (uint32_t)place)) {
-        fprintf(compose->import->world, " %s=%s", key, compose->services[place].address);
+    if (compose->services[index].part == PART_STORE &&
+        !compose_uses_discovery(compose, service, (uint32_t)index)) {
+        fprintf(compose->import->world, " %s=%s", key, compose->services[index].address);
     } else {
-        compose_way_add(compose, (uint32_t)place, key, &TEXT_CLEARED(words));
+        compose_append_target(compose, (uint32_t)index, key, &TEXT_CLEARED(words));
         fprintf(compose->import->world, " %s%s", key, strchr(words, '='));
     }
-    compose->services[place].called = compose->services[place].called || !service->background;
+    compose->services[index].called = compose->services[index].called || !service->background;
 }
 
-static void timeouts_put(struct compose *compose, const struct compose_service *service,
-                         const struct calls *calls)
+static void write_call_timeouts(struct compose *compose, const struct compose_service *service,
+                                const struct calls *calls)
 {
     FILE *to = compose->import->world;
     char list[400];
     struct text timeouts = TEXT_CLEARED(list);
     bool has_timeout = false;
     for (uint32_t i = 0; i < calls->count; i++) {
-        const struct compose_service *used = &compose->services[calls->places[i]];
+        const struct compose_service *used = &compose->services[calls->indexes[i]];
         uint64_t timeout_ns = runtime_timeout_ns(compose, service, used);
         has_timeout = has_timeout || (timeout_ns != 0 && !compose_is_sql(used));
         text_add(&timeouts, i > 0 ? "," : "");
@@ -321,11 +337,11 @@ static void timeouts_put(struct compose *compose, const struct compose_service *
     const struct fact *retries = facts_find(&compose->import->facts, compose->import->component,
                                             FACT_REDISSON_RETRIES, NULL);
     if (retries)
-        plan_put(to, "retryAttempts", retries->number, UNIT_COUNT);
+        plan_write_setting(to, "retryAttempts", retries->number, UNIT_COUNT);
     if (cache_ns != 0)
-        plan_put(to, "cache_timeout", cache_ns, UNIT_DURATION);
+        plan_write_setting(to, "cache_timeout", cache_ns, UNIT_DURATION);
     if (sessions_ns != 0) { /* A per-call timeout list has no entry for the session store. */
-        plan_put(to, "calls_timeout", sessions_ns, UNIT_DURATION);
+        plan_write_setting(to, "calls_timeout", sessions_ns, UNIT_DURATION);
         import_assume(
             compose->import,
             TR("Every request to %s reads a session, and the session store's timeout applies to "
@@ -339,17 +355,17 @@ static void timeouts_put(struct compose *compose, const struct compose_service *
 
 /* A gateway forwards each request to one service, so each service gets a route in place of a call.
  * Returns the timeout of these routes, or 0. */
-static uint64_t routes_put(struct compose *compose, struct compose_service *service,
-                           struct calls *calls)
+static uint64_t write_gateway_routes(struct compose *compose, struct compose_service *service,
+                                     struct calls *calls)
 {
     struct text mix = TEXT(service->mix);
     uint32_t count = 0;
     uint64_t timeout_ns = 0;
     for (uint32_t i = 0; i < calls->count; i++)
-        if (compose->services[calls->places[i]].part == PART_SERVER)
-            calls->places[count++] = calls->places[i];
+        if (compose->services[calls->indexes[i]].part == PART_SERVER)
+            calls->indexes[count++] = calls->indexes[i];
     for (uint32_t i = 0; i < count; i++) {
-        struct compose_service *used = &compose->services[calls->places[i]];
+        struct compose_service *used = &compose->services[calls->indexes[i]];
         char route[PLAN_NAME], longer[PLAN_NAME + 8];
         timeout_ns = runtime_timeout_ns(compose, service, used);
         if (service->made > 0)
@@ -370,18 +386,19 @@ static uint64_t routes_put(struct compose *compose, struct compose_service *serv
     return timeout_ns;
 }
 
-static void starts_put(struct compose *compose, const struct compose_service *service,
-                       const struct calls *calls)
+static void write_startup_calls(struct compose *compose, const struct compose_service *service,
+                                const struct calls *calls)
 {
     unsigned count = 0;
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_service *used = &compose->services[service->uses[i].service];
-        if (used->made == 0 || used->works || !is_for_start(service, used, service->uses[i].how))
+        if (used->made == 0 || used->works ||
+            !is_startup_dependency(service, used, service->uses[i].how))
             continue;
         used->at_start = true;
-        if (service->works || calls->count + count == CALLS_MOST)
-            use_left(compose, service, used, "this startup call is not simulated",
-                     "기동할 때 보내는 요청은 시뮬레이션하지 않습니다");
+        if (service->works || calls->count + count == MAX_SERVER_CALLS)
+            report_skipped_call(compose, service, used, "this startup call is not simulated",
+                                "기동할 때 보내는 요청은 시뮬레이션하지 않습니다");
         else
             fprintf(compose->import->world, "%s%s",
                     count++ ? "," : " calls_at_start=", used->address);
@@ -406,8 +423,9 @@ static bool is_worker(const struct compose *compose, const struct compose_servic
     return false;
 }
 
-static void comments_put(const struct compose *compose, const struct compose_service *service,
-                         const struct calls *calls, const char *name)
+static void write_server_assumptions(const struct compose *compose,
+                                     const struct compose_service *service,
+                                     const struct calls *calls, const char *name)
 {
     const struct import *import = compose->import;
     if (service->part == PART_STAND_IN && !service->is_outside)
@@ -444,35 +462,36 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
     struct given given = compose_given(compose, service->works ? KIND_WORKER : KIND_SERVER);
     if (service->part != PART_STAND_IN)
         calls_find(compose, service, &calls);
-    uint64_t route_timeout_ns =
-        compose_is_gateway(service) && !service->works ? routes_put(compose, service, &calls) : 0;
+    uint64_t route_timeout_ns = compose_is_gateway(service) && !service->works
+                                    ? write_gateway_routes(compose, service, &calls)
+                                    : 0;
     struct runtime_needs needs = {.has_cache = calls.cache >= 0};
     for (uint32_t i = calls.count; i-- > 0;)
-        needs.database = compose_is_sql(&compose->services[calls.places[i]])
-                             ? &compose->services[calls.places[i]]
+        needs.database = compose_is_sql(&compose->services[calls.indexes[i]])
+                             ? &compose->services[calls.indexes[i]]
                              : needs.database;
     runtime_take(compose, service, &given, &needs);
-    spring_calls_take(compose, service, &given, calls.places, calls.count);
+    spring_calls_take(compose, service, &given, calls.indexes, calls.count);
     spring_client_take(compose, service, &given, calls.cache);
     spring_client_take(compose, service, &given, calls.sessions);
     spring_broker_take(compose, service, &given, calls.queue, calls.count > 0);
-    comments_put(compose, service, &calls, name);
+    write_server_assumptions(compose, service, &calls, name);
     compose_part_begin(compose, service, catalog[given.kind]->name, name);
     if (service->works && calls.queue >= 0) {
-        compose_way_put(compose, (uint32_t)calls.queue, "from");
+        compose_write_target(compose, (uint32_t)calls.queue, "from");
         compose->services[calls.queue].has_consumer = true;
     }
-    calls_put(compose, service, &calls);
-    starts_put(compose, service, &calls);
-    backend_put(compose, service, "cache", calls.cache);
-    backend_put(compose, service, "sessions", calls.sessions);
-    backend_put(compose, service, "publish", service->works ? -1 : calls.queue);
-    timeouts_put(compose, service, &calls);
+    write_server_calls(compose, service, &calls);
+    write_startup_calls(compose, service, &calls);
+    write_backend_parameter(compose, service, "cache", calls.cache);
+    write_backend_parameter(compose, service, "sessions", calls.sessions);
+    write_backend_parameter(compose, service, "publish", service->works ? -1 : calls.queue);
+    write_call_timeouts(compose, service, &calls);
     compose_blocking_reads_record(compose, service);
     if (service->mix[0]) /* A request that names no route uses the first one. */
         fprintf(to, " route=%.*s", (int)strcspn(service->mix, ":"), service->mix);
     if (route_timeout_ns != 0)
-        plan_put(to, "calls_timeout", route_timeout_ns, UNIT_DURATION);
+        plan_write_setting(to, "calls_timeout", route_timeout_ns, UNIT_DURATION);
     /* Java opens an HTTP connection per thread, so maximumPoolSize limits the SQL pool
      * separately. */
     if (calls.calls_http && service->spring && !service->works) {
@@ -480,7 +499,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
         if (!variables_find(&given.values, "maximumPoolSize"))
             given_try(&given, "maximumPoolSize", "10");
     }
-    given_put(&given);
+    given_write_settings(&given);
     if (!service->works) {
         jvm_heap_put(compose, service);
         service->user = "op=http";

@@ -13,7 +13,7 @@
 /* --- Replication ------------------------------------------------------------------------------ */
 
 /* Removes --replicaof or --slaveof from the flags, and adds its "HOST PORT" to `master`. */
-static void master_take(struct flag *flags, uint32_t *count, struct text *master)
+static void extract_replicaof_flag(struct flag *flags, uint32_t *count, struct text *master)
 {
     for (uint32_t i = 0; i + 1 < *count; i++) {
         const char *word = flags[i].words;
@@ -71,8 +71,8 @@ static void master_of_variables(const struct compose_service *service, struct te
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-static void setting_take(struct settings *settings, const struct compose_service *service,
-                         const char *name, const char *value)
+static void apply_redis_setting(struct settings *settings, const struct compose_service *service,
+                                const char *name, const char *value)
 {
     char line[512];
     snprintf(line, sizeof line, "%s %s", name, value);
@@ -81,8 +81,9 @@ static void setting_take(struct settings *settings, const struct compose_service
 
 /* Applies a configuration file from the folder where Bitnami's image looks for it. Returns false
  * if none is mounted there. */
-static bool image_file_take(const struct compose *compose, const struct compose_service *service,
-                            struct settings *settings, const char *name)
+static bool apply_bitnami_config_file(const struct compose *compose,
+                                      const struct compose_service *service,
+                                      struct settings *settings, const char *name)
 {
     char inside[128];
     const char *program = strstr(service->program, "valkey") ? "valkey" : "redis";
@@ -90,7 +91,7 @@ static bool image_file_take(const struct compose *compose, const struct compose_
     char *path = compose_mounted(service, inside);
     char *text = path ? compose_config_read(compose, service, path) : NULL;
     if (text)
-        settings_take_flags(settings, &(struct flag){path, service->line, 1}, 1);
+        settings_parse_flags(settings, &(struct flag){path, service->line, 1}, 1);
     free(text);
     free(path);
     return text != NULL;
@@ -98,33 +99,37 @@ static bool image_file_take(const struct compose *compose, const struct compose_
 
 /* Applies the variables of Bitnami's image, which defaults to `appendonly yes`. REDIS_RDB_POLICY
  * has the form "900#1 60#1000". */
-static void variables_take(const struct compose *compose, const struct compose_service *service,
-                           struct settings *settings)
+static void apply_bitnami_redis_variables(const struct compose *compose,
+                                          const struct compose_service *service,
+                                          struct settings *settings)
 {
     const char *image = service->image;
-    const char *log = compose_store_variable(service, "AOF_ENABLED");
+    const char *aof_enabled = compose_store_variable(service, "AOF_ENABLED");
     const char *rules = compose_store_variable(service, "RDB_POLICY");
     bool valkey = strstr(service->program, "valkey") != NULL;
     if (!strstr(image, "bitnami") ||
-        image_file_take(compose, service, settings, valkey ? "valkey.conf" : "redis.conf"))
+        apply_bitnami_config_file(compose, service, settings,
+                                  valkey ? "valkey.conf" : "redis.conf"))
         return;
-    setting_take(settings, service, "appendonly", strcmp(log, "no") == 0 ? "no" : "yes");
+    apply_redis_setting(settings, service, "appendonly",
+                        strcmp(aof_enabled, "no") == 0 ? "no" : "yes");
     if (strcmp(compose_store_variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
-        setting_take(settings, service, "save", "\"\"");
+        apply_redis_setting(settings, service, "save", "\"\"");
     char *save = xstrdup(rules);
     for (char *c = save; *c; c++)
         if (*c == '#')
             *c = ' ';
     if (save[0])
-        setting_take(settings, service, "save", save);
+        apply_redis_setting(settings, service, "save", save);
     free(save);
-    image_file_take(compose, service, settings, "overrides.conf");
+    apply_bitnami_config_file(compose, service, settings, "overrides.conf");
 }
 
 /* Reports a mounted configuration file that has no effect, because redis-server reads only the
  * file that its command names. */
-static void unread_say(const struct compose *compose, const struct compose_service *service,
-                       const struct flag *flags, uint32_t count, uint32_t first)
+static void report_unread_redis_config(const struct compose *compose,
+                                       const struct compose_service *service,
+                                       const struct flag *flags, uint32_t count, uint32_t first)
 {
     bool official =
         strcmp(service->program, "redis") == 0 || strcmp(service->program, "valkey") == 0;
@@ -134,20 +139,21 @@ static void unread_say(const struct compose *compose, const struct compose_servi
     yaml_value mount = compose_conf_mount(service);
     if (official && image[0] && !strstr(image, "bitnami") && !named && plain && mount &&
         !compose_at(compose, service, "entrypoint"))
-        compose_left(compose, yaml_line(compose->yaml, mount), service->name,
-                     "this file is mounted, but Redis does not read it because `command` does not "
-                     "refer to it",
-                     "마운트되어 있지만 `command`에 지정되지 않아 Redis가 읽지 않는 파일입니다");
+        compose_report_skipped(
+            compose, yaml_line(compose->yaml, mount), service->name,
+            "this file is mounted, but Redis does not read it because `command` does not "
+            "refer to it",
+            "마운트되어 있지만 `command`에 지정되지 않아 Redis가 읽지 않는 파일입니다");
 }
 
-static void more_flags_take(const struct compose_service *service, struct settings *settings,
-                            const char *name)
+static void apply_flags_from_variable(const struct compose_service *service,
+                                      struct settings *settings, const char *name)
 {
     uint32_t count;
     struct flag *flags =
         flags_split(compose_store_variable(service, name), service->line, 1, &count);
     if (count > 0)
-        settings_take_flags(settings, flags, count);
+        settings_parse_flags(settings, flags, count);
     flags_free(flags, count);
 }
 
@@ -203,7 +209,7 @@ static void settings_read(struct compose *compose, const struct compose_service 
         flags_free(flags, count);
         flags = flags_split(service->image_command, service->line, 1, &count);
     }
-    master_take(flags, &count, master);
+    extract_replicaof_flag(flags, &count, master);
     uint32_t first = first_flag(flags, count);
     /* A script with conditions can start Redis in several ways, so none of its options is certain.
      */
@@ -216,14 +222,14 @@ static void settings_read(struct compose *compose, const struct compose_service 
             service, compose_source(compose, service, "command"),
             tr(compose->import->language, "its start script", "시작 스크립트"));
     empty_options_drop(service, flags, first, &count);
-    variables_take(compose, service, settings);
+    apply_bitnami_redis_variables(compose, service, settings);
     if (strstr(service->program, "-cluster") && compose_store_variable(service, "NODES")[0])
-        setting_take(settings, service, "cluster-enabled", "yes");
-    unread_say(compose, service, flags, count, first);
+        apply_redis_setting(settings, service, "cluster-enabled", "yes");
+    report_unread_redis_config(compose, service, flags, count, first);
     const struct compose_mount *mount =
         first < count ? compose_inline_next(service, flags[first].words, NULL) : NULL;
     if (mount) {
-        settings_take_inline(settings, mount->text, mount->place);
+        settings_parse_inline(settings, mount->text, mount->place);
         includes_check(service, mount->text);
         master_of_text(mount->text, master);
         first++;
@@ -244,14 +250,14 @@ static void settings_read(struct compose *compose, const struct compose_service 
         free(text);
     }
     if (first < count)
-        settings_take_flags(settings, flags + first, count - first);
-    more_flags_take(service, settings, "EXTRA_FLAGS");
-    more_flags_take(service, settings, "ARGS");
+        settings_parse_flags(settings, flags + first, count - first);
+    apply_flags_from_variable(service, settings, "EXTRA_FLAGS");
+    apply_flags_from_variable(service, settings, "ARGS");
     flags_free(flags, count);
     master_of_variables(service, master);
 }
 
-void compose_store_make(struct compose *compose, struct compose_service *service, const char *name)
+void compose_redis_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     char machine[PLAN_NAME];
     struct settings *settings = settings_open(compose->import, name, "host");
@@ -274,7 +280,7 @@ void compose_store_make(struct compose *compose, struct compose_service *service
     } else if (is_replica) {
         char label[128];
         snprintf(label, sizeof label, "%s: replicaof", service->name);
-        compose_left(
+        compose_report_skipped(
             compose, service->line, label,
             "no other imported Redis has this address, so the replica is simulated as a standalone "
             "server",
@@ -360,8 +366,8 @@ static void watch_variables(const struct compose *compose, const struct compose_
                             struct watch *watch)
 {
     static const char *const quorums[] = {"REDIS_SENTINEL_QUORUM", "SENTINEL_QUORUM", "QUORUM"};
-    static const char *const silences[] = {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS",
-                                           "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
+    static const char *const down_after_names[] = {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS",
+                                                   "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
     static const char *const timeouts[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT", "SENTINEL_FAILOVER",
                                            "FAILOVER_TIMEOUT"};
     const char *host = compose_store_variable(service, "MASTER_HOST");
@@ -374,10 +380,11 @@ static void watch_variables(const struct compose *compose, const struct compose_
     }
     for (size_t i = 0; i < 3; i++) {
         const char *quorum = compose_variable(service, quorums[i]);
-        const char *silence = compose_variable(service, silences[i]);
+        const char *down_after_text = compose_variable(service, down_after_names[i]);
         const char *timeout = compose_variable(service, timeouts[i]);
         watch->quorum = quorum ? strtoul(quorum, NULL, 10) : watch->quorum;
-        watch->down_after = silence ? strtoul(silence, NULL, 10) : watch->down_after;
+        watch->down_after =
+            down_after_text ? strtoul(down_after_text, NULL, 10) : watch->down_after;
         watch->failover_timeout = timeout ? strtoul(timeout, NULL, 10) : watch->failover_timeout;
     }
 }
@@ -406,7 +413,8 @@ static void watch_read_command(const struct compose *compose, struct watch *watc
 
 /* Guesses the master when the files do not name it. Returns a non-replica Redis that the
  * Sentinel depends on, or else any non-replica Redis, or -1. */
-static int store_near(const struct compose *compose, const struct compose_service *service)
+static int guess_monitored_master(const struct compose *compose,
+                                  const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
         const struct compose_service *used = &compose->services[service->uses[i].service];
@@ -429,7 +437,7 @@ static bool watch_resolve(struct compose *compose, struct watch *watch)
     if (watch->store >= 0)
         return true;
     if (!watch->host[0] || strpbrk(watch->host, "$`{%<")) {
-        watch->store = store_near(compose, sentinel);
+        watch->store = guess_monitored_master(compose, sentinel);
         if (watch->store >= 0)
             import_assume(compose->import,
                           tr(language,
@@ -441,14 +449,15 @@ static bool watch_resolve(struct compose *compose, struct watch *watch)
     const bool is_loopback =
         strcmp(watch->host, "localhost") == 0 || strncmp(watch->host, "127.", 4) == 0;
     snprintf(label, sizeof label, "%s: %s", sentinel->name, watch->host);
-    compose_left(compose, sentinel->line, label,
-                 is_loopback ? "this Sentinel monitors its own container, so it can never fail "
-                               "over; give it the master's service name"
-                             : "no Redis in this file has the address that this Sentinel monitors, "
-                               "so it is left out",
-                 is_loopback ? "Sentinel이 자기 컨테이너를 감시하므로 페일오버할 수 없습니다. "
-                               "마스터의 서비스 이름을 지정하세요"
-                             : "이 Sentinel이 감시하는 주소의 Redis가 파일에 없어 제외합니다");
+    compose_report_skipped(
+        compose, sentinel->line, label,
+        is_loopback ? "this Sentinel monitors its own container, so it can never fail "
+                      "over; give it the master's service name"
+                    : "no Redis in this file has the address that this Sentinel monitors, "
+                      "so it is left out",
+        is_loopback ? "Sentinel이 자기 컨테이너를 감시하므로 페일오버할 수 없습니다. "
+                      "마스터의 서비스 이름을 지정하세요"
+                    : "이 Sentinel이 감시하는 주소의 Redis가 파일에 없어 제외합니다");
     import_assume(compose->import,
                   tr(language,
                      "%s cannot fail over, because it monitors %s, where no Redis of these files "
@@ -459,9 +468,10 @@ static bool watch_resolve(struct compose *compose, struct watch *watch)
     return false;
 }
 
-static void watch_add(FILE *to, const char *name, unsigned long number, unsigned long most)
+static void write_sentinel_parameter(FILE *to, const char *name, unsigned long number,
+                                     unsigned long max)
 {
-    if (number > 0 && number <= most)
+    if (number > 0 && number <= max)
         fprintf(to, " %s=%lu", name, number);
 }
 
@@ -496,9 +506,9 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     }
     if (watch.store < 0 || compose->services[watch.store].part != PART_STORE ||
         compose->services[watch.store].made == 0) {
-        compose_left(compose, service->line, service->name,
-                     "this Sentinel does not monitor any Redis server in this file",
-                     "감시 대상인 Redis가 이 파일에 없습니다");
+        compose_report_skipped(compose, service->line, service->name,
+                               "this Sentinel does not monitor any Redis server in this file",
+                               "감시 대상인 Redis가 이 파일에 없습니다");
         service->none = true;
         return;
     }
@@ -507,54 +517,54 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     FILE *to = compose->import->world;
     fprintf(to, "add sentinel %s on %s watch=%s", name, machine,
             compose->services[watch.store].address);
-    watch_add(to, "quorum", watch.quorum, 1000);
-    watch_add(to, "down-after-milliseconds", watch.down_after, 1000000000);
-    watch_add(to, "failover-timeout", watch.failover_timeout, 1000000000);
-    watch_add(to, "parallel-syncs", watch.parallel_syncs, 1000);
+    write_sentinel_parameter(to, "quorum", watch.quorum, 1000);
+    write_sentinel_parameter(to, "down-after-milliseconds", watch.down_after, 1000000000);
+    write_sentinel_parameter(to, "failover-timeout", watch.failover_timeout, 1000000000);
+    write_sentinel_parameter(to, "parallel-syncs", watch.parallel_syncs, 1000);
     fputc('\n', to);
 }
 
 /* Returns true if `service` belongs in the address list for `target`, as one of its Sentinels, a
  * node of its Redis Cluster or a broker of its Kafka cluster. */
-static bool is_named(const struct compose_service *asked, uint32_t place,
-                     const struct compose_service *service)
+static bool is_in_address_list(const struct compose_service *target, uint32_t place,
+                               const struct compose_service *service)
 {
-    if (asked->part == PART_LOG || asked->cluster)
-        return asked->group && service->group == asked->group;
-    return asked->part == PART_STORE && service->watches == place + 1;
+    if (target->part == PART_LOG || target->cluster)
+        return target->group && service->group == target->group;
+    return target->part == PART_STORE && service->watches == place + 1;
 }
 
 bool compose_has_via(const struct compose *compose, uint32_t place)
 {
-    const struct compose_service *asked = &compose->services[place];
-    for (uint32_t i = 0; i < compose->service_count && asked->part == PART_STORE; i++)
-        if (is_named(asked, place, &compose->services[i]))
+    const struct compose_service *target = &compose->services[place];
+    for (uint32_t i = 0; i < compose->service_count && target->part == PART_STORE; i++)
+        if (is_in_address_list(target, place, &compose->services[i]))
             return true;
     return false;
 }
 
-void compose_way_add(const struct compose *compose, uint32_t place, const char *key,
-                     struct text *way)
+void compose_append_target(const struct compose *compose, uint32_t place, const char *key,
+                           struct text *out)
 {
-    const struct compose_service *asked = &compose->services[place];
+    const struct compose_service *target = &compose->services[place];
     unsigned count = 0;
-    text_add_char(way, ' ');
+    text_add_char(out, ' ');
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
-        for (uint32_t j = 0; is_named(asked, place, service) && j < service->made; j++) {
-            const char *first = asked->part == PART_LOG ? key : "via";
-            text_add(way, count == 0 ? first : "");
-            text_add(way, count++ == 0 ? "=" : ",");
-            text_add(way, service->names[j]);
+        for (uint32_t j = 0; is_in_address_list(target, place, service) && j < service->made; j++) {
+            const char *first = target->part == PART_LOG ? key : "via";
+            text_add(out, count == 0 ? first : "");
+            text_add(out, count++ == 0 ? "=" : ",");
+            text_add(out, service->names[j]);
         }
     }
     if (count == 0)
-        text_printf(way, "%s=%s", key, asked->address);
+        text_printf(out, "%s=%s", key, target->address);
 }
 
-void compose_way_put(const struct compose *compose, uint32_t place, const char *key)
+void compose_write_target(const struct compose *compose, uint32_t place, const char *key)
 {
     char words[1024];
-    compose_way_add(compose, place, key, &TEXT_CLEARED(words));
+    compose_append_target(compose, place, key, &TEXT_CLEARED(words));
     fputs(words, compose->import->world);
 }

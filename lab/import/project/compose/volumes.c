@@ -48,7 +48,8 @@ static void path_normalize(char to[DATA_DIRECTORY_BYTES], const char *folder, co
 void volume_mount_add(struct compose_service *service, const char *target, enum volume_type type,
                       struct source_line place)
 {
-    service->volumes = plan_more(service->volumes, service->volume_count, sizeof *service->volumes);
+    service->volumes =
+        plan_grow_array(service->volumes, service->volume_count, sizeof *service->volumes);
     struct volume_mount *mount = &service->volumes[service->volume_count++];
     *mount = (struct volume_mount){.type = type, .place = place};
     path_normalize(mount->target, "", target);

@@ -74,7 +74,7 @@ void compose_machine(struct compose *compose, struct compose_service *service, c
         plan_name(compose->plan, service->machine, host, "host");
         fprintf(to, "machine %s", service->machine);
         if (bytes > 0)
-            plan_put(to, "ram", bytes, UNIT_SIZE);
+            plan_write_setting(to, "ram", bytes, UNIT_SIZE);
         if (cores > 0)
             fprintf(to, " cores=%u", cores);
         if (limit % 100 != 0)
@@ -210,14 +210,14 @@ static unsigned long attempts_of(const struct compose *compose,
 static void monitor_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     if (compose->monitor) {
-        compose_left(compose, service->line, service->name, "only one monitor is supported",
-                     "monitor는 하나만 둘 수 있습니다");
+        compose_report_skipped(compose, service->line, service->name,
+                               "only one monitor is supported", "monitor는 하나만 둘 수 있습니다");
         service->none = true;
         return;
     }
     compose->monitor = service;
     compose_part_begin(compose, service, "monitor", name);
-    compose_monitor_put(compose, service);
+    compose_write_monitor_settings(compose, service);
     fputc('\n', compose->import->world);
 }
 
@@ -234,7 +234,7 @@ static bool is_database_proxy(const struct compose *compose, struct compose_serv
             primary = used->copies ? used->copies : service->uses[i].service + 1;
     }
     if (primary)
-        compose_left(
+        compose_report_skipped(
             compose, service->line, service->name,
             "a load balancer in front of databases is not simulated; callers connect directly to "
             "the primary",
@@ -244,7 +244,8 @@ static bool is_database_proxy(const struct compose *compose, struct compose_serv
     return service->none = primary != 0;
 }
 
-static void part_make(struct compose *compose, struct compose_service *service, const char *name)
+static void generate_component(struct compose *compose, struct compose_service *service,
+                               const char *name)
 {
     static void (*const makers[])(struct compose *, struct compose_service *,
                                   const char *) = {[PART_SERVER] = compose_server_make,
@@ -254,10 +255,10 @@ static void part_make(struct compose *compose, struct compose_service *service, 
                                                    [PART_MARIADB] = compose_database_make,
                                                    [PART_BOUNCER] = compose_bouncer_make,
                                                    [PART_MEMCACHED] = compose_memcached_make,
-                                                   [PART_STORE] = compose_store_make,
+                                                   [PART_STORE] = compose_redis_make,
                                                    [PART_SENTINEL] = compose_sentinel_make,
-                                                   [PART_QUEUE] = compose_queue_make,
-                                                   [PART_LOG] = compose_log_make,
+                                                   [PART_QUEUE] = compose_rabbitmq_make,
+                                                   [PART_LOG] = compose_kafka_make,
                                                    [PART_BALANCER] = compose_server_make,
                                                    [PART_MONITOR] = monitor_make};
     if (service->part != PART_BALANCER ||
@@ -266,7 +267,8 @@ static void part_make(struct compose *compose, struct compose_service *service, 
 }
 
 /* Writes the settings that Docker or Kubernetes adds to the process. */
-static void container_put(const struct compose *compose, const struct compose_service *service)
+static void write_container_settings(const struct compose *compose,
+                                     const struct compose_service *service)
 {
     FILE *to = compose->world;
     const char *restart = restart_of(compose, service);
@@ -287,13 +289,13 @@ static void container_put(const struct compose *compose, const struct compose_se
         fprintf(to, " restart=%s", restart);
     fputs(" restart_by=docker", to);
     if (grace_ns != 0 && grace_ns <= 86400 * SECOND_NS)
-        plan_put(to, "TimeoutStopSec", grace_ns, UNIT_DURATION);
+        plan_write_setting(to, "TimeoutStopSec", grace_ns, UNIT_DURATION);
     if (restart && attempts_of(compose, service) > 0)
-        plan_put(to, "MaximumRetryCount", attempts_of(compose, service), UNIT_COUNT);
+        plan_write_setting(to, "MaximumRetryCount", attempts_of(compose, service), UNIT_COUNT);
     if (shares_host(compose, service) && cpu > 0)
         fprintf(to, " cpu_limit=%u.%02u", cpu / 100, cpu % 100);
     if (shares_host(compose, service) && memory >= 6 << 20)
-        plan_put(to, "memory_limit", memory, UNIT_SIZE);
+        plan_write_setting(to, "memory_limit", memory, UNIT_SIZE);
 }
 
 static void facts_add(const struct compose *compose, struct compose_service *service)
@@ -356,7 +358,8 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
 /* Generates one replica. Its lines are buffered so that they follow those of any component that
  * is generated in the meantime, and the container's settings are appended to each of its own
  * processes. */
-static void lines_make(struct compose *compose, struct compose_service *service, const char *name)
+static void generate_replica_lines(struct compose *compose, struct compose_service *service,
+                                   const char *name)
 {
     FILE *outer = compose->import->world;
     const char *outer_component = compose->import->component, *at, *line;
@@ -364,7 +367,7 @@ static void lines_make(struct compose *compose, struct compose_service *service,
     size_t bytes;
     compose->import->world = or_abort(open_memstream(&lines, &bytes));
     compose->import->component = name;
-    part_make(compose, service, name);
+    generate_component(compose, service, name);
     if (!service->none)
         facts_add(compose, service);
     if (fclose(compose->import->world) != 0)
@@ -375,7 +378,7 @@ static void lines_make(struct compose *compose, struct compose_service *service,
         const char *own = service->balances ? "add balancer " : "add ";
         fwrite(line, 1, bytes, compose->world);
         if (strncmp(line, own, strlen(own)) == 0)
-            container_put(compose, service);
+            write_container_settings(compose, service);
         fputc('\n', compose->world);
     }
     free(lines);
@@ -402,7 +405,8 @@ static void service_make(struct compose *compose, uint32_t place)
     struct compose_service *service = &compose->services[place];
     char address[PLAN_NAME], longer[PLAN_NAME + 12];
     if (service->part == PART_BESIDE) {
-        compose_left(compose, service->line, service->name, service->beside[0], service->beside[1]);
+        compose_report_skipped(compose, service->line, service->name, service->beside[0],
+                               service->beside[1]);
         return;
     }
     plan_name(compose->plan, address, service->name, "service");
@@ -417,12 +421,12 @@ static void service_make(struct compose *compose, uint32_t place)
         memcpy(service->names[i], name, sizeof name);
         if (i == 0)
             memcpy(service->address, name, sizeof name);
-        lines_make(compose, service, name);
+        generate_replica_lines(compose, service, name);
         service->made = service->none ? 0 : i + 1;
     }
     if (service->replicas == 0)
-        compose_left(compose, service->line, service->name, "replicas is set to 0",
-                     "레플리카가 0개입니다");
+        compose_report_skipped(compose, service->line, service->name, "replicas is set to 0",
+                               "레플리카가 0개입니다");
     compose_companions_make(compose, service);
     if (service->pod && service->made > 0 && service->part != PART_STAND_IN && service->user &&
         strcmp(service->user, "op=http") == 0 && !service->balances)
@@ -435,7 +439,8 @@ static void service_make(struct compose *compose, uint32_t place)
 
 /* Returns true if `used` must be generated before `service`. Servers and balancers need all
  * their dependencies first, whereas a broker needs only other brokers of its own kind. */
-static bool waits_for(const struct compose_service *service, const struct compose_service *used)
+static bool must_generate_first(const struct compose_service *service,
+                                const struct compose_service *used)
 {
     if (service->part == PART_SERVER || service->part == PART_BALANCER)
         return true;
@@ -450,7 +455,7 @@ void compose_make(struct compose *compose, uint32_t place)
         return;
     service->begun = true;
     for (uint32_t i = 0; i < service->use_count; i++)
-        if (waits_for(service, &compose->services[service->uses[i].service]))
+        if (must_generate_first(service, &compose->services[service->uses[i].service]))
             compose_make(compose, service->uses[i].service);
     const char *before = service_enter(compose, service);
     service_make(compose, place);

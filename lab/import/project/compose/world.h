@@ -48,11 +48,12 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
                            const char *name);
 void compose_bouncer_make(struct compose *compose, struct compose_service *service,
                           const char *name);
-void compose_queue_make(struct compose *compose, struct compose_service *service, const char *name);
-void compose_log_make(struct compose *compose, struct compose_service *service, const char *name);
+void compose_rabbitmq_make(struct compose *compose, struct compose_service *service,
+                           const char *name);
+void compose_kafka_make(struct compose *compose, struct compose_service *service, const char *name);
 void compose_memcached_make(struct compose *compose, struct compose_service *service,
                             const char *name);
-void compose_store_make(struct compose *compose, struct compose_service *service, const char *name);
+void compose_redis_make(struct compose *compose, struct compose_service *service, const char *name);
 void compose_sentinel_make(struct compose *compose, struct compose_service *service,
                            const char *name);
 
@@ -61,7 +62,7 @@ const char *compose_store_variable(const struct compose_service *service, const 
 /* Writes `cluster create` for each Redis Cluster. Call it after all Redis servers are generated. */
 void compose_clusters_make(struct compose *compose);
 /* Writes the synchronous standbys of this database. Call it after all databases are generated. */
-void compose_standbys_put(const struct compose *compose, uint32_t place);
+void compose_write_standbys(const struct compose *compose, uint32_t place);
 /* Adds the balancers from nginx's configuration files. Returns false if there are no files or
  * they lead to no server. */
 bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name);
@@ -76,7 +77,7 @@ bool compose_haproxy_is(const struct compose_service *service);
 bool compose_haproxy_make(struct compose *compose, struct compose_service *service,
                           const char *name, const char *machine);
 /* Writes the settings from the mounted prometheus.yml and alertmanager.yml. */
-void compose_monitor_put(struct compose *compose, const struct compose_service *service);
+void compose_write_monitor_settings(struct compose *compose, const struct compose_service *service);
 /* Writes the alerts from the monitor's rule files. Call it after all components are generated. */
 void compose_alerts_make(struct compose *compose, const struct compose_service *service);
 /* Writes the alerts of one rule file. `jobs` maps each scrape job to a comma-separated list of
@@ -89,9 +90,9 @@ void compose_address_make(struct compose *compose, struct compose_service *servi
 
 /* Appends the parameter through which callers reach the service: " KEY=cache", "
  * KEY=kafka-1,kafka-2", or " via=s1,s2,s3" if Sentinels monitor it. */
-void compose_way_add(const struct compose *compose, uint32_t place, const char *key,
-                     struct text *way);
-void compose_way_put(const struct compose *compose, uint32_t place, const char *key);
+void compose_append_target(const struct compose *compose, uint32_t place, const char *key,
+                           struct text *way);
+void compose_write_target(const struct compose *compose, uint32_t place, const char *key);
 /* Returns true if the service can be reached with via=. */
 bool compose_has_via(const struct compose *compose, uint32_t place);
 

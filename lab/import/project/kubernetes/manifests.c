@@ -63,7 +63,7 @@ static void object_add(struct manifests *manifests, struct object object)
     if (!object.name[0] || manifests->count == OBJECTS_MAX)
         return;
     manifests->objects =
-        plan_more(manifests->objects, manifests->count, sizeof *manifests->objects);
+        plan_grow_array(manifests->objects, manifests->count, sizeof *manifests->objects);
     manifests->objects[manifests->count++] = object;
 }
 
@@ -353,8 +353,9 @@ static void autoscaler_read(const struct object *hpa, struct pod *pod)
              max > min ? max : min, percent);
 }
 
-static void surroundings_read(const struct manifests *manifests, const struct object *workload,
-                              struct compose_service *service)
+static void read_services_and_autoscaler(const struct manifests *manifests,
+                                         const struct object *workload,
+                                         struct compose_service *service)
 {
     for (const struct object *other = manifests->objects;
          other < manifests->objects + manifests->count; other++) {
@@ -410,7 +411,7 @@ static void workload_read(const struct manifests *manifests, const struct object
     probe_read(workload, container, "liveness", service);
     probe_read(workload, container, "readiness", service);
     probe_read(workload, container, "startup", service);
-    surroundings_read(manifests, workload, service);
+    read_services_and_autoscaler(manifests, workload, service);
     /* The simulator scales a server's pods itself, and Kafka's brokers find each other. */
     service->replicas = service->part == PART_LOG || pod->replicas == 0 ? pod->replicas : 1;
     service->has_failover = pod->replicas > service->replicas && service->part != PART_SERVER &&

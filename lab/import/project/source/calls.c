@@ -5,7 +5,8 @@
 #include "lab/import/project/source/index.h"
 #include "sim/engine/ascii.h"
 
-#define LOOK_MAX       2000U /* Limits each search, in tokens, so that no file is slow to scan. */
+#define MAX_SEARCH_TOKENS                                                                          \
+    2000U                    /* Limits each search, in tokens, so that no file is slow to scan. */
 #define STREAM_POLL_MS 2000U /* The default pollTimeout of a StreamMessageListenerContainer. */
 #define HTTP_VERBS     "get post put patch delete head method"
 /* These run their block or lambda at once.  Any other function may run it later. */
@@ -113,12 +114,13 @@ void declarations_find(struct source_scan *scan)
         if (!type && token_is(file, at + 1, "="))
             type = inferred_type(file, at + 2);
         if (token_is(file, from, "(")) { /* A parameter is visible in the body that follows. */
-            for (to++; to < file->end && to < at + LOOK_MAX && !token_is(file, to, "{ } ; fun");)
+            for (to++;
+                 to < file->end && to < at + MAX_SEARCH_TOKENS && !token_is(file, to, "{ } ; fun");)
                 to = token_next(file, to);
             to = token_is(file, to, "{") ? token_at(file, to)->partner : to;
         }
-        scan->declarations =
-            plan_more(scan->declarations, scan->declaration_count, sizeof *scan->declarations);
+        scan->declarations = plan_grow_array(scan->declarations, scan->declaration_count,
+                                             sizeof *scan->declarations);
         scan->declarations[scan->declaration_count++] =
             (struct declaration){token_hash(file, at), type, from, to};
     }
@@ -145,7 +147,8 @@ static uint32_t type_of(const struct source_scan *scan, uint32_t at, uint32_t bo
 static bool follows_arrow(const struct source_file *file, uint32_t at)
 {
     const uint32_t parent = token_at(file, at)->parent;
-    for (uint32_t i = at - 1; i > parent && at - i < LOOK_MAX && !token_is(file, i, "; , }"); i--) {
+    for (uint32_t i = at - 1;
+         i > parent && at - i < MAX_SEARCH_TOKENS && !token_is(file, i, "; , }"); i--) {
         if (token_is(file, i, "->"))
             return true;
         i = token_at(file, i)->partner;
@@ -291,7 +294,7 @@ void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close)
         call.is_unsafe |= has_written && (call.kind == CALL_KAFKA || call.kind == CALL_RABBIT);
         if (!call.title)
             blocking_read_classify(file, type, at, &call);
-        index->calls = plan_more(index->calls, index->call_count, sizeof call);
+        index->calls = plan_grow_array(index->calls, index->call_count, sizeof call);
         index->calls[index->call_count++] = call;
     }
 }

@@ -102,7 +102,7 @@ static size_t token_cut(struct source_file *file, size_t offset)
 
 static struct code_token *token_add(struct source_file *file, const char *at)
 {
-    file->tokens = plan_more(file->tokens, file->end, sizeof *file->tokens);
+    file->tokens = plan_grow_array(file->tokens, file->end, sizeof *file->tokens);
     file->tokens[file->end] = (struct code_token){.at = at, .partner = file->end};
     return &file->tokens[file->end++];
 }

@@ -79,7 +79,7 @@ static struct mention *mention_add(struct mentions *mentions, const struct sourc
 {
     if (!at)
         return NULL;
-    mentions->rows = plan_more(mentions->rows, mentions->count, sizeof *mentions->rows);
+    mentions->rows = plan_grow_array(mentions->rows, mentions->count, sizeof *mentions->rows);
     struct mention *row = &mentions->rows[mentions->count++];
     *row = (struct mention){.feature = feature,
                             .source = {file->path, import_line_number(file->code, at)},

@@ -177,12 +177,12 @@ void jvm_heap_put(const struct compose *compose, const struct compose_service *s
     variables_free(&options);
     if (heap < MIB || heap > MIB * MIB)
         return;
-    plan_put(to, "heap", heap, UNIT_SIZE);
+    plan_write_setting(to, "heap", heap, UNIT_SIZE);
     if (limit == 0 || limit >= JVM_MIN_BYTES || is_jvm)
         return;
-    plan_put(to, "base_heap", limit / 32, UNIT_SIZE);
-    plan_put(to, "base_memory", limit / 4, UNIT_SIZE);
-    compose_left(
+    plan_write_setting(to, "base_heap", limit / 32, UNIT_SIZE);
+    plan_write_setting(to, "base_memory", limit / 4, UNIT_SIZE);
+    compose_report_skipped(
         compose, service->line, service->name,
         "the memory limit is too small for a JVM, so base_heap and base_memory are estimates",
         "메모리 한도가 JVM을 실행하기에 너무 작아 base_heap과 base_memory에 추정값을 넣었습니다");

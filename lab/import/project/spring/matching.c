@@ -36,7 +36,7 @@ static unsigned name_score(const char *name, const struct spring_module *module)
 }
 
 /* Copies the value after `key` in a line of YAML, unless the line has none. */
-static void value_take(const char *line, const char *key, char value[256])
+static void copy_yaml_value(const char *line, const char *key, char value[256])
 {
     const char *at = strstr(line, key);
     if (at && !memchr(line, '#', (size_t)(at - line)))
@@ -46,7 +46,8 @@ static void value_take(const char *line, const char *key, char value[256])
 /* Returns the Dockerfile from which this Compose file builds the service's image, or NULL.  The
  * file is only scanned, because a mistake in a file that was not chosen must not stop the import.
  */
-static char *builder_in(const char *path, const char *text, const struct compose_service *service)
+static char *dockerfile_in_compose_file(const char *path, const char *text,
+                                        const struct compose_service *service)
 {
     char image[256] = "", context[256] = "", file[256] = "Dockerfile", words[1024];
     const char *at = strstr(text, "services:");
@@ -71,10 +72,10 @@ static char *builder_in(const char *path, const char *text, const struct compose
         if (blanks == 0)
             return NULL;
         text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-        value_take(words, "image:", image);
-        value_take(words, "build:", context);
-        value_take(words, "context:", context);
-        value_take(words, "dockerfile:", file);
+        copy_yaml_value(words, "image:", image);
+        copy_yaml_value(words, "build:", context);
+        copy_yaml_value(words, "context:", context);
+        copy_yaml_value(words, "dockerfile:", file);
     }
 }
 
@@ -88,7 +89,7 @@ static char *dockerfile_find(const struct compose *compose, const struct compose
         char *text = import_has(path_base(path), "compose") && import_has(path, ".yml|.yaml")
                          ? project_read(path)
                          : NULL;
-        found = text ? builder_in(path, text, service) : NULL;
+        found = text ? dockerfile_in_compose_file(path, text, service) : NULL;
         free(text);
     }
     /* CI usually builds a Spring service's image from the Dockerfile at the root. */

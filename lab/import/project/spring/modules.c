@@ -50,9 +50,9 @@ static char *build_read(const struct project *project, const char *folder)
 /* Appends the blocks of an outer Gradle file that configure this module. */
 static void outer_blocks_write(FILE *to, const char *outer, const char *name)
 {
-    char single[80], twice[80];
-    snprintf(single, sizeof single, ":%s')", name);
-    snprintf(twice, sizeof twice, ":%s\")", name);
+    char single_quoted[80], double_quoted[80];
+    snprintf(single_quoted, sizeof single_quoted, ":%s')", name);
+    snprintf(double_quoted, sizeof double_quoted, ":%s\")", name);
     const char *line;
     bool is_own = false;
     for (size_t bytes; (line = import_line(&outer, &bytes)) != NULL;) {
@@ -60,10 +60,10 @@ static void outer_blocks_write(FILE *to, const char *outer, const char *name)
             is_own = false;
         if (is_own)
             fprintf(to, "%.*s\n", (int)bytes, line);
-        is_own |=
-            strncmp(line, "subprojects", 11) == 0 || strncmp(line, "allprojects", 11) == 0 ||
-            (strncmp(line, "project(", 8) == 0 && (memmem(line, bytes, single, strlen(single)) ||
-                                                   memmem(line, bytes, twice, strlen(twice))));
+        is_own |= strncmp(line, "subprojects", 11) == 0 || strncmp(line, "allprojects", 11) == 0 ||
+                  (strncmp(line, "project(", 8) == 0 &&
+                   (memmem(line, bytes, single_quoted, strlen(single_quoted)) ||
+                    memmem(line, bytes, double_quoted, strlen(double_quoted))));
     }
 }
 
@@ -164,7 +164,7 @@ static void module_read(struct spring_modules *modules, struct spring_module *mo
 static void module_add(struct spring_modules *modules, uint32_t first, size_t folder_bytes)
 {
     const struct project *project = modules->project;
-    modules->rows = plan_more(modules->rows, modules->count, sizeof *modules->rows);
+    modules->rows = plan_grow_array(modules->rows, modules->count, sizeof *modules->rows);
     struct spring_module *module = &modules->rows[modules->count++];
     module->first = first;
     module->folder = xstrndup(project->paths[first], folder_bytes);
@@ -286,7 +286,7 @@ void spring_app_activate(struct spring_app *app, const struct properties *proper
         for (const struct mention *row = own->rows; row && row < own->rows + own->count; row++) {
             if (!properties_condition_holds(properties, row->profile))
                 continue;
-            active->rows = plan_more(active->rows, active->count, sizeof *row);
+            active->rows = plan_grow_array(active->rows, active->count, sizeof *row);
             active->rows[active->count++] = *row;
             if (spring_is_better_evidence(row->source.file, best[row->feature].file))
                 best[row->feature] = row->source;

@@ -28,8 +28,8 @@ static void key_of(const char *name, size_t bytes, char key[NAME_MAX_BYTES])
 void properties_begin(struct properties *properties, const char *file_profile,
                       enum property_rank rank)
 {
-    properties->documents =
-        plan_more(properties->documents, properties->document_count, sizeof *properties->documents);
+    properties->documents = plan_grow_array(properties->documents, properties->document_count,
+                                            sizeof *properties->documents);
     properties->documents[properties->document_count] = (struct property_document){
         .file_profile = xstrdup(file_profile), .rank = rank, .root = properties->document_count};
     properties->document_count++;
@@ -76,7 +76,8 @@ void properties_add(struct properties *properties, const char *name, const char 
         document->condition = xstrdup(condition);
         return;
     }
-    properties->rows = plan_more(properties->rows, properties->count, sizeof *properties->rows);
+    properties->rows =
+        plan_grow_array(properties->rows, properties->count, sizeof *properties->rows);
     properties->rows[properties->count++] =
         (struct property){.key = xstrdup(key),
                           .name = xstrdup(name),

@@ -51,7 +51,7 @@ struct properties {
 
 /* Adds a .yml or .properties text. `name` is its file name, and `start` is the location of its
  * first line, whose path must outlive the properties. Invalid YAML is reported with
- * import_wrong. */
+ * import_report_error. */
 void properties_load(struct properties *properties, struct import *import, const char *name,
                      struct source_line start, const char *text, enum property_rank rank);
 /* Starts a document, to which properties_add then adds. */

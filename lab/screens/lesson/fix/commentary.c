@@ -12,7 +12,7 @@ struct subject {
     const struct trial *trial;
 };
 
-static bool fill_place(void *user, const char *name, struct text *to)
+static bool fill_commentary_placeholder(void *user, const char *name, struct text *to)
 {
     const struct subject *subject = user;
     for (uint32_t i = 0; i < subject->table->place_count; i++)
@@ -89,7 +89,7 @@ static void add_missed_goal(struct text *to, struct subject *subject, uint32_t g
                 fix_limit(subject->model, subject->table, goal).text);
     if (goal_miss(subject, goal)) {
         start_sentence(to);
-        prose_format_with(to, goal_miss(subject, goal), fill_place, subject);
+        prose_format_with(to, goal_miss(subject, goal), fill_commentary_placeholder, subject);
     }
 }
 
@@ -215,9 +215,10 @@ void fix_add_reason(struct text *to, const struct model *model, const struct tri
         return;
     }
     if (why)
-        lesson_prose(to, why, fill_place, &subject);
+        lesson_prose(to, why, fill_commentary_placeholder, &subject);
     else if (missed >= 0 && goal_miss(&subject, (uint32_t)missed))
-        prose_format_with(to, goal_miss(&subject, (uint32_t)missed), fill_place, &subject);
+        prose_format_with(to, goal_miss(&subject, (uint32_t)missed), fill_commentary_placeholder,
+                          &subject);
     else if (missed >= 0)
         add_missed_goal(to, &subject, (uint32_t)missed);
     if (!why)
@@ -236,7 +237,7 @@ void fix_commentary(struct text *to, const struct model *model, const struct fix
         return;
     }
     if (why) {
-        lesson_prose(to, why, fill_place, &subject);
+        lesson_prose(to, why, fill_commentary_placeholder, &subject);
     } else if (trial->state == TRIAL_PASSED) {
         text_add(to, tr(model->language, "Meets every goal.", "모든 목표를 달성했습니다."));
         add_prices(to, &subject);

@@ -45,7 +45,7 @@ static const struct trial *pictured_trial(const struct model *model)
     return snapshot && snapshot->look.now_ns > 0 ? trial : &table->trials[0];
 }
 
-static void take_row_goal(struct stage *stage, const struct fix_table *table)
+static void set_row_count_goal(struct stage *stage, const struct fix_table *table)
 {
     for (uint32_t i = 0; i < table->column_count; i++) {
         const struct fix_column *column = &table->columns[i];
@@ -58,8 +58,8 @@ static void take_row_goal(struct stage *stage, const struct fix_table *table)
 }
 
 /* Returns false if the trial has no snapshot of this variant. */
-static bool stage_of(struct stage *stage, const struct model *model, const struct trial *trial,
-                     uint32_t variant)
+static bool load_trial_stage(struct stage *stage, const struct model *model,
+                             const struct trial *trial, uint32_t variant)
 {
     const struct trial_snapshot *snapshot = trial->recordings[variant].snapshot;
     flow_stage(stage, model);
@@ -71,7 +71,7 @@ static bool stage_of(struct stage *stage, const struct model *model, const struc
     stage->recorded = true;
     if (!snapshot)
         return false;
-    take_row_goal(stage, fix_of(model)->table);
+    set_row_count_goal(stage, fix_of(model)->table);
     trial_snapshot_show(snapshot, stage);
     stage->ended = trial->recordings[variant].frozen;
     stage->fault_ns = fix_of(model)->table->fault_ns;
@@ -86,7 +86,7 @@ static struct stage *baseline_of(const struct stage *stage)
     static struct stage baseline;
     const struct trial *unchanged = &fix_of(stage->model)->table->trials[0];
     bool compares = stage->ended && pictured_trial(stage->model) != unchanged &&
-                    stage_of(&baseline, stage->model, unchanged, stage->variants[0]);
+                    load_trial_stage(&baseline, stage->model, unchanged, stage->variants[0]);
     return compares ? &baseline : NULL;
 }
 
@@ -101,13 +101,13 @@ static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas,
     if (!stage->picture->rows && !canvas->phone)
         return PICTURE_MAX_ROWS;
     if (!stage->picture->rows) {
-        stage_of(&other, stage->model, &table->trials[0], stage->variants[0]);
+        load_trial_stage(&other, stage->model, &table->trials[0], stage->variants[0]);
         return ui_max(picture_compared_rows(&other, NULL, 0, canvas, area),
                       picture_compared_rows(stage, baseline_of(stage), 0, canvas, area));
     }
     for (const struct trial *trial = table->trials; trial < table->trials + table->trial_count;
          trial++)
-        if (stage_of(&other, stage->model, trial, table_shown_variant(table, trial)) ||
+        if (load_trial_stage(&other, stage->model, trial, table_shown_variant(table, trial)) ||
             trial == table->trials)
             rows = ui_max(rows, other.picture->rows(&other, columns));
     return rows;
@@ -153,8 +153,8 @@ static bool row_names_its_changes(const struct model *model, const struct change
            ui_width(fix_label(model, change).text) <= layout->option_end - layout->option;
 }
 
-static void verdict_take(struct verdict_text *verdict, const struct model *model,
-                         const struct trial *trial, const struct table_layout *layout)
+static void build_verdict_text(struct verdict_text *verdict, const struct model *model,
+                               const struct trial *trial, const struct table_layout *layout)
 {
     enum language language = model->language;
     *verdict = (struct verdict_text){.real = !layout->real ? fix_real(model, &trial->change) : "",
@@ -219,7 +219,7 @@ static int verdict_rows(const struct model *model, struct canvas *canvas, int co
     int rows = 2;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         const struct trial *trial = &table->trials[i];
-        verdict_take(&verdict, model, trial, layout);
+        build_verdict_text(&verdict, model, trial, layout);
         if (!verdict.sentence[0] && change_option(&trial->change) >= 0)
             fix_add_reason(&TEXT(verdict.sentence), model, trial);
         rows =
@@ -241,7 +241,7 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
                                         "함께 적용할 대응책의 번호를 누르세요."));
         return;
     }
-    verdict_take(&verdict, model, fix_selected(model), layout);
+    build_verdict_text(&verdict, model, fix_selected(model), layout);
     verdict_draw(canvas, area, &verdict, true);
 }
 
@@ -299,17 +299,17 @@ static void rows_wanted(int rows[FIX_PARTS], struct stage *stage, const struct c
                         int columns)
 {
     const struct fix_table *table = fix_of(stage->model)->table;
-    bool roomy = canvas->large || canvas->phone;
+    bool has_room = canvas->large || canvas->phone;
     rows[FIX_TOP_GAP] = canvas->phone;
     rows[FIX_CASE] = pictured_trial(stage->model)->variant_count > 1;
     rows[FIX_GOAL_GAP] = canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_CASE]) : 1;
     rows[FIX_PICTURE] = picture_rows_wanted(stage, canvas, columns);
     rows[FIX_PICTURE_GAP] = rows[FIX_VERDICT_GAP] = rows[FIX_TABLE_GAP] = 1;
     rows[FIX_HEADER] = !canvas->phone;
-    rows[FIX_RULE] = roomy;
+    rows[FIX_RULE] = has_room;
     rows[FIX_ROWS] = (int)table->trial_count;
     rows[FIX_ROW_GAPS] = (canvas->phone ? TAP_ROWS - 1 : canvas->large) * (rows[FIX_ROWS] - 1);
-    rows[FIX_BUTTON] = roomy ? TAP_ROWS : 0;
+    rows[FIX_BUTTON] = has_room ? TAP_ROWS : 0;
 }
 
 /* Shrinks the sections in the order of `cuts` until all of them fit. Row gaps are cut all at
@@ -411,7 +411,7 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     if (!fix->table)
         return;
     const struct trial *pictured = pictured_trial(model);
-    stage_of(&stage, model, pictured, table_shown_variant(fix->table, pictured));
+    load_trial_stage(&stage, model, pictured, table_shown_variant(fix->table, pictured));
     struct table_layout layout = fix_table_layout(model, canvas, body.columns);
     fix_add_goal(&TEXT(goal), model);
     rows[FIX_GOAL] = ui_paragraph_rows(body.columns, goal);

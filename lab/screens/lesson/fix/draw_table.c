@@ -39,8 +39,8 @@ static int cost_column(const struct fix_table *table, const struct trial *trial)
 
 /* Formats a column's value, in red if it misses its goal. If `named` is set, the column's
  * heading precedes the value. */
-static struct label figure_of(const struct model *model, const struct trial *trial, int index,
-                              bool named)
+static struct label format_fix_figure(const struct model *model, const struct trial *trial,
+                                      int index, bool named)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct label label = {""};
@@ -59,10 +59,10 @@ static struct label figure_of(const struct model *model, const struct trial *tri
 
 struct label fix_cost(const struct model *model, const struct trial *trial)
 {
-    return figure_of(model, trial, cost_column(fix_of(model)->table, trial), true);
+    return format_fix_figure(model, trial, cost_column(fix_of(model)->table, trial), true);
 }
 
-static const char *mark_of(const struct fix *fix, uint32_t index)
+static const char *trial_status_mark(const struct fix *fix, uint32_t index)
 {
     const struct trial *trial = &fix->table->trials[index];
     if (fix->combining && change_option(&trial->change) >= 0)
@@ -88,7 +88,7 @@ struct table_widths {
     int option, real, bar, figure, heading, cost;
 };
 
-static struct table_widths widths_of(const struct model *model)
+static struct table_widths measure_column_widths(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct table_widths widths = {.bar = BAR_COLUMNS, .figure = FIGURE_COLUMNS};
@@ -103,7 +103,8 @@ static struct table_widths widths_of(const struct model *model)
         if (i <= table->option_count)
             widths.option = ui_max(widths.option, ui_width(fix_label(model, &trial->change).text));
         widths.real = ui_max(widths.real, ui_width(fix_real(model, &trial->change)));
-        widths.figure = ui_max(widths.figure, ui_width(figure_of(model, trial, 0, false).text));
+        widths.figure =
+            ui_max(widths.figure, ui_width(format_fix_figure(model, trial, 0, false).text));
         widths.cost = ui_max(widths.cost, ui_width(fix_cost(model, trial).text));
     }
     return widths;
@@ -129,7 +130,7 @@ struct table_layout fix_table_layout(const struct model *model, const struct can
     struct table_layout layout = {.option = canvas->phone ? 4 : canvas->large ? 7 : 6};
     if (canvas->phone)
         return layout;
-    struct table_widths widths = widths_of(model);
+    struct table_widths widths = measure_column_widths(model);
     int room = columns - layout.option;
     if (canvas->columns < CANVAS_LARGE_COLUMNS || spare_columns(&widths, room) < 0)
         widths.real = 0;
@@ -213,9 +214,9 @@ static void phone_row_draw(const struct model *model, struct canvas *canvas, str
     struct label label = fix_label(model, &trial->change);
     int column = line.column + layout->option, end = line.column + line.columns - 1;
     int shown = ui_max(0, failing_goal(fix->table, trial, 0));
-    struct label figure = figure_of(model, trial, shown, true);
+    struct label figure = format_fix_figure(model, trial, shown, true);
     if (column + ui_width(label.text) + 1 + ui_width(figure.text) > end)
-        figure = figure_of(model, trial, shown, false);
+        figure = format_fix_figure(model, trial, shown, false);
     /* The longest labels also need the padding and the screen's margin. */
     end = ui_max(
         end, ui_min(column + ui_width(label.text) + 1 + ui_width(figure.text), canvas->columns));
@@ -238,7 +239,8 @@ static void table_row_draw(const struct model *model, struct canvas *canvas, str
     const struct trial *trial = &fix->table->trials[index];
     const char *real = layout->real ? fix_real(model, &trial->change) : "";
     int left = line.column;
-    ui_text(canvas, line.row, left + layout->option - 2, 0, STYLE_TEXT, mark_of(fix, index));
+    ui_text(canvas, line.row, left + layout->option - 2, 0, STYLE_TEXT,
+            trial_status_mark(fix, index));
     if (canvas->phone) {
         phone_row_draw(model, canvas, line, layout, index);
         return;
@@ -254,7 +256,7 @@ static void table_row_draw(const struct model *model, struct canvas *canvas, str
     if (layout->bar)
         goal_bar_draw(fix->table, canvas, line.row, left + layout->bar, trial);
     ui_right(canvas, line.row, left + layout->figure_end, STYLE_TEXT,
-             figure_of(model, trial, 0, false).text);
+             format_fix_figure(model, trial, 0, false).text);
     if (layout->cost)
         ui_text_ellipsis(canvas, line.row, left + layout->cost, left + line.columns, STYLE_TEXT,
                          fix_cost(model, trial).text);

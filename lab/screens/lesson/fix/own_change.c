@@ -77,7 +77,7 @@ static bool validate(struct model *model, const struct change *change, const cha
 
 /* Runs typed commands as a row, together with the current combination if there is one. On
  * failure, sets the error message and returns false. */
-static bool try_typed(struct model *model, const char *line)
+static bool run_typed_change(struct model *model, const char *line)
 {
     struct change change =
         fix_of(model)->combining ? fix_of(model)->combination : (struct change){0};
@@ -102,8 +102,8 @@ static void submit_field(struct model *model)
     text_add(&TEXT(line), model->field.text);
     model->wrong = 0;
     if (lesson_next_command(&rest, TEXT(first)) && session_would_change(first)) {
-        prompt_keep(model, line);
-        try_typed(model, line);
+        prompt_history_append(model, line);
+        run_typed_change(model, line);
         return;
     }
     /* The normal prompt handles all other input: `quit`, redis-cli commands and typing errors. */
@@ -136,7 +136,7 @@ bool fix_takes_command(struct model *model, const char *line)
 {
     if (!is_table_open(model) || !session_would_change(line))
         return false;
-    try_typed(model, line);
+    run_typed_change(model, line);
     return true;
 }
 

@@ -22,7 +22,7 @@ static bool is_at_end(const struct model *model)
     return session_now(model->session) >= fix_selected(model)->now_ns;
 }
 
-static void stop(struct model *model)
+static void on_replay_ended(struct model *model)
 {
     struct key key = fix_of(model)->key_after_replay;
     fix_of(model)->key_after_replay = (struct key){0};
@@ -34,7 +34,7 @@ static void stop(struct model *model)
 /* The row has run before, so the replay knows its exact end. */
 static void follow_script(struct model *model)
 {
-    static const struct run_hooks hooks = {.ended = stop};
+    static const struct run_hooks hooks = {.ended = on_replay_ended};
     flow_run_start(model, &hooks);
     flow_of(model)->script.end_ns = fix_selected(model)->now_ns;
     flow_of(model)->script.fault_pending = false;

@@ -245,7 +245,7 @@ static bool can_replay(const struct model *model)
     return is_browsing(model) && trial_has_result(fix_selected(model));
 }
 
-static const char *digit_words(const struct model *model, uint32_t scroll_most)
+static const char *digit_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return is_combining(model) ? tr(model->language, "add or remove", "넣기/빼기") : NULL;
@@ -261,7 +261,7 @@ static const char *digit_words(const struct model *model, uint32_t scroll_most)
 #define DIGITS(label, count)                                                                       \
     {                                                                                              \
         label, ON_LINE, {"try", "실행"}, .act = press_digit, .here = has_##count##_options,        \
-                                         .says = digit_words                                       \
+                                         .says = digit_key_label                                   \
     }
 /* clang-format off */
 HAS_OPTIONS(1) HAS_OPTIONS(2) HAS_OPTIONS(3) HAS_OPTIONS(4) HAS_OPTIONS(5)
@@ -326,7 +326,7 @@ static const struct action keys[] = {
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
-static uint64_t hash_of(const struct lesson *lesson)
+static uint64_t hash_lesson_files(const struct lesson *lesson)
 {
     const char *const files[] = {lesson->world, lesson->text[LANGUAGE_EN].source,
                                  lesson->text[LANGUAGE_KO].source};
@@ -347,7 +347,7 @@ static void close_table(struct model *model)
 static void open_step(struct model *model, uint64_t which)
 {
     struct fix *fix = fix_of(model);
-    uint64_t hash = hash_of(flow_of(model)->lesson);
+    uint64_t hash = hash_lesson_files(flow_of(model)->lesson);
     (void)which;
     fix_close_code(model);
     flow_rewind(model);

@@ -139,7 +139,7 @@ void fix_save_own(struct model *model)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static void restore(struct fix_table *table, const struct change *change)
+static void restore_tried_row(struct fix_table *table, const struct change *change)
 {
     int row = fix_table_row(table, change);
     if (row <= 0)
@@ -214,7 +214,7 @@ static void restore_record(const struct model *model, const char *record)
         if (*record == ' ')
             known &= append_typed_commands(&change, record + 1);
         if (known)
-            restore(fix_of(model)->table, &change);
+            restore_tried_row(fix_of(model)->table, &change);
         if (*record != ',')
             return;
         change = (struct change){0};
@@ -268,7 +268,7 @@ void fix_restore_rows(struct model *model)
     struct fix_table *table = fix_of(model)->table;
     struct change stored = define_stored_change(model);
     table_solution(table, flow_text(model));
-    restore(table, &stored);
+    restore_tried_row(table, &stored);
     for (uint32_t i = 0; i < flow->change_count; i++)
         if (fix_is_record(flow->changes[i]))
             restore_record(model, flow->changes[i] + strlen(RECORD));

@@ -5,7 +5,7 @@
 #include "lab/screens/lesson/flow/prose_words.h"
 
 /* Fills `prose` with the paragraphs of Vary, and returns the length of their first sentence. */
-static size_t task_take(char prose[PROSE_BYTES], const struct model *model)
+static size_t format_task_prose(char prose[PROSE_BYTES], const struct model *model)
 {
     char written[PROSE_BYTES] = "";
     lesson_facts(&TEXT(written), flow_text(model), STEP_VARY, 0);
@@ -19,7 +19,7 @@ static size_t task_take(char prose[PROSE_BYTES], const struct model *model)
 void fix_add_goal(struct text *to, const struct model *model)
 {
     char prose[PROSE_BYTES] = "";
-    size_t length = task_take(prose, model);
+    size_t length = format_task_prose(prose, model);
     text_printf(to, "%.*s", (int)length, prose);
 }
 
@@ -37,7 +37,7 @@ void fix_add_hints(struct text *to, const struct model *model)
     const struct fix *fix = fix_of(model);
     enum language language = model->language;
     char prose[PROSE_BYTES] = "";
-    const char *facts = prose + task_take(prose, model);
+    const char *facts = prose + format_task_prose(prose, model);
     facts += strspn(facts, " \n");
     text_printf(to, "%s%s", facts, facts[0] ? "\n" : "");
     for (uint32_t i = 0; i < fix->hints_shown && fix_hint(model, i); i++) {

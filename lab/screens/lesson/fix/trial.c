@@ -40,7 +40,7 @@ uint32_t table_shown_variant(const struct fix_table *table, const struct trial *
 }
 
 /* Returns TIME_NEVER while "No change" is still looking for its worst moment. */
-static uint64_t moment_of(const struct fix_table *table, uint32_t variant)
+static uint64_t get_freeze_time(const struct fix_table *table, uint32_t variant)
 {
     const struct recording *baseline = &table->trials[0].recordings[variant];
     if (table->moment_ns != TIME_NEVER)
@@ -51,7 +51,7 @@ static uint64_t moment_of(const struct fix_table *table, uint32_t variant)
 /* Returns the time up to which a row may run now. */
 static uint64_t allowed_ns(const struct fix_table *table, const struct trial *trial)
 {
-    uint64_t to_ns = moment_of(table, table_shown_variant(table, trial));
+    uint64_t to_ns = get_freeze_time(table, table_shown_variant(table, trial));
     if (!trial->plays || to_ns == TIME_NEVER)
         return TIME_NEVER;
     uint64_t from_ns = table->fault_ns < to_ns ? table->fault_ns : to_ns;
@@ -59,7 +59,7 @@ static uint64_t allowed_ns(const struct fix_table *table, const struct trial *tr
     return from_ns + (to_ns - from_ns) / (PLAY_NS / MS_NS) * (trial->played_ns / MS_NS);
 }
 
-static void freeze(struct worker *worker, uint32_t variant)
+static void freeze_trial_picture(struct worker *worker, uint32_t variant)
 {
     trial_worker_take_snapshot(&worker->run, variant);
     trial_worker_stop_recording(&worker->run, variant);
@@ -79,8 +79,8 @@ static void sample(void *user)
         if (seeks_moment(worker)) {
             if (trial_worker_is_at_peak_fault_impact(&worker->run, i, table->fault_ns + 1))
                 trial_worker_take_snapshot(&worker->run, i);
-        } else if (table->moment_ns == TIME_NEVER && now_ns >= moment_of(table, i)) {
-            freeze(worker, i);
+        } else if (table->moment_ns == TIME_NEVER && now_ns >= get_freeze_time(table, i)) {
+            freeze_trial_picture(worker, i);
         }
     }
     trial_follow(worker->trial, table, worker->run.session);
@@ -93,19 +93,20 @@ static void freeze_at_end(struct worker *worker)
         if (seeks_moment(worker) && worker->trial->recordings[i].snapshot->look.now_ns > 0)
             trial_worker_stop_recording(&worker->run, i);
         else
-            freeze(worker, i);
+            freeze_trial_picture(worker, i);
     }
 }
 
 /* --- Building --------------------------------------------------------------------------------- */
 
 /* Returns NULL on failure, and leaves the refused command in `command`. */
-static struct session *build(const struct fix_table *table, const struct change *change,
-                             struct session_options options, struct error *error,
-                             struct text command)
+static struct session *build_trial_session(const struct fix_table *table,
+                                           const struct change *change,
+                                           struct session_options options, struct error *error,
+                                           struct text command)
 {
     options.file = table->path;
-    options.events_max = OWN_EVENTS_MOST;
+    options.events_max = OWN_MAX_EVENTS;
     options.later = true;
     struct session *session = session_open(table->script, strlen(table->script), &options, error);
     if (!session)
@@ -125,13 +126,15 @@ static struct session *build(const struct fix_table *table, const struct change 
 struct session *table_build(const struct fix_table *table, const struct change *change)
 {
     char command[COMMAND_BYTES];
-    return build(table, change, (struct session_options){0}, &(struct error){0}, TEXT(command));
+    return build_trial_session(table, change, (struct session_options){0}, &(struct error){0},
+                               TEXT(command));
 }
 
 bool table_accepts(const struct fix_table *table, const struct change *change, struct error *error,
                    struct text command)
 {
-    struct session *session = build(table, change, (struct session_options){0}, error, command);
+    struct session *session =
+        build_trial_session(table, change, (struct session_options){0}, error, command);
     session_close(session);
     return session != NULL;
 }
@@ -168,7 +171,8 @@ static bool open_session(struct worker *worker)
                                         .on_sample = sample};
     struct session_options options = trial_worker_make_options(&worker->run);
     struct error error = {0};
-    worker->run.session = build(worker->table, &trial->change, options, &error, TEXT(command));
+    worker->run.session =
+        build_trial_session(worker->table, &trial->change, options, &error, TEXT(command));
     if (!worker->run.session) {
         trial->error = error;
         return false;
@@ -204,7 +208,7 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     trial_worker_start_recording(&worker->run);
     if (arrived && stop_ns == table->moment_ns) {
         for (uint32_t i = 0; i < session_variants(session); i++)
-            freeze(worker, i);
+            freeze_trial_picture(worker, i);
     } else if (trial->plays && (arrived || trial->played_ns)) {
         trial_worker_take_snapshot(&worker->run, table_shown_variant(table, trial));
     }

@@ -15,7 +15,7 @@ struct background_run {
     background_run_then *then;
 };
 
-bool background_run_has_ended(const struct session *session)
+bool background_run_is_usable(const struct session *session)
 {
     return session && session_state(session) != SESSION_FAILED &&
            session_state(session) != SESSION_OVER;
@@ -23,48 +23,49 @@ bool background_run_has_ended(const struct session *session)
 
 static bool step(struct model *model, void *state)
 {
-    struct background_run *aside = state;
+    struct background_run *background = state;
     (void)model;
-    if (aside->search)
-        return session_search_step(aside->search, TASK_EVENTS, &(struct error){0}) == SPOF_MORE;
-    if (!session_approach(aside->session, aside->end_ns, TASK_EVENTS))
+    if (background->search)
+        return session_search_step(background->search, TASK_EVENTS, &(struct error){0}) ==
+               SPOF_MORE;
+    if (!session_approach(background->session, background->end_ns, TASK_EVENTS))
         return true;
-    if (background_run_has_ended(aside->session))
-        session_finish(aside->session, aside->end_ns);
-    if (aside->searches && background_run_has_ended(aside->session))
-        aside->search = session_search_open(aside->session, 0);
-    return aside->search != NULL;
+    if (background_run_is_usable(background->session))
+        session_finish(background->session, background->end_ns);
+    if (background->searches && background_run_is_usable(background->session))
+        background->search = session_search_open(background->session, 0);
+    return background->search != NULL;
 }
 
-static void end(struct model *model, void *state, enum task_outcome how)
+static void end(struct model *model, void *state, enum task_outcome outcome)
 {
-    struct background_run *aside = state;
-    if (aside->search)
-        session_search_close(aside->search);
-    if (how != TASK_DROPPED)
-        aside->then(model, how == TASK_DONE ? aside->session : NULL);
-    session_close(aside->session);
-    free(aside);
+    struct background_run *background = state;
+    if (background->search)
+        session_search_close(background->search);
+    if (outcome != TASK_DROPPED)
+        background->then(model, outcome == TASK_DONE ? background->session : NULL);
+    session_close(background->session);
+    free(background);
 }
 
-void background_run_run(struct model *model, struct session *session, const char *metric,
-                        background_run_then *then)
+void background_run_start(struct model *model, struct session *session, const char *metric,
+                          background_run_then *then)
 {
     static const struct long_task task = {.step = step, .end = end, .keeps_keys = true};
-    struct background_run *aside =
-        model->slices && background_run_has_ended(session) ? malloc(sizeof *aside) : NULL;
-    if (!aside) {
-        if (background_run_has_ended(session))
+    struct background_run *background =
+        model->slices && background_run_is_usable(session) ? malloc(sizeof *background) : NULL;
+    if (!background) {
+        if (background_run_is_usable(session))
             session_finish(session, TIME_NEVER);
         then(model, session);
         session_close(session);
         return;
     }
-    *aside =
+    *background =
         (struct background_run){.session = session,
                                 .end_ns = session_usual_end(session),
                                 .searches = metric && metric_name_of(metric).scope == OWNER_SEARCH,
                                 .then = then};
     model_tell(model, "%s", tr(model->language, "Running...", "실행 중..."));
-    task_begin(model, &task, aside);
+    task_begin(model, &task, background);
 }

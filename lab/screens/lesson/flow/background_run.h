@@ -10,9 +10,9 @@ typedef void background_run_then(struct model *model, struct session *session);
 /* Takes ownership of a built session, runs it, calls `then` and closes it. `metric` names the
  * metric that the caller will read; a spof.* metric also starts the search for single points of
  * failure. `session` and `metric` may be NULL. */
-void background_run_run(struct model *model, struct session *session, const char *metric,
-                        background_run_then *then);
+void background_run_start(struct model *model, struct session *session, const char *metric,
+                          background_run_then *then);
 /* Returns whether the session exists and is neither failed nor over. */
-bool background_run_has_ended(const struct session *session);
+bool background_run_is_usable(const struct session *session);
 
 #endif

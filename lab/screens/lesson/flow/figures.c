@@ -136,9 +136,9 @@ static bool has_callout_parts(const struct model *model, struct collision_view *
     struct lesson_callout callout;
     for (uint32_t i = 0;
          lesson_callout(flow_text(model), flow_part(model, STEP_EXPLAIN), i, &callout); i++)
-        if (race_replay_is_part_name(callout.part) &&
+        if (race_replay_is_row_name(callout.part) &&
             ((callout.variant[0] && strcmp(callout.variant, variant) != 0) ||
-             race_replay_part_row(collision_view_read(view, model, NULL), callout.part) < 0))
+             race_replay_find_row(collision_view_read(view, model, NULL), callout.part) < 0))
             return false;
     return true;
 }

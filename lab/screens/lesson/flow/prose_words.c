@@ -15,7 +15,7 @@ struct filler {
     bool live; /* Placeholders get the current values, even if the run has ended. */
 };
 
-static const struct look *look_of(const struct filler *filler)
+static const struct look *get_prose_snapshot(const struct filler *filler)
 {
     const struct flow *flow = flow_of(filler->model);
     bool at_end = !filler->live && flow->ended && flow->step != STEP_VARY;
@@ -35,7 +35,8 @@ static const struct world *world_of(const struct model *model, const struct metr
 
 /* Appends a value as it is written in a sentence: commas in a list are followed by spaces, and
  * Korean spells out the unit for seconds. */
-static void add_told(struct text *to, const struct model *model, const struct value *value)
+static void append_prose_value(struct text *to, const struct model *model,
+                               const struct value *value)
 {
     char words[96];
     struct text text = TEXT_CLEARED(words);
@@ -71,17 +72,18 @@ static const struct code_fact *pictured_fact(const struct model *model,
 }
 
 /* Fills a placeholder with the measured value of a metric, or with the value of a parameter. */
-static bool fill(void *user, const char *metric, struct text *to)
+static bool fill_prose_placeholder(void *user, const char *metric, struct text *to)
 {
     const struct filler *filler = user;
     const struct model *model = filler->model;
     const struct metric_name name = metric_name_of(metric);
-    const struct figure *figure = name.variants[0] ? NULL : look_figure(look_of(filler), name.path);
+    const struct figure *figure =
+        name.variants[0] ? NULL : look_figure(get_prose_snapshot(filler), name.path);
     if (figure) {
         if (figure->hidden || !figure->known)
             figures_add(to, model, figure);
         else
-            add_told(to, model, &figure->value);
+            append_prose_value(to, model, &figure->value);
         return true;
     }
     struct value value;
@@ -92,7 +94,7 @@ static bool fill(void *user, const char *metric, struct text *to)
     }
     const struct code_fact *fact = filler->live ? pictured_fact(model, &name) : NULL;
     if (fact) {
-        add_told(to, model, &(struct value){.unit = UNIT_COUNT, .number = fact->value});
+        append_prose_value(to, model, &(struct value){.unit = UNIT_COUNT, .number = fact->value});
         return true;
     }
     const struct world *world = world_of(model, &name);
@@ -106,7 +108,7 @@ static bool fill(void *user, const char *metric, struct text *to)
         (filler->live
              ? session_figure(model->session, twins_figure_name(model, metric, qualified), &value)
              : flow_figure(model, metric, &value))) {
-        add_told(to, model, &value);
+        append_prose_value(to, model, &value);
         return true;
     }
     if (row < 0)
@@ -115,7 +117,7 @@ static bool fill(void *user, const char *metric, struct text *to)
     value = (struct value){.unit = parameter->unit,
                            .number = (int64_t)parameter_get(world, id, (unsigned)row)};
     if (parameter->unit == UNIT_DURATION || parameter->unit == UNIT_SIZE)
-        add_told(to, model, &value); /* Prose uses the forms "1 s" and "4 GB". */
+        append_prose_value(to, model, &value); /* Prose uses the forms "1 s" and "4 GB". */
     else
         parameter_add(to, world, parameter, (uint64_t)value.number);
     return true;
@@ -147,12 +149,12 @@ void prose_format_with(struct text *to, const char *words, lesson_fill *fill_pla
 
 void prose_format(struct text *to, const struct model *model, const char *words)
 {
-    prose_format_with(to, words, fill, &(struct filler){model, false});
+    prose_format_with(to, words, fill_prose_placeholder, &(struct filler){model, false});
 }
 
 void prose_format_live(struct text *to, const struct model *model, const char *words)
 {
-    prose_format_with(to, words, fill, &(struct filler){model, true});
+    prose_format_with(to, words, fill_prose_placeholder, &(struct filler){model, true});
 }
 
 /* Older lessons state the misconception as a fragment, which alone would read like a fact. */

@@ -67,8 +67,8 @@ enum guided_run run_state(const struct model *model)
 {
     const struct script *script = &flow_of(model)->script;
     if (!script->running)
-        return GUIDED_NOT;
-    return script->begun && !script->done ? GUIDED_BEGUN : GUIDED_AHEAD;
+        return GUIDED_NONE;
+    return script->begun && !script->done ? GUIDED_AFTER_FAULT : GUIDED_BEFORE_FAULT;
 }
 
 uint64_t run_due(const struct model *model)

@@ -99,7 +99,7 @@ void save_open(struct model *model, struct progress *progress, uint64_t (*clock_
     struct home *home = home_of(model);
     model->progress = progress;
     model->wall_ms = clock_ms;
-    TELL_LISTENERS(model, restored, model);
+    NOTIFY_LISTENERS(model, restored, model);
     save_home(model);
     home->cursor = home->half_done ? HOME_MEETING
                    : home->go_on   ? home->go_on - 1

@@ -17,7 +17,7 @@ static const char *verb_name_of(const struct scheduled_event *event)
 
 /* Returns the event's labels, or NULL. A command that ends a fault, such as `burn app-1 0%`,
  * must not get the labels of that fault. */
-static const struct verb_words *words_of(const struct scheduled_event *event)
+static const struct verb_words *get_event_labels(const struct scheduled_event *event)
 {
     const struct verb *verb = verb_find(event->verb);
     return event->recovers && verb->effect == EFFECT_FAULT ? NULL
@@ -35,8 +35,8 @@ enum event_kind event_kind(const struct scheduled_event *event)
 void event_label_add(struct text *to, const struct scheduled_event *event, enum language language)
 {
     bool has_argument = strcmp(event->verb, "set") == 0 || strcmp(event->verb, "tell") == 0;
-    if (words_of(event))
-        text_add(to, words_of(event)->label.in[language]);
+    if (get_event_labels(event))
+        text_add(to, get_event_labels(event)->label.in[language]);
     else if (has_argument && event->rest[0])
         text_add(to, event->argument);
     else
@@ -45,8 +45,8 @@ void event_label_add(struct text *to, const struct scheduled_event *event, enum 
 
 void event_past_add(struct text *to, const struct scheduled_event *event, enum language language)
 {
-    if (words_of(event))
-        TEXT_TEMPLATE(to, words_of(event)->past.in[language], event->target);
+    if (get_event_labels(event))
+        TEXT_TEMPLATE(to, get_event_labels(event)->past.in[language], event->target);
     else
         text_printf(to, tr(language, "`%s %s%s%s` ran", "`%s %s%s%s` 실행"), event->verb,
                     event->target, event->rest[0] ? " " : "", event->rest);
@@ -54,7 +54,8 @@ void event_past_add(struct text *to, const struct scheduled_event *event, enum l
 
 const char *event_button(const struct scheduled_event *event, enum language language)
 {
-    return words_of(event) ? words_of(event)->button.in[language] : tr(language, "Run", "실행");
+    return get_event_labels(event) ? get_event_labels(event)->button.in[language]
+                                   : tr(language, "Run", "실행");
 }
 
 static uint64_t duration_of(const char *word)

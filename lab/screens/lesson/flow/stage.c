@@ -96,7 +96,7 @@ void flow_stage(struct stage *stage, const struct model *model)
     const struct flow *flow = flow_of(model);
     const struct question *question = flow_question(model);
     int64_t scale;
-    stage_take(stage, model);
+    stage_init(stage, model);
     stage->picture = picture_named(flow_view(model));
     stage->label = label_of;
     stage->open = flow_open_question(model);
@@ -112,7 +112,7 @@ void flow_stage(struct stage *stage, const struct model *model)
     if (stage->picture->unit)
         stage->unit = stage->picture->unit;
     if (compares_cases(model))
-        stage_take_twins(stage);
+        stage_init_comparison(stage);
     if (stage->sides == 1)
         return;
     for (unsigned side = 0; side < stage->sides; side++) {

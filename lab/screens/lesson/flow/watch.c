@@ -92,7 +92,7 @@ int64_t flow_scale(const struct model *model, uint32_t index)
 
 static void play_with_scales(struct model *model, struct session *finished)
 {
-    for (uint32_t i = 0; background_run_has_ended(finished) && i < flow_question_count(model);
+    for (uint32_t i = 0; background_run_is_usable(finished) && i < flow_question_count(model);
          i++) {
         struct value answer;
         if (lacks_scale(model, i) && lesson_count(finished, flow_question_at(model, i), &answer))
@@ -109,7 +109,7 @@ void flow_play(struct model *model)
     for (uint32_t i = 0; i < flow_question_count(model); i++)
         needs_answer = needs_answer || lacks_scale(model, i);
     if (needs_answer && flow->mode == FLOW_LESSON && !flow->plain && !flow->fault[0])
-        background_run_run(model, flow_built(model, NULL), NULL, play_with_scales);
+        background_run_start(model, flow_built(model, NULL), NULL, play_with_scales);
     else
         drive_play(model, true);
 }

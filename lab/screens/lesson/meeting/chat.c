@@ -53,7 +53,7 @@ static void adopt_name(struct model *model, const struct chat_said *said)
     store_agenda(model);
 }
 
-static bool skip(struct chat_said *said, const char *why)
+static bool reject_chat_line(struct chat_said *said, const char *why)
 {
     snprintf(said->shown, sizeof said->shown, "%s", why);
     return false;
@@ -108,7 +108,7 @@ static bool unwrap_guess(const struct model *model, struct chat_line *line, stru
 {
     if (!guest_line_unwrap(model, line, why))
         return false;
-    chat_name_first(line, is_guess, (void *)model);
+    chat_split_leading_name(line, is_guess, (void *)model);
     return true;
 }
 
@@ -153,13 +153,13 @@ static bool read_guess(const struct model *model, struct chat_said *said)
     enum chat_match match = find_guess(model, said);
     said->unclear = match == CHAT_UNCLEAR;
     if (said->unclear)
-        return skip(said, tr(model->language, "which answer is it?", "어느 답인가요?"));
+        return reject_chat_line(said, tr(model->language, "which answer is it?", "어느 답인가요?"));
     if (match == CHAT_NO_MATCH)
-        return skip(said, tr(model->language, "not a guess", "예측이 아님"));
+        return reject_chat_line(said, tr(model->language, "not a guess", "예측이 아님"));
     if (said->person < 0) /* A line without a name is read again once it has a person. */
         return true;
     if (rounds_are_over(model) || rounds_guess(model, (uint32_t)said->person)->locked)
-        return skip(said, tr(model->language, "already submitted", "이미 제출함"));
+        return reject_chat_line(said, tr(model->language, "already submitted", "이미 제출함"));
     return flow_guess_words(model, flow_of(model)->question, said->value, &TEXT(said->shown));
 }
 
@@ -191,9 +191,9 @@ static bool read_takeaway(const struct model *model, struct chat_said *said)
                         result_line_next(&rest, &(struct result_line){0}) ||
                         chat_keeps_guess(said->text);
     if (!said->picked && (is_old_guess || strlen(said->text) < 2))
-        return skip(said, tr(model->language, "not a sentence", "문장이 아님"));
+        return reject_chat_line(said, tr(model->language, "not a sentence", "문장이 아님"));
     if (!said->picked && chat_is_pleasantry(said->text))
-        return skip(said, tr(model->language, "small talk", "잡담"));
+        return reject_chat_line(said, tr(model->language, "small talk", "잡담"));
     /* The first half of the sentence may have come with an earlier paste. */
     const char *half = said->person >= 0 ? meeting_of(model)->takeaways[said->person] : "";
     if (chat_is_unfinished(half) && !strstr(said->text, half) && !chat_is_correction(said->text) &&
@@ -237,12 +237,13 @@ const struct chat_reader takeaways_reader = {
 static bool read_name(const struct model *model, struct chat_said *said)
 {
     if (meeting_is_unfinished(model))
-        return skip(said, tr(model->language, "the meeting has started", "이미 시작한 모임"));
+        return reject_chat_line(said,
+                                tr(model->language, "the meeting has started", "이미 시작한 모임"));
     if (said->name[0])
         snprintf(said->value, sizeof said->value, "%s", said->name);
     else if (strlen(said->text) >= CHAT_NAME_BYTES || strchr(said->text, '?') ||
              chat_is_small_talk(said->text))
-        return skip(said, tr(model->language, "not a name", "이름이 아님"));
+        return reject_chat_line(said, tr(model->language, "not a name", "이름이 아님"));
     memcpy(said->shown, said->value, sizeof said->shown);
     return true;
 }

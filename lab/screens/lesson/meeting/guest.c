@@ -55,7 +55,7 @@ static const struct flow_group group = {
 
 /* --- Guessing --------------------------------------------------------------------------------- */
 
-static void ask(struct model *model, uint32_t round)
+static void show_guess_round(struct model *model, uint32_t round)
 {
     guest_of(model)->round = round;
     memcpy(guest_of(model)->draft, rounds_field(model)->text, FIELD_BYTES);
@@ -126,13 +126,13 @@ static void resume_round(struct model *model, uint32_t round)
 {
     struct field typed;
     bool was_typing = guest_answer_load(model, ANSWER_TYPED, round, &typed);
-    ask(model, round);
+    show_guess_round(model, round);
     if (guest_answer_load(model, ANSWER_SUBMITTED, round, rounds_field(model)))
         make_line(model);
     if (was_typing) {
         *rounds_field(model) = typed;
         guest_answer_store(model, ANSWER_TYPED, round, typed.text);
-        ask(model, round);
+        show_guess_round(model, round);
     }
 }
 
@@ -204,12 +204,12 @@ static void copy_line(struct model *model)
 
 static void guess_first(struct model *model)
 {
-    ask(model, 1);
+    show_guess_round(model, 1);
 }
 
 static void guess_second(struct model *model)
 {
-    ask(model, 2);
+    show_guess_round(model, 2);
 }
 
 /* Returns the act's next question, or QUESTIONS_MAX. */
@@ -226,7 +226,7 @@ static bool has_next(const struct model *model)
     return next_question(model) < QUESTIONS_MAX || guest_of(model)->at + 1 < guest_of(model)->count;
 }
 
-static void go_on(struct model *model)
+static void go_to_next_question(struct model *model)
 {
     if (next_question(model) < QUESTIONS_MAX) {
         flow_of(model)->question = next_question(model);
@@ -394,8 +394,8 @@ static const struct action line_keys[] = {
      .here = has_line},
     {"1", ON_LINE, {"change the first guess", "1차 예측 고치기"}, .call = guess_first},
     {"2", IN_HELP, {"second guess", "2차 예측"}, .call = guess_second},
-    {"Enter", IN_HELP, {"next question", "다음 질문"}, .call = go_on},
-    {"]", IN_HELP, {"next question", "다음 질문"}, .call = go_on},
+    {"Enter", IN_HELP, {"next question", "다음 질문"}, .call = go_to_next_question},
+    {"]", IN_HELP, {"next question", "다음 질문"}, .call = go_to_next_question},
     {"[", ON_LINE, {"previous question", "이전 질문"}, .call = go_back},
     {"<-", UNLISTED, {"previous question", "이전 질문"}, .call = go_back},
     {0}};
@@ -464,7 +464,7 @@ bool invited_address_add(struct text *to, const struct model *model)
 
 void invited_switch_round(struct model *model, uint32_t round)
 {
-    ask(model, round == 2 ? 2 : 1);
+    show_guess_round(model, round == 2 ? 2 : 1);
 }
 
 void invited_resume(struct model *model, uint32_t part, uint32_t question, uint32_t round)

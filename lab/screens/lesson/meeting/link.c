@@ -62,8 +62,8 @@ bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct
     struct result_line read;
     if (!result_line_next(&at, &read))
         return true;
-    if (!result_line_fits(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
-                          model->language, why))
+    if (!result_line_matches(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
+                             model->language, why))
         return false;
     if (strcmp(read.cells[0], asked) != 0) {
         text_printf(why,

@@ -23,7 +23,7 @@ static void add_status(struct text *to, const struct model *model)
     else if (flow_active(model))
         flow_stage(&stage, model);
     else
-        stage_take(&stage, model);
+        stage_init(&stage, model);
     const struct status_bar bar = status_bar_of(&stage);
     if (!canvas_init(&canvas, 1, VALUE_COLUMNS))
         return;

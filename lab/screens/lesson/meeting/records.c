@@ -46,7 +46,7 @@ static bool fill_measured(void *model, const char *name, struct text *to)
 
 /* Records the recap in both languages, because the notes may be written in either language
  * later, when the measurements are no longer available. */
-static void take_recaps(struct model *model, struct lesson_record *lesson)
+static void record_lesson_recaps(struct model *model, struct lesson_record *lesson)
 {
     const enum language shown = model->language;
     for (enum language language = 0; language < LANGUAGES; language++) {
@@ -63,7 +63,7 @@ void records_from_flow(struct model *model)
     const struct flow *flow = flow_of(model);
     struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
     model_look(model);
-    take_recaps(model, lesson);
+    record_lesson_recaps(model, lesson);
     flow_stage(&stage, model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         struct question_record *record =

@@ -60,11 +60,11 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
                                 .site = host_is_page() ? link_page() : NULL};
     if (retro.path && !retro_runs_write(&retro, saved, run, sizeof run)) {
         error_set(error, ERROR_NO_OUTPUT_FILE, 0, run, strerror(errno));
-        output_file_drop(output);
+        output_file_discard(output);
         return false;
     }
     retro_write(&retro, saved);
-    if (output_file_keep(output, error))
+    if (output_file_commit(output, error))
         return true;
     remove_runs(&retro, &meeting->agenda);
     return false;

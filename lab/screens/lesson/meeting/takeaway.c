@@ -103,19 +103,22 @@ static void draw_person(const struct model *model, struct canvas *canvas, struct
     int names = 0;
     for (uint32_t i = 0; i < flow->people; i++)
         names = ui_max(names, ui_width(person_name(model, i)) + 2);
-    struct rect well = {area.row, area.column + names, area.rows, area.columns - names};
+    struct rect field_area = {area.row, area.column + names, area.rows, area.columns - names};
     ui_text(canvas, area.row, area.column, 0, focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
             person_name(model, person));
-    ui_slab(canvas, well, STYLE_SURFACE, canvas->large);
+    ui_slab(canvas, field_area, STYLE_SURFACE, canvas->large);
     if (focused)
-        text_field_draw(canvas, (struct rect){well.row, well.column, 1, well.columns},
+        text_field_draw(canvas,
+                        (struct rect){field_area.row, field_area.column, 1, field_area.columns},
                         &model->field);
-    else if (ui_paragraph_rows(well.columns - 2, words) <= well.rows)
-        ui_paragraph(canvas, (struct rect){well.row, well.column + 1, well.rows, well.columns - 2},
+    else if (ui_paragraph_rows(field_area.columns - 2, words) <= field_area.rows)
+        ui_paragraph(canvas,
+                     (struct rect){field_area.row, field_area.column + 1, field_area.rows,
+                                   field_area.columns - 2},
                      0, STYLE_TEXT, words);
     else
-        ui_text_ellipsis(canvas, well.row, well.column + 1, well.column + well.columns - 1,
-                         STYLE_TEXT, words);
+        ui_text_ellipsis(canvas, field_area.row, field_area.column + 1,
+                         field_area.column + field_area.columns - 1, STYLE_TEXT, words);
     canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
                 spot_row((int)person - (int)flow->person));
 }

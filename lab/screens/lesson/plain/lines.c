@@ -61,9 +61,9 @@ static bool guessed_right(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     struct session *session = flow_built(model, NULL);
-    if (background_run_has_ended(session))
+    if (background_run_is_usable(session))
         session_finish(session, TIME_NEVER);
-    bool right = background_run_has_ended(session);
+    bool right = background_run_is_usable(session);
     for (uint32_t i = 0; right && i < flow_question_count(model); i++) {
         const struct question *question = flow_question_at(model, i);
         struct value answer;

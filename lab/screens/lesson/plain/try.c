@@ -46,7 +46,7 @@ static void leave_try(struct model *model)
     flow_step(model, STEP_PREDICT);
 }
 
-static bool guards_fault(struct model *model, const char *line)
+static bool intercept_question_fault(struct model *model, const char *line)
 {
     struct flow *flow = flow_of(model);
     char inner[COMMAND_BYTES] = "";
@@ -73,7 +73,7 @@ static bool guards_fault(struct model *model, const char *line)
 
 static bool allows_fork(struct model *model, const char *line)
 {
-    return !guards_fault(model, line);
+    return !intercept_question_fault(model, line);
 }
 
 /* Commands and rewinds change which of the lesson's faults are still ahead. */
@@ -119,7 +119,7 @@ static void print_situation(const struct model *model, bool guessing)
 }
 
 /* `b` prints the situation again, except where it is the letter of a choice. */
-static bool answers_line(struct model *model, const char *line, bool letters)
+static bool handle_lesson_line(struct model *model, const char *line, bool letters)
 {
     bool guessing =
         (flow_of(model)->step == STEP_PREDICT || model->asking) && flow_open_question(model);
@@ -141,7 +141,7 @@ void plain_take_over(struct model *model)
     guide.halted = explain_halt;
     guide.forks = allows_fork;
     guide.changed = command_ran;
-    guide.answers = answers_line;
+    guide.answers = handle_lesson_line;
     model->guide = &guide;
     model->asking = FIELD_NONE;
     flow_of(model)->plain = true;
@@ -177,7 +177,7 @@ static bool compares(const struct model *model)
     return !session_fork_of_file(model->session);
 }
 
-static const struct listener listener = {.guards = guards_fault};
+static const struct listener listener = {.guards = intercept_question_fault};
 
 const struct screen try_screen = {.name = "try",
                                   .shows = SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,

@@ -10,7 +10,7 @@
 #define LABEL_BYTES    320
 
 /* A guess beyond the scale is drawn at its end. */
-static int64_t pinned(const struct ui_guess_bar *bar, const struct ui_marker *marker)
+static int64_t clamp_marker_position(const struct ui_guess_bar *bar, const struct ui_marker *marker)
 {
     return marker->at < 0 ? 0 : marker->at > bar->max ? bar->max : marker->at;
 }
@@ -18,11 +18,13 @@ static int64_t pinned(const struct ui_guess_bar *bar, const struct ui_marker *ma
 static bool are_close(const struct ui_guess_bar *bar, const struct ui_marker *a,
                       const struct ui_marker *b)
 {
-    int64_t distance = pinned(bar, a) - pinned(bar, b), limit = bar->max / STEPS_PER_BAR;
+    int64_t distance = clamp_marker_position(bar, a) - clamp_marker_position(bar, b),
+            limit = bar->max / STEPS_PER_BAR;
     int64_t label = bar->max / LABELS_PER_BAR;
     /* Near an end of the bar, the outer marker has no room for its label on either side. */
-    if ((pinned(bar, a) <= label && pinned(bar, b) <= label) ||
-        (pinned(bar, a) >= bar->max - label && pinned(bar, b) >= bar->max - label))
+    if ((clamp_marker_position(bar, a) <= label && clamp_marker_position(bar, b) <= label) ||
+        (clamp_marker_position(bar, a) >= bar->max - label &&
+         clamp_marker_position(bar, b) >= bar->max - label))
         limit = label;
     return a->short_label && b->short_label && distance <= limit && -distance <= limit;
 }

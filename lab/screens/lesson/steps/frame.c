@@ -92,8 +92,8 @@ static unsigned case_count(const struct stage *stage)
                : stage->sides;
 }
 
-static void want_rows(int rows[PART_COUNT], struct stage *stage, const struct canvas *canvas,
-                      const struct frame *frame, int columns)
+static void compute_wanted_rows(int rows[PART_COUNT], struct stage *stage,
+                                const struct canvas *canvas, const struct frame *frame, int columns)
 {
     const struct lessons_state *state = lessons_of(stage->model);
     bool large = canvas->large, guessing = state->flow.step == STEP_PREDICT;
@@ -180,7 +180,7 @@ int frame_hidden_rows(struct stage *stage, const struct canvas *canvas, const st
 {
     struct rect body = page_body(canvas);
     int rows[PART_COUNT];
-    want_rows(rows, stage, canvas, frame, body.columns);
+    compute_wanted_rows(rows, stage, canvas, frame, body.columns);
     fit_rows(rows, body.rows - TAP_ROWS, stage, canvas, frame);
     return total_rows(rows) - (body.rows - TAP_ROWS);
 }
@@ -195,7 +195,7 @@ void frame_scroll(struct model *model, int by)
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Breaks a two-row caption between sentences, if both halves then fit into one row each. */
-static const char *balanced(struct stage *stage, const char *caption, int columns)
+static const char *balance_caption_lines(struct stage *stage, const char *caption, int columns)
 {
     const char *best = caption;
     size_t half = strlen(caption) / 2, best_offset = SIZE_MAX;
@@ -295,11 +295,12 @@ struct rect frame_draw(struct stage *stage, struct canvas *canvas, struct frame 
 {
     struct rect body = lesson_header(stage->model, canvas), areas[PART_COUNT];
     int rows[PART_COUNT];
-    want_rows(rows, stage, canvas, frame, body.columns);
+    compute_wanted_rows(rows, stage, canvas, frame, body.columns);
     fit_rows(rows, body.rows - TAP_ROWS * canvas->phone, stage, canvas, frame);
     for (int i = 0, row = body.row; i < PART_COUNT; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
-    draw_caption(stage, canvas, areas[CAPTION], balanced(stage, frame->caption, body.columns));
+    draw_caption(stage, canvas, areas[CAPTION],
+                 balance_caption_lines(stage, frame->caption, body.columns));
     draw_picture(stage, canvas, areas[PICTURE], frame->marks);
     timeline_draw(stage, canvas, areas[TIMELINE]);
     frame->has_timeline = rows[TIMELINE] > 0;

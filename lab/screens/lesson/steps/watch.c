@@ -65,8 +65,8 @@ static const char *counted_case(const struct stage *stage, const struct question
 }
 
 /* Returns false if the question has nothing to count. */
-static bool take_counter(struct stage *stage, uint32_t index, struct counter *counter,
-                         struct card *card)
+static bool fill_watch_counter(struct stage *stage, uint32_t index, struct counter *counter,
+                               struct card *card)
 {
     const struct model *model = stage->model;
     const struct question *question = flow_question_at(model, index);
@@ -186,7 +186,7 @@ static const char *next_review(struct stage *stage)
         days);
 }
 
-static void take_result(struct stage *stage, const struct canvas *canvas, struct card *card)
+static void fill_result_card(struct stage *stage, const struct canvas *canvas, struct card *card)
 {
     enum language language = stage->model->language;
     card->frame.title = tr(language, "Result", "결과");
@@ -227,8 +227,8 @@ static const char *leading_facts(struct stage *stage, int columns)
     return fitting;
 }
 
-static void take_running(struct stage *stage, const struct canvas *canvas, uint32_t index,
-                         struct card *card)
+static void fill_running_card(struct stage *stage, const struct canvas *canvas, uint32_t index,
+                              struct card *card)
 {
     const struct model *model = stage->model;
     enum language language = model->language;
@@ -282,14 +282,14 @@ static void draw(const struct model *model, struct canvas *canvas)
     flow_stage(&stage, model);
     card.frame.caption = timeline_caption(&stage);
     bool asks = flow_question_count(model) > 0 && !verdicts_fill_card(model, canvas);
-    if (asks && take_counter(&stage, index, &counter, &card))
+    if (asks && fill_watch_counter(&stage, index, &counter, &card))
         add_counter(model, canvas, &counter, &card);
     else if (asks)
         question_list(&stage, canvas, index, &card);
     if (flow->ended)
-        take_result(&stage, canvas, &card);
+        fill_result_card(&stage, canvas, &card);
     else
-        take_running(&stage, canvas, index, &card);
+        fill_running_card(&stage, canvas, index, &card);
     card_draw(&stage, canvas, &card);
 }
 

@@ -143,7 +143,7 @@ static bool turns_pages(int by)
     return true;
 }
 
-static const char *next_words(const struct model *model, uint32_t scroll_most)
+static const char *next_step_key_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
     return lesson_next_label(model);
@@ -161,7 +161,7 @@ static void replay(struct model *model)
 }
 
 static const struct action keys[] = {
-    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = flow_next, .says = next_words},
+    {"Enter", IN_HELP, {"next step", "다음 단계"}, .call = flow_next, .says = next_step_key_label},
     {"v",
      IN_HELP,
      {"replay slowly", "느리게 다시 보기"},

@@ -112,7 +112,7 @@ static int64_t max_until(const struct chart *chart, uint64_t end_ns)
     return max;
 }
 
-static void samples_take(const struct chart *chart, int64_t max, int64_t *values)
+static void copy_chart_samples(const struct chart *chart, int64_t max, int64_t *values)
 {
     for (uint32_t i = 0; i < chart->count; i++) {
         bool is_startup_spike = i <= look_sample_at(chart, SECOND_NS) && chart->samples[i] > max;
@@ -199,7 +199,7 @@ static int64_t plotted_value(const struct gridline_format *format, int64_t value
                                                         : value;
 }
 
-static void case_chart_take(struct case_chart *to, struct stage *stage, const struct chart *chart,
+static void case_chart_init(struct case_chart *to, struct stage *stage, const struct chart *chart,
                             unsigned side, int64_t max)
 {
     const uint64_t end_ns = chart->count * chart->step_ns;
@@ -210,7 +210,7 @@ static void case_chart_take(struct case_chart *to, struct stage *stage, const st
                                           chart->metric.flags & METRIC_HEAP};
     while (marker_count > 0 && (uint64_t)to->markers[marker_count - 1].at > end_ns)
         marker_count--;
-    samples_take(chart, max, to->values);
+    copy_chart_samples(chart, max, to->values);
     bool lost_at_fault = is_at_risk(chart) && clear_lost(chart, stage->fault_ns, lost, to->values);
     if (lost_at_fault && marker_count > 1 && to->markers[marker_count - 1].style == STYLE_GOOD)
         marker_count--; /* The restart changes nothing here, and has no room for its label. */
@@ -306,7 +306,7 @@ void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area
                              stage->cases[side]);
             own.rows--;
         }
-        case_chart_take(&taken, stage, chart_of(stage, line, side), side, max);
+        case_chart_init(&taken, stage, chart_of(stage, line, side), side, max);
         if (!has_limit) {
             draw_plain_chart(stage, &taken, side, canvas, own);
             continue;

@@ -46,7 +46,7 @@ static unsigned show_case(struct stage *stage, const char *name, unsigned taken)
     return 0;
 }
 
-static void take_callouts(struct why_page *page)
+static void load_why_callouts(struct why_page *page)
 {
     struct stage *stage = page->stage;
     for (uint32_t i = 0; i < LESSON_CALLOUTS &&
@@ -62,7 +62,7 @@ static void take_callouts(struct why_page *page)
     page->cases = page->cases ? page->cases : WHY_ALL_CASES;
 }
 
-static void take_text(struct why_page *page)
+static void load_why_text(struct why_page *page)
 {
     struct stage *stage = page->stage;
     const struct lesson_text *text = flow_text(stage->model);
@@ -97,7 +97,7 @@ static const struct race_replay *page_collision(const struct why_page *page)
     const struct model *model = page->stage->model;
     struct collision_view *view = &ended_of(model)->explained;
     if (view->count == 0 ||
-        (page->callout_count && !race_replay_is_part_name(page->callouts[0].part)))
+        (page->callout_count && !race_replay_is_row_name(page->callouts[0].part)))
         return NULL;
     const struct race_replay *collision = collision_view_read(view, model, page->stage->label);
     return collision->row_count ? collision : NULL;
@@ -156,8 +156,8 @@ void why_page_plan(struct why_page *page, struct stage *stage, const struct mode
     flow_stage(stage, model);
     *page =
         (struct why_page){.stage = stage, .part = flow_part(model, STEP_EXPLAIN), .picture = area};
-    take_callouts(page);
-    take_text(page);
+    load_why_callouts(page);
+    load_why_text(page);
     page->collision = page_collision(page);
     page->picture.row += ui_max(rows_with_gap(block_rows(area.columns, page->cause)),
                                 canvas->large ? LARGE_CAUSE_ROWS : 0);

@@ -77,7 +77,8 @@ static void for_each_setting(const char *line, setting_visitor *visit, void *use
     }
 }
 
-static void setting_keep(void *user, const char *component, const char *name, const char *value)
+static void record_original_setting(void *user, const char *component, const char *name,
+                                    const char *value)
 {
     struct values *values = user;
     if (values->setting_count == VALUES_SETTINGS_MAX)
@@ -121,11 +122,11 @@ bool values_begin(struct model *model)
     }
     values->lesson = flow->lesson;
     values->measured = measured_row(model->session, own.metric);
-    for_each_setting(values->original.line, setting_keep, values);
+    for_each_setting(values->original.line, record_original_setting, values);
     return true;
 }
 
-static void run_keep(struct values *values, const struct value *result)
+static void record_values_run(struct values *values, const struct value *result)
 {
     if (values->count == VALUES_RUNS_MAX)
         memmove(values->runs, values->runs + 1, --values->count * sizeof *values->runs);
@@ -145,10 +146,10 @@ static void run_ended(struct model *model, struct session *session)
     struct value result;
     if (!session)
         return;
-    if (!own_counted(session, &own, &result, &error)) {
+    if (!own_measure(session, &own, &result, &error)) {
         show_error(model, &error);
     } else if (values->original_known) {
-        run_keep(values, &result);
+        record_values_run(values, &result);
     } else {
         values->original_known = true;
         values->original.result = result;
@@ -163,12 +164,12 @@ static void run_next(struct model *model)
     struct own own = values_own(model);
     struct lesson_run run = act_run(model);
     struct error error = {0};
-    struct session *session = own_built(
+    struct session *session = own_build_session(
         &run, &own, values->original_known ? values->pending : values->original.line, &error);
     free((char *)run.script);
     if (session)
-        background_run_run(model, session, own.question ? own.question->answer : own.metric,
-                           run_ended);
+        background_run_start(model, session, own.question ? own.question->answer : own.metric,
+                             run_ended);
     else
         show_error(model, &error);
 }

@@ -69,7 +69,7 @@ static void meter_add(struct meters *meters, struct stage *stage, const char *la
                                                       .used = result->number, .style = style};
 }
 
-static void meters_take(struct meters *meters, struct stage *stage)
+static void collect_result_meters(struct meters *meters, struct stage *stage)
 {
     const struct model *model = stage->model;
     const struct values *values = values_of(model);
@@ -99,7 +99,7 @@ static void results_draw(struct stage *stage, struct canvas *canvas, struct rect
 {
     struct meters meters = {0};
     struct ui_meter shared = {.total = 1};
-    meters_take(&meters, stage);
+    collect_result_meters(&meters, stage);
     for (int i = 0; i < meters.count; i++) {
         shared.total = meters.rows[i].used > shared.total ? meters.rows[i].used : shared.total;
         shared.label_columns =
@@ -127,7 +127,7 @@ static void values_draw(const struct model *model, struct canvas *canvas)
     char subject[PROSE_BYTES];
     struct rect area = lesson_header(model, canvas);
     int bottom = area.row + area.rows, padded = canvas->large || canvas->phone;
-    stage_take(&stage, model);
+    stage_init(&stage, model);
     prose_format(&TEXT(subject), model, values_subject(model));
     const char *intro =
         stage_print(&stage, UI_STRONG("%s") "\n%s",
@@ -234,12 +234,12 @@ static void press_back(struct model *model)
     model_back(model);
 }
 
-static void stay(struct model *model)
+static void request_values_redraw(struct model *model)
 {
     model->redraw = true;
 }
 
-static void forget(struct model *model)
+static void reset_values_lesson(struct model *model)
 {
     values_of(model)->lesson = NULL;
 }
@@ -266,7 +266,7 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                      {0}};
 
 static const struct screen values_field = {.keys = keys, .field = selected_field, .type = type_key};
-static const struct listener listener = {.left = forget};
+static const struct listener listener = {.left = reset_values_lesson};
 
 const struct screen values_screen = {.name = "values",
                                      .bytes = sizeof(struct values),
@@ -274,7 +274,7 @@ const struct screen values_screen = {.name = "values",
                                      .back = TO_BELOW,
                                      .draw = values_draw,
                                      .step = select_setting,
-                                     .row_clicked = stay,
+                                     .row_clicked = request_values_redraw,
                                      .listener = &listener};
 
 void values_show(struct model *model)

@@ -126,7 +126,7 @@ static void save_page(struct model *model)
     struct output_file *output = markdown_open(stem, name, &error);
     if (output)
         write_page(output->stream, model);
-    if (output && output_file_keep(output, &error))
+    if (output && output_file_commit(output, &error))
         markdown_saved(model, name);
     else
         markdown_failed(model, &error);

@@ -53,7 +53,7 @@ bool job_expand(struct job *job)
             pids_append(&words, job, bare, word[3] == 'i');
             i = last;
         } else if (!quoted && strstr(word, "$(")) {
-            job_refuses(
+            job_reject(
                 job, "Only $(pgrep NAME) and $(pidof NAME) are supported, and only on a host",
                 "명령 치환은 호스트에서 $(pgrep NAME)과 $(pidof NAME)만 지원합니다", NULL, NULL);
             return false;
@@ -135,16 +135,15 @@ void run_sleep(struct job *job)
     const char *time = job_word(job, 1), *unit = time + strspn(time, "0123456789.");
     snprintf(word, sizeof word, "%.20s%s", time, !*unit ? "s" : strcmp(unit, "m") ? "" : "in");
     if (!job->shell->waits) {
-        job_refuses(job, "Use `run 5s` to advance the clock",
-                    "시간을 진행하려면 `run 5s`를 사용하세요", NULL, NULL);
+        job_reject(job, "Use `run 5s` to advance the clock",
+                   "시간을 진행하려면 `run 5s`를 사용하세요", NULL, NULL);
     } else if (job->words.count != 2 || !value_parse(word, UNIT_DURATION, NULL, &for_ns, &error)) {
-        job_says(job, "sleep: invalid time interval '{0}'", time, NULL);
+        job_print(job, "sleep: invalid time interval '{0}'", time, NULL);
     } else if (for_ns > 60 * SECOND_NS) {
-        job_refuses(job, "`sleep` is limited to one minute. Use: wait {0}",
-                    "`sleep`은 1분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word,
-                    NULL);
+        job_reject(job, "`sleep` is limited to one minute. Use: wait {0}",
+                   "`sleep`은 1분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word, NULL);
     } else {
-        job_says(job, "", NULL, NULL);
+        job_print(job, "", NULL, NULL);
         job->shell->waits_ns =
             for_ns > SECOND_NS ? for_ns - SECOND_NS : 0; /* Each line already takes 1 s. */
     }
@@ -172,7 +171,7 @@ void run_history(struct job *job)
     const char *from = lines;
     while ((size_t)(lines + text.used - from) >= sizeof shell->said && strchr(from, '\n'))
         from = strchr(from, '\n') + 1;
-    job_says(job, "{0}", from, NULL);
+    job_print(job, "{0}", from, NULL);
     job->shell->failed = false;
 }
 
@@ -189,6 +188,6 @@ void run_pidof(struct job *job)
     for (unsigned i = pids.count; i-- > 0;)
         text_printf(&text, "%s%s", command_word(&pids, i), i ? " " : "");
     shell_filter(job->shell, &text);
-    job_says(job, "{0}", line, NULL);
+    job_print(job, "{0}", line, NULL);
     job->shell->failed = pids.count == 0;
 }

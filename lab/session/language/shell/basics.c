@@ -47,12 +47,12 @@ static void run_cd(struct job *job)
     if (text.cut ||
         !word_listed(path, "/ /root /home /tmp /opt /run /proc /usr /etc /etc/redis /var "
                            "/var/log /var/log/redis /var/lib /var/lib/redis")) {
-        job_says(job, "bash: cd: {0}: No such file or directory", to, NULL);
+        job_print(job, "bash: cd: {0}: No such file or directory", to, NULL);
         return;
     }
     if (!job->shell->host[0] || strcmp(job->shell->host, job_name(job, job->machine)) == 0)
         memcpy(job->shell->directory, path, sizeof path);
-    job_says(job, "", NULL, NULL);
+    job_print(job, "", NULL, NULL);
 }
 
 void directory_name(struct job *job)
@@ -68,7 +68,7 @@ void directory_name(struct job *job)
 
 /* Appends the output of `which`, `hostname` or `uname` with one argument. Returns false if that
  * form is not supported. */
-static bool asked_add(struct text *text, const struct job *job)
+static bool append_one_argument_output(struct text *text, const struct job *job)
 {
     const char *name = job_word(job, 0), *word = job_word(job, 1);
     if (strcmp(name, "which") == 0) {
@@ -100,7 +100,7 @@ static bool basic_add(struct text *text, const struct job *job)
         return !strpbrk(text->at, "$>");
     }
     if (job->words.count > 1)
-        return job->words.count == 2 && asked_add(text, job);
+        return job->words.count == 2 && append_one_argument_output(text, job);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         if (strcmp(name, rows[i][0]) == 0) {
             text_add(text, rows[i][1]);
@@ -140,12 +140,12 @@ void run_basic(struct job *job)
     }
     if (basic_add(&text, job)) {
         shell_filter(job->shell, &text);
-        job_says(job, "{0}", words, NULL);
+        job_print(job, "{0}", words, NULL);
         job->shell->failed = !text.used && strcmp(job_word(job, 0), "which") == 0;
         return;
     }
     text_clear(&text);
     programs_add(&text, job->language);
-    job_refuses(job, "This use of `{0}` is not simulated.\n{1}",
-                "`{0}` 명령은 이 형식으로 사용할 수 없습니다.\n{1}", job_word(job, 0), words);
+    job_reject(job, "This use of `{0}` is not simulated.\n{1}",
+               "`{0}` 명령은 이 형식으로 사용할 수 없습니다.\n{1}", job_word(job, 0), words);
 }

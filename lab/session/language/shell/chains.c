@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-static size_t joint_bytes(const char *at)
+static size_t list_operator_bytes(const char *at)
 {
     return *at == ';' ? 1 : strncmp(at, "&&", 2) == 0 || strncmp(at, "||", 2) == 0 ? 2 : 0;
 }
@@ -13,7 +13,7 @@ static const char *pipeline_end(const char *line)
 {
     struct command words;
     const char *at = shell_split(&words, line);
-    while (at && *at && !joint_bytes(at))
+    while (at && *at && !list_operator_bytes(at))
         at = shell_split(&words, at + 1);
     return at ? at : line + strlen(line);
 }
@@ -22,11 +22,11 @@ bool chain_keep(struct job *job, const char *rest, bool remote)
 {
     char all[COMMAND_BYTES];
     struct text text = TEXT_CLEARED(all);
-    if (!job->shell->chains || !joint_bytes(rest))
+    if (!job->shell->chains || !list_operator_bytes(rest))
         return false;
     while (remote && *rest) { /* Wrap each command in its own ssh. */
-        const char *at = rest + joint_bytes(rest), *end = pipeline_end(at);
-        text_add_bytes(&text, rest, joint_bytes(rest));
+        const char *at = rest + list_operator_bytes(rest), *end = pipeline_end(at);
+        text_add_bytes(&text, rest, list_operator_bytes(rest));
         text_printf(&text, " ssh %s \"", job_name(job, job->machine));
         for (at += strspn(at, " "); at < end; at++)
             text_printf(&text, "%s%c", strchr("\"\\", *at) ? "\\" : "", *at);
@@ -44,7 +44,7 @@ bool shell_next(struct shell *shell, struct text *line)
     const char *at = shell->rest;
     while (*at && *at == (shell->failed ? '&' : '|'))
         at = pipeline_end(at + 2);
-    at += joint_bytes(at);
+    at += list_operator_bytes(at);
     text_clear(line);
     text_add(line, at + strspn(at, " "));
     shell->rest[0] = 0;
@@ -54,21 +54,21 @@ bool shell_next(struct shell *shell, struct text *line)
 bool shell_has_failed(const struct shell *shell, const struct text *answer)
 {
     /* The simulated tools have no exit status, so failure is detected from their output. */
-    static const char *const signs[] = {": No such file or directory",
-                                        ": Name or service not known",
-                                        "curl: (",
-                                        "nc: connect to",
-                                        " 100% packet loss",
-                                        "Could not connect to",
-                                        " could not be found.",
-                                        "Active: inactive",
-                                        "Active: failed",
-                                        "Active: activating"};
+    static const char *const failure_messages[] = {": No such file or directory",
+                                                   ": Name or service not known",
+                                                   "curl: (",
+                                                   "nc: connect to",
+                                                   " 100% packet loss",
+                                                   "Could not connect to",
+                                                   " could not be found.",
+                                                   "Active: inactive",
+                                                   "Active: failed",
+                                                   "Active: activating"};
     if (shell->filter_count)
         return shell->filters[shell->filter_count - 1].program == FILTER_GREP &&
                (!answer->used || strcmp(answer->at, "0\n") == 0);
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-        if (strstr(answer->at, signs[i]))
+    for (size_t i = 0; i < sizeof failure_messages / sizeof *failure_messages; i++)
+        if (strstr(answer->at, failure_messages[i]))
             return true;
     if (strstr(shell->line, " is-active "))
         return strcmp(answer->at, "active\n") != 0;

@@ -50,7 +50,8 @@ static const struct client mysql = {
     "mysql -h NAME -e \"SHOW ...\""};
 
 /* Returns the next component of one of these kinds on `machine`, or on any machine if that is 0. */
-static uint32_t part_next(const struct job *job, uint32_t id, const char *kinds, uint32_t machine)
+static uint32_t next_component_of_kinds(const struct job *job, uint32_t id, const char *kinds,
+                                        uint32_t machine)
 {
     while ((id = component_next(job->world, id, KIND_NONE)) != 0)
         if (word_listed(component_kind(job->world, id)->name, kinds) &&
@@ -61,20 +62,20 @@ static uint32_t part_next(const struct job *job, uint32_t id, const char *kinds,
 
 /* Returns the only matching component. Otherwise ends the job with an error, which lists the
  * candidates if there are several, and returns 0. */
-static uint32_t part_only(struct job *job, const char *kinds, const char *example)
+static uint32_t find_only_component(struct job *job, const char *kinds, const char *example)
 {
     char names[600];
     struct text text = TEXT_CLEARED(names);
-    uint32_t first = part_next(job, 0, kinds, job->machine);
-    if (first && !part_next(job, first, kinds, job->machine))
+    uint32_t first = next_component_of_kinds(job, 0, kinds, job->machine);
+    if (first && !next_component_of_kinds(job, first, kinds, job->machine))
         return first;
-    for (uint32_t id = first; id; id = part_next(job, id, kinds, job->machine))
+    for (uint32_t id = first; id; id = next_component_of_kinds(job, id, kinds, job->machine))
         text_printf(&text, "%s%s", id == first ? "" : ", ", job_name(job, id));
     if (first)
-        job_refuses(job, "Specify one of {0}, e.g. {1}", "{0} 중 하나를 지정하세요. 예: {1}", names,
-                    example);
+        job_reject(job, "Specify one of {0}, e.g. {1}", "{0} 중 하나를 지정하세요. 예: {1}", names,
+                   example);
     else
-        job_says(job, "bash: {0}: command not found", job_word(job, 0), NULL);
+        job_print(job, "bash: {0}: command not found", job_word(job, 0), NULL);
     return 0;
 }
 
@@ -91,14 +92,14 @@ struct reachability job_reach(const struct job *job, uint32_t id)
 
 /* Returns the component that listens at the address. A component's name is sufficient, whereas
  * on a machine the port selects the component. */
-static uint32_t listener(const struct job *job, const struct client *client, uint32_t named,
-                         uint32_t port)
+static uint32_t find_listening_component(const struct job *job, const struct client *client,
+                                         uint32_t named, uint32_t port)
 {
     uint32_t machine = component_at(job->world, named)->machine, id = 0;
     if (word_listed(component_kind(job->world, named)->name, client->kinds) &&
         (!port || port == component_port(job->world, named)))
         return named;
-    while ((id = part_next(job, id, client->kinds, machine)) != 0)
+    while ((id = next_component_of_kinds(job, id, client->kinds, machine)) != 0)
         if (component_port(job->world, id) == (port ? port : client->port))
             break;
     return id;
@@ -110,20 +111,20 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
                                uint32_t port)
 {
     char address[NAME_BYTES + 100];
-    if (!host && !job->machine && part_next(job, 0, client->kinds, 0))
-        return part_only(job, client->kinds, client->example);
+    if (!host && !job->machine && next_component_of_kinds(job, 0, client->kinds, 0))
+        return find_only_component(job, client->kinds, client->example);
     host = host ? host : "127.0.0.1";
     uint32_t named = job_find(job, host);
     if (named != 0 && component_at(job->world, named)->kind == KIND_ENDPOINT)
         named = dns_target(job->world, named);
-    uint32_t id = named ? listener(job, client, named, port) : 0;
+    uint32_t id = named ? find_listening_component(job, client, named, port) : 0;
     uint32_t machine = named ? component_at(job->world, named)->machine : 0;
     snprintf(address, sizeof address, client->address, host,
              id     ? component_port(job->world, id)
              : port ? port
                     : client->port);
     if (!named && !word_listed(host, "localhost 127.0.0.1")) {
-        job_says(job, client->unknown, address, host);
+        job_print(job, client->unknown, address, host);
         return 0;
     }
     struct reachability reach =
@@ -136,23 +137,23 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
     unsigned reason = reach.end == REACHABILITY_NO_ROUTE    ? 1
                       : reach.end == REACHABILITY_TIMED_OUT ? 2
                                                             : 0;
-    job_says(job, client->failed, address, reasons[reason][client == &mysql]);
+    job_print(job, client->failed, address, reasons[reason][client == &mysql]);
     job->shell->waits_ns = reach.waits_ns;
     return 0;
 }
 
 static void session_refuse(struct job *job, const char *example)
 {
-    job_refuses(
-        job, "Interactive `{0}` sessions are not supported. Pass the command as an argument: {1}",
-        "`{0}` 대화형 모드는 지원하지 않습니다. 명령을 인자로 전달하세요: {1}", job_word(job, 0),
-        example);
+    job_reject(job,
+               "Interactive `{0}` sessions are not supported. Pass the command as an argument: {1}",
+               "`{0}` 대화형 모드는 지원하지 않습니다. 명령을 인자로 전달하세요: {1}",
+               job_word(job, 0), example);
 }
 
 /* --latency, --bigkeys and --scan are implemented by the client, so they run as a tool on a
  * machine. */
-static void mode_run(struct job *job, uint32_t id, const char *mode, const char *pattern,
-                     uint32_t database)
+static void run_redis_cli_mode(struct job *job, uint32_t id, const char *mode, const char *pattern,
+                               uint32_t database)
 {
     const struct command typed = job->words;
     char port[12], number[12];
@@ -174,12 +175,12 @@ static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t d
     language_join(&line, &job->words);
     job->shell->end = SHELL_RUNS;
     if (line.cut)
-        job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
+        job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }
 
 /* `tell` has no connection, so Redis lists the caller as a local client. This prepends a filter
  * that rewrites that row with this connection's addresses. */
-static void asker_place(struct job *job, uint32_t id)
+static void rewrite_client_address(struct job *job, uint32_t id)
 {
     struct shell *shell = job->shell;
     struct job sed = *job;
@@ -220,9 +221,9 @@ void run_redis_cli(struct job *job)
                        ? !word_number(value, &port)
                        : !job_option(job, &i, "-a", "--pass") &&
                              !word_listed(word, "-c --no-raw --no-auth-warning")) {
-            job_refuses(job, "The simulated redis-cli does not support `{0}`. Usage: {1}",
-                        "시뮬레이션의 redis-cli는 `{0}` 옵션을 지원하지 않습니다. 사용법: {1}",
-                        word, "redis-cli -h NAME [-p PORT] COMMAND");
+            job_reject(job, "The simulated redis-cli does not support `{0}`. Usage: {1}",
+                       "시뮬레이션의 redis-cli는 `{0}` 옵션을 지원하지 않습니다. 사용법: {1}", word,
+                       "redis-cli -h NAME [-p PORT] COMMAND");
             return;
         }
     }
@@ -231,15 +232,15 @@ void run_redis_cli(struct job *job)
         strcasecmp(job_word(job, i), "client") == 0 &&
         (strcasecmp(job_word(job, i + 1), "list") == 0 ||
          strcasecmp(job_word(job, i + 1), "info") == 0))
-        asker_place(job, id);
+        rewrite_client_address(job, id);
     if (id && mode)
-        mode_run(job, id, mode, pattern, database);
+        run_redis_cli_mode(job, id, mode, pattern, database);
     else if (id && i >= job->words.count)
         session_refuse(job, redis.example);
     else if (id && database != 0)
         database_run(job, id, i, database);
     else if (id)
-        job_runs(job, "tell", id, i);
+        job_run_command(job, "tell", id, i);
 }
 
 void run_sql(struct job *job)
@@ -269,14 +270,14 @@ void run_sql(struct job *job)
         session_refuse(job, client->example);
     } else if (id) {
         command_of(&job->words, statement, (const char *)NULL);
-        job_runs(job, "tell", id, 0);
+        job_run_command(job, "tell", id, 0);
     }
 }
 
 /* Finds the component named by `rabbitmqctl -n rabbit@NAME` or `kafka-topics --bootstrap-server
  * NAME:9092`, and removes that option from the arguments. Returns false if the job has ended
  * with an error. */
-static bool node_take(struct job *job, const char *kinds, uint32_t *id)
+static bool parse_node_option(struct job *job, const char *kinds, uint32_t *id)
 {
     for (unsigned i = 1; i < job->words.count; i++) {
         char name[NAME_BYTES];
@@ -289,16 +290,16 @@ static bool node_take(struct job *job, const char *kinds, uint32_t *id)
         snprintf(name, sizeof name, "%.*s", (int)strcspn(value, ":,"), value);
         *id = job_find(job, name);
         if (*id && !word_listed(component_kind(job->world, *id)->name, kinds))
-            *id = part_next(job, 0, kinds, component_at(job->world, *id)->machine);
+            *id = next_component_of_kinds(job, 0, kinds, component_at(job->world, *id)->machine);
         if (!*id && !word_listed(name, "localhost rabbit")) {
-            job_refuses(job, "No {1} is running on `{0}`", "`{0}`에는 {1} 프로세스가 없습니다",
-                        name, kinds);
+            job_reject(job, "No {1} is running on `{0}`", "`{0}`에는 {1} 프로세스가 없습니다", name,
+                       kinds);
             return false;
         }
-        unsigned behind = i < job->words.count ? i + 1 : i;
-        memmove(&job->words.words[from], &job->words.words[behind],
-                (job->words.count - behind) * sizeof *job->words.words);
-        job->words.count = (uint16_t)(job->words.count - (behind - from));
+        unsigned after = i < job->words.count ? i + 1 : i;
+        memmove(&job->words.words[from], &job->words.words[after],
+                (job->words.count - after) * sizeof *job->words.words);
+        job->words.count = (uint16_t)(job->words.count - (after - from));
         break;
     }
     return true;
@@ -314,19 +315,20 @@ void run_admin(struct job *job)
         if (!job->machine)
             run_tool(job);
         else if ((id = job_process(job, job_word(job, job->words.count - 1u))) == 0)
-            job_says(job, "{0}: No such process", job_word(job, job->words.count - 1u), NULL);
+            job_print(job, "{0}: No such process", job_word(job, job->words.count - 1u), NULL);
         else {
             job->words.count--;
-            job_runs(job, "tell", id, 0);
+            job_run_command(job, "tell", id, 0);
         }
         return;
     }
-    if (!node_take(job, kinds, &id))
+    if (!parse_node_option(job, kinds, &id))
         return;
     if (!id)
-        id = part_only(job, kinds, rabbit ? "rabbitmqctl -n NAME ..." : "--bootstrap-server NAME");
+        id = find_only_component(job, kinds,
+                                 rabbit ? "rabbitmqctl -n NAME ..." : "--bootstrap-server NAME");
     if (id)
-        job_runs(job, "tell", id, 0);
+        job_run_command(job, "tell", id, 0);
 }
 
 void run_socat(struct job *job)
@@ -336,12 +338,12 @@ void run_socat(struct job *job)
     struct text text = TEXT_CLEARED(line);
     for (unsigned i = 1; i < job->words.count; i++)
         text_printf(&text, "%s ", job_word(job, i));
-    if (!part_next(job, 0, "balancer", job->machine) || !shell_split(&sent, line)) {
-        job_says(job, "socat: E connect(): No such file or directory", NULL, NULL);
+    if (!next_component_of_kinds(job, 0, "balancer", job->machine) || !shell_split(&sent, line)) {
+        job_print(job, "socat: E connect(): No such file or directory", NULL, NULL);
         return;
     }
-    uint32_t id = part_only(job, "balancer", "tell NAME show stat");
+    uint32_t id = find_only_component(job, "balancer", "tell NAME show stat");
     job->words = sent;
     if (id)
-        job_runs(job, "tell", id, 0);
+        job_run_command(job, "tell", id, 0);
 }

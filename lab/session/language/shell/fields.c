@@ -11,7 +11,7 @@
 
 /* --- Parsing arguments ------------------------------------------------------------------------ */
 
-static bool field_take(struct shell_filter *filter, const char **at)
+static bool parse_field_number(struct shell_filter *filter, const char **at)
 {
     size_t digits = strspn(*at, "0123456789");
     bool last = filter->program == FILTER_AWK && strncmp(*at, "NF", 2) == 0;
@@ -34,7 +34,7 @@ static bool awk_read(struct shell_filter *awk, const char *program)
         awk->lines = (uint32_t)strtoul(bare + 3, &end, 10);
     if (text.cut || strncmp(end, "{print$", 7) != 0)
         return false;
-    for (const char *at = end + 7; field_take(awk, &at); at += 2)
+    for (const char *at = end + 7; parse_field_number(awk, &at); at += 2)
         if (strncmp(at, ",$", 2) != 0)
             return word_listed(at, "} ;}");
     return false;
@@ -42,13 +42,13 @@ static bool awk_read(struct shell_filter *awk, const char *program)
 
 static bool list_read(struct shell_filter *filter, const char *at)
 {
-    for (; field_take(filter, &at) && filter->fields[filter->field_count - 1]; at++)
+    for (; parse_field_number(filter, &at) && filter->fields[filter->field_count - 1]; at++)
         if (*at != ',')
             return !*at;
     return false;
 }
 
-static bool letters_read(struct shell_filter *filter, const char *word, const char *known)
+static bool parse_filter_flags(struct shell_filter *filter, const char *word, const char *known)
 {
     filter->inverts = filter->inverts || strchr(word, 'r');
     filter->numeric = filter->numeric || strchr(word, 'n');
@@ -78,10 +78,10 @@ bool fields_read(const struct job *job, struct shell_filter *filter)
         } else if (awk) {
             good = !filter->field_count && awk_read(filter, word);
         } else if (sort && (value = job_option(job, &i, "-k", "--key")) != NULL) {
-            good = !filter->field_count && field_take(filter, &value) &&
-                   letters_read(filter, value, "nr");
+            good = !filter->field_count && parse_field_number(filter, &value) &&
+                   parse_filter_flags(filter, value, "nr");
         } else {
-            good = word[0] == '-' && letters_read(filter, word + 1, sort ? "nru" : "c");
+            good = word[0] == '-' && parse_filter_flags(filter, word + 1, sort ? "nru" : "c");
         }
     }
     return good && (filter->field_count || !(cut || awk));

@@ -33,16 +33,16 @@ bool pattern_is_cheap(const char *pattern)
         if (*at != '{')
             continue;
         char *end;
-        unsigned long least = strtoul(at + 1, &end, 10);
-        unsigned long most = *end == ',' ? strtoul(end + 1, NULL, 10) : 0;
-        if (least > COPIES_MAX || most > COPIES_MAX)
+        unsigned long min_count = strtoul(at + 1, &end, 10);
+        unsigned long max_count = *end == ',' ? strtoul(end + 1, NULL, 10) : 0;
+        if (min_count > COPIES_MAX || max_count > COPIES_MAX)
             return false;
-        copies *= (most > least ? most : least) + 1;
+        copies *= (max_count > min_count ? max_count : min_count) + 1;
     }
     return copies <= COPIES_MAX;
 }
 
-static bool pattern_take(struct shell_filter *grep, const char *words, bool fixed, bool whole)
+static bool set_grep_pattern(struct shell_filter *grep, const char *words, bool fixed, bool whole)
 {
     struct text pattern = TEXT(grep->pattern);
     regex_t regex;
@@ -86,7 +86,7 @@ static bool grep_read(const struct job *job, struct shell_filter *grep)
             whole = whole || strchr(word, 'w');
         }
     }
-    return good && pattern && pattern_take(grep, pattern, fixed, whole);
+    return good && pattern && set_grep_pattern(grep, pattern, fixed, whole);
 }
 
 static bool lines_read(const struct job *job, struct shell_filter *filter)
@@ -119,7 +119,7 @@ bool filter_read(struct job *job)
         return true;
     if (*program && !filter_is_known(program) && !basic_is_known(program) &&
         !shell_has_program(program)) {
-        job_says(job, "bash: {0}: command not found", program, NULL);
+        job_print(job, "bash: {0}: command not found", program, NULL);
         return false;
     }
     bool good = strcmp(program, "sed") == 0                 ? sed_read(job, &filter)
@@ -133,7 +133,7 @@ bool filter_read(struct job *job)
         shell->filters[shell->filter_count++] = filter;
         return true;
     }
-    job_refuses(
+    job_reject(
         job,
         "This use of `{0}` is not supported. A pipeline can have up to eight of these filters: {1}",
         "`{0}` 명령은 이 형식으로 쓸 수 없습니다. 파이프 뒤에는 다음 필터를 최대 8개까지 쓸 수 "
@@ -159,13 +159,13 @@ void run_filter(struct job *job)
 {
     struct shell *shell = job->shell;
     const struct command words = job->words;
-    uint32_t behind = shell->filter_count;
+    uint32_t previous_count = shell->filter_count;
     job->words.count--;
     if (!filter_read(job))
         return;
-    if (shell->filter_count > behind) { /* This filter runs before the pipeline. */
-        const struct shell_filter first = shell->filters[behind];
-        memmove(shell->filters + 1, shell->filters, behind * sizeof first);
+    if (shell->filter_count > previous_count) { /* This filter runs before the pipeline. */
+        const struct shell_filter first = shell->filters[previous_count];
+        memmove(shell->filters + 1, shell->filters, previous_count * sizeof first);
         shell->filters[0] = first;
     }
     snprintf(shell->reader, sizeof shell->reader, "%.7s", command_word(&words, 0));
@@ -219,11 +219,11 @@ static void lines_add(const struct shell_filter *filter, struct line *lines, siz
 
 static void filter_apply(const struct shell_filter *filter, struct text *text)
 {
-    size_t count = 0, most = 1;
+    size_t count = 0, max_count = 1;
     for (size_t i = 0; i < text->used; i++)
-        most += text->at[i] == '\n';
+        max_count += text->at[i] == '\n';
     char *copy = strndup(text->at, text->used);
-    struct line *lines = calloc(most, sizeof *lines);
+    struct line *lines = calloc(max_count, sizeof *lines);
     if (!copy || !lines)
         abort();
     for (char *at = copy; *at;) {
@@ -245,7 +245,7 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
 
 /* Makes a missing-file error name the program that the user typed instead of the `cat` that
  * replaces it. */
-static void reader_name(const struct shell *shell, struct text *text)
+static void rename_cat_in_error(const struct shell *shell, struct text *text)
 {
     char said[400];
     if (!shell->reader[0] || strncmp(text->at, "cat: ", 5) != 0 || text->used >= sizeof said)
@@ -260,7 +260,7 @@ void shell_filter(const struct shell *shell, struct text *text)
 {
     const char *missing = strstr(text->at, ": No such file or directory");
     if (missing && strcspn(text->at, "\n") + 1 >= text->used) {
-        reader_name(shell, text);
+        rename_cat_in_error(shell, text);
         return; /* This message goes to stderr and bypasses the pipeline. */
     }
     for (uint32_t i = 0; i < shell->filter_count; i++) {

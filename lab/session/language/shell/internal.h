@@ -36,11 +36,12 @@ void job_skip(struct job *job, unsigned count);
 const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name);
 
 /* These functions set a job's result. {0} and {1} in the text are replaced by `a` and `b`. */
-void job_says(struct job *job, const char *words, const char *a, const char *b);
-void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b);
-void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b);
+void job_print(struct job *job, const char *words, const char *a, const char *b);
+void job_print_remark(struct job *job, const char *en, const char *ko, const char *a,
+                      const char *b);
+void job_reject(struct job *job, const char *en, const char *ko, const char *a, const char *b);
 /* Runs `verb` on component `id`, with the job's words starting at `from`. */
-void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from);
+void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned from);
 
 /* Finds a component or machine by name or address, where localhost is the job's machine. Returns
  * 0 if there is none. */

@@ -129,12 +129,12 @@ void run_find(struct job *job)
             path_add(&text, here ? ".{0}" : "{0}", here ? path + bytes : path);
     }
     if (!good || !known) {
-        job_refuses(job, "`find` searches only /etc, /var/log and /var/lib: {0}",
-                    "`find`는 /etc, /var/log, /var/lib만 검색합니다: {0}",
-                    "find PATH [-name|-iname PATTERN] [-type f|d] [-maxdepth N]", NULL);
+        job_reject(job, "`find` searches only /etc, /var/log and /var/lib: {0}",
+                   "`find`는 /etc, /var/log, /var/lib만 검색합니다: {0}",
+                   "find PATH [-name|-iname PATTERN] [-type f|d] [-maxdepth N]", NULL);
         return;
     }
     shell_filter(job->shell, &text);
-    job_says(job, "{0}", lines, NULL);
+    job_print(job, "{0}", lines, NULL);
     job->shell->failed = false;
 }

@@ -26,11 +26,11 @@ struct script {
 /* --- Parsing ---------------------------------------------------------------------------------- */
 
 /* Copies the text up to the closing delimiter and advances past it. */
-static bool piece_take(const char **at, char mark, char piece[PATTERN_BYTES])
+static bool read_delimited_text(const char **at, char delimiter, char piece[PATTERN_BYTES])
 {
     size_t used = 0;
-    for (; **at && **at != mark; ++*at) {
-        if (**at == '\\' && (*at)[1] == mark)
+    for (; **at && **at != delimiter; ++*at) {
+        if (**at == '\\' && (*at)[1] == delimiter)
             ++*at;
         else if (**at == '\\' && (*at)[1])
             piece[used++] = *(*at)++;
@@ -53,7 +53,7 @@ static bool address_read(struct address *address, const char **at, int flags)
     char pattern[PATTERN_BYTES], *end;
     if (**at == '/') {
         ++*at;
-        return piece_take(at, '/', pattern) && pattern_set(address, pattern, flags);
+        return read_delimited_text(at, '/', pattern) && pattern_set(address, pattern, flags);
     }
     if (**at == '$') {
         ++*at;
@@ -84,10 +84,10 @@ static bool script_read(struct script *script, const struct shell_filter *sed)
     script->command = *at;
     if (*at != 's')
         return word_listed(at, "p d q p; d; q;");
-    char mark = at[1];
-    at += mark ? 2 : 1;
-    if (!piece_take(&at, mark, old) || !piece_take(&at, mark, script->with) ||
-        at[strspn(at, "gpiI")])
+    char delimiter = at[1];
+    at += delimiter ? 2 : 1;
+    if (!read_delimited_text(&at, delimiter, old) ||
+        !read_delimited_text(&at, delimiter, script->with) || at[strspn(at, "gpiI")])
         return false;
     script->all = strchr(at, 'g') != NULL;
     script->prints = strchr(at, 'p') != NULL;
@@ -125,14 +125,16 @@ bool sed_read(const struct job *job, struct shell_filter *sed)
 
 /* --- Filtering -------------------------------------------------------------------------------- */
 
-static bool is_at(const struct address *address, const struct line *lines, size_t i, size_t count)
+static bool sed_address_matches(const struct address *address, const struct line *lines, size_t i,
+                                size_t count)
 {
     if (address->is == ADDRESS_PATTERN)
         return regexec(&address->regex, lines[i].words, 0, NULL, 0) == 0;
     return !address->is || i + 1 == (address->is == ADDRESS_LAST ? count : address->line);
 }
 
-static void with_add(struct text *text, const char *with, const char *line, const regmatch_t *found)
+static void append_sed_replacement(struct text *text, const char *with, const char *line,
+                                   const regmatch_t *found)
 {
     for (; *with; with++) {
         bool escaped = with[0] == '\\' && with[1];
@@ -159,7 +161,7 @@ static void replaced_add(struct text *text, const struct script *script, const c
          flags = REG_NOTBOL) {
         text_add_bytes(text, line, (size_t)found[0].rm_so);
         if (found[0].rm_eo || !touches)
-            with_add(text, script->with, line, found);
+            append_sed_replacement(text, script->with, line, found);
         line += found[0].rm_eo;
         touches = found[0].rm_eo > found[0].rm_so;
         if (!script->all || !*line || text->cut)
@@ -174,14 +176,15 @@ void sed_add(const struct shell_filter *sed, const struct line *lines, size_t co
              struct text *text)
 {
     struct script script;
-    bool inside = false, goes = script_read(&script, sed);
-    for (size_t i = 0; goes && i < count; i++) {
-        bool chosen = inside || is_at(&script.from, lines, i, count);
+    bool inside = false, running = script_read(&script, sed);
+    for (size_t i = 0; running && i < count; i++) {
+        bool chosen = inside || sed_address_matches(&script.from, lines, i, count);
         if (chosen && script.to.is == ADDRESS_LINE)
             inside = i + 1 < script.to.line;
         else if (chosen && script.to.is)
-            inside = !inside || !is_at(&script.to, lines, i, count);
-        bool replaces = chosen && script.command == 's' && is_at(&script.old, lines, i, count);
+            inside = !inside || !sed_address_matches(&script.to, lines, i, count);
+        bool replaces =
+            chosen && script.command == 's' && sed_address_matches(&script.old, lines, i, count);
         int copies = !sed->quiet + (replaces ? script.prints : chosen && script.command == 'p');
         for (copies = chosen && script.command == 'd' ? 0 : copies; copies > 0; copies--) {
             if (replaces)
@@ -190,7 +193,7 @@ void sed_add(const struct shell_filter *sed, const struct line *lines, size_t co
                 text_add(text, lines[i].words);
             text_add_char(text, '\n');
         }
-        goes = !chosen || script.command != 'q';
+        running = !chosen || script.command != 'q';
     }
     script_free(&script);
 }

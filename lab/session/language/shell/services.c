@@ -55,17 +55,18 @@ static uint32_t unit_find(const struct job *job, const char *word, bool *many)
 
 /* Like unit_find, but ends the job with an error on failure. If nothing matches, the message is
  * `missing`, with {0} replaced by the word and {1} by `with`. */
-static uint32_t unit_need(struct job *job, const char *word, const char *missing, const char *with)
+static uint32_t require_unit(struct job *job, const char *word, const char *missing,
+                             const char *with)
 {
     bool many;
     uint32_t id = unit_find(job, word, &many);
     if (many)
-        job_refuses(
+        job_reject(
             job, "Several components run `{0}`. Specify the component by name",
             "`{0}` 프로그램을 실행 중인 구성 요소가 여러 개입니다. 구성 요소 이름을 지정하세요",
             word, NULL);
     else if (!id)
-        job_says(job, missing, word, with);
+        job_print(job, missing, word, with);
     return id;
 }
 
@@ -78,22 +79,22 @@ static const char *operand(const struct job *job, unsigned *at)
     return job_word(job, (*at)++);
 }
 
-static void change(struct job *job, const char *verb, uint32_t id)
+static void change_process_state(struct job *job, const char *verb, uint32_t id)
 {
     const struct component *part = component_at(job->world, id);
-    bool is_so = strcmp(verb, "start") == 0    ? part->up
-                 : strcmp(verb, "resume") == 0 ? part->up && !part->paused
-                                               : strcmp(verb, "stop") == 0 && !part->up;
-    if (is_so && world_reach(job->world, part->machine).end == REACHABILITY_ANSWERS) {
-        job_says(job, "", NULL, NULL); /* Having nothing to do is not an error. */
+    bool already_in_state = strcmp(verb, "start") == 0    ? part->up
+                            : strcmp(verb, "resume") == 0 ? part->up && !part->paused
+                                                          : strcmp(verb, "stop") == 0 && !part->up;
+    if (already_in_state && world_reach(job->world, part->machine).end == REACHABILITY_ANSWERS) {
+        job_print(job, "", NULL, NULL); /* Having nothing to do is not an error. */
         return;
     }
     if (strcmp(verb, "restart") != 0) {
-        job_runs(job, verb, id, COMMAND_WORDS);
+        job_run_command(job, verb, id, COMMAND_WORDS);
         return;
     }
     command_of(&job->words, "clean", (const char *)NULL);
-    job_runs(job, "restart", id, 0);
+    job_run_command(job, "restart", id, 0);
 }
 
 /* A signal bypasses the supervisor, so SIGTERM has no stop timeout and does not end restarts. */
@@ -101,24 +102,24 @@ static void signal_send(struct job *job, const char *verb, uint32_t id)
 {
     if (strcmp(verb, "stop") != 0 || !component_at(job->world, id)->up ||
         (!restart_is_set(job->world, id) && restart_stop_timeout(job->world, id) == TIME_NEVER)) {
-        change(job, verb, id);
+        change_process_state(job, verb, id);
         return;
     }
     command_of(&job->words, "allow-restart", (const char *)NULL);
-    job_runs(job, "stop", id, 0);
+    job_run_command(job, "stop", id, 0);
 }
 
-static void one_refuse(struct job *job)
+static void reject_operand_count(struct job *job)
 {
-    job_refuses(job, "`{0}` takes exactly one name or process ID",
-                "`{0}` 명령에는 이름이나 PID를 하나만 지정하세요", job_word(job, 0), NULL);
+    job_reject(job, "`{0}` takes exactly one name or process ID",
+               "`{0}` 명령에는 이름이나 PID를 하나만 지정하세요", job_word(job, 0), NULL);
 }
 
 /* Runs a query about a unit. From the user's workstation, it runs on the unit's machine. */
-static void unit_ask(struct job *job, const char *unit)
+static void run_unit_query(struct job *job, const char *unit)
 {
     if (!job->machine && *unit) {
-        uint32_t id = unit_need(job, unit, "Unit {0}.service could not be found.", NULL);
+        uint32_t id = require_unit(job, unit, "Unit {0}.service could not be found.", NULL);
         if (!id)
             return;
         job->machine = component_at(job->world, id)->machine;
@@ -131,30 +132,30 @@ void run_systemctl(struct job *job)
     unsigned at = 1;
     const char *verb = operand(job, &at), *unit = operand(job, &at);
     if (word_listed(verb, "reload daemon-reload enable disable mask reboot poweroff")) {
-        job_refuses(job,
-                    "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, "
-                    "and `set NAME key=value` to change a setting",
-                    "`systemctl {0}` 명령은 지원하지 않습니다. status, start, stop, restart, "
-                    "kill을 쓸 수 있고, 설정은 `set NAME key=value`로 바꿉니다",
-                    verb, NULL);
+        job_reject(job,
+                   "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, "
+                   "and `set NAME key=value` to change a setting",
+                   "`systemctl {0}` 명령은 지원하지 않습니다. status, start, stop, restart, "
+                   "kill을 쓸 수 있고, 설정은 `set NAME key=value`로 바꿉니다",
+                   verb, NULL);
     } else if (!word_listed(verb, "start stop restart kill")) {
-        unit_ask(job, unit);
+        run_unit_query(job, unit);
     } else if (!*unit || *operand(job, &at)) {
-        one_refuse(job);
+        reject_operand_count(job);
     } else {
         bool hard = false;
         for (unsigned i = 1; i < job->words.count; i++)
             hard =
                 hard || strstr(job_word(job, i), "KILL") || word_listed(job_word(job, i), "9 -s9");
-        uint32_t id = unit_need(job, unit,
-                                strstr(unit, ".service")
-                                    ? "Failed to {1} {0}: Unit {0} not found."
-                                    : "Failed to {1} {0}.service: Unit {0}.service not found.",
-                                verb);
+        uint32_t id = require_unit(job, unit,
+                                   strstr(unit, ".service")
+                                       ? "Failed to {1} {0}: Unit {0} not found."
+                                       : "Failed to {1} {0}.service: Unit {0}.service not found.",
+                                   verb);
         if (id && verb[0] == 'k')
             signal_send(job, hard ? "kill" : "stop", id);
         else if (id)
-            change(job, verb, id);
+            change_process_state(job, verb, id);
     }
 }
 
@@ -172,7 +173,7 @@ void run_journalctl(struct job *job)
     for (unsigned i = 1; !unit && i < job->words.count; i++)
         unit = word_listed(job_word(job, i), "-fu -xeu -eu") ? job_word(job, i + 1)
                                                              : job_option(job, &i, "-u", "--unit");
-    unit_ask(job, unit ? unit : "");
+    run_unit_query(job, unit ? unit : "");
 }
 
 /* --- Signals ---------------------------------------------------------------------------------- */
@@ -203,9 +204,9 @@ static const char *signal_verb(const char *signal)
 
 static void signal_refuse(struct job *job, const char *signal)
 {
-    job_refuses(job, "Signal {0} is not supported. Use TERM, KILL, STOP or CONT",
-                "{0} 시그널은 지원하지 않습니다. TERM, KILL, STOP, CONT를 쓸 수 있습니다", signal,
-                NULL);
+    job_reject(job, "Signal {0} is not supported. Use TERM, KILL, STOP or CONT",
+               "{0} 시그널은 지원하지 않습니다. TERM, KILL, STOP, CONT를 쓸 수 있습니다", signal,
+               NULL);
 }
 
 void run_kill(struct job *job)
@@ -218,28 +219,28 @@ void run_kill(struct job *job)
         if (value || strcmp(job_word(job, at), "-f") != 0)
             signal = value ? value : job_word(job, at) + 1;
     }
-    const char *whom = job_word(job, at), *verb = signal_verb(signal);
+    const char *target = job_word(job, at), *verb = signal_verb(signal);
     if (at + 1 != job->words.count) {
-        one_refuse(job);
+        reject_operand_count(job);
     } else if (!verb) {
         signal_refuse(job, signal);
-    } else if (!word_number(whom, &number)) {
-        if ((id = unit_need(job, whom, strcmp(program, "pkill") ? "{0}: no process found" : "",
-                            NULL)) != 0)
+    } else if (!word_number(target, &number)) {
+        if ((id = require_unit(job, target, strcmp(program, "pkill") ? "{0}: no process found" : "",
+                               NULL)) != 0)
             signal_send(job, verb, id);
     } else if (!job->machine) {
         run_tool(job);
-    } else if ((id = job_process(job, whom)) != 0) {
+    } else if ((id = job_process(job, target)) != 0) {
         signal_send(job, verb, id);
     } else {
-        job_says(job, "bash: kill: ({0}) - No such process", whom, NULL);
+        job_print(job, "bash: kill: ({0}) - No such process", target, NULL);
     }
 }
 
 /* --- Logs and containers ---------------------------------------------------------------------- */
 
 /* Turns --tail N into a `| tail` before the other filters. */
-static void tail_take(struct job *job)
+static void apply_tail_option(struct job *job)
 {
     struct shell *shell = job->shell;
     struct shell_filter tail = {.program = FILTER_TAIL};
@@ -254,9 +255,9 @@ static void tail_take(struct job *job)
 
 static void log_show(struct job *job, uint32_t id)
 {
-    tail_take(job);
+    apply_tail_option(job);
     command_of(&job->words, "log", (const char *)NULL);
-    job_runs(job, "show", id, 0);
+    job_run_command(job, "show", id, 0);
 }
 
 void run_logs(struct job *job)
@@ -267,8 +268,8 @@ void run_logs(struct job *job)
     if (id)
         log_show(job, id);
     else
-        job_refuses(job, "Specify a component or a host: logs NAME",
-                    "구성 요소나 호스트를 지정하세요: logs NAME", NULL, NULL);
+        job_reject(job, "Specify a component or a host: logs NAME",
+                   "구성 요소나 호스트를 지정하세요: logs NAME", NULL, NULL);
 }
 
 static bool has_containers(const struct job *job)
@@ -294,9 +295,9 @@ static void container_kill(struct job *job, uint32_t id)
         signal_refuse(job, signal);
     } else if (strcmp(verb, "kill") == 0 && restart_is_set(job->world, id)) {
         command_of(&job->words, "no-restart", (const char *)NULL);
-        job_runs(job, verb, id, 0);
+        job_run_command(job, verb, id, 0);
     } else {
-        change(job, verb, id);
+        change_process_state(job, verb, id);
     }
 }
 
@@ -311,35 +312,35 @@ void run_containers(struct job *job)
     if (word_listed(name, "deployment deploy statefulset pod"))
         name = operand(job, &at);
     if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
-        job_says(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
-                 NULL, NULL);
+        job_print(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
+                  NULL, NULL);
         job->shell->failed = false;
         return;
     }
     if (!word_listed(verb, docker ? "logs restart start stop kill" : "logs restart")) {
-        job_refuses(job, "Components run as processes, not containers. Supported commands: {0}",
-                    "구성 요소는 컨테이너가 아닌 프로세스로 실행됩니다. 지원하는 명령: {0}",
-                    docker ? "docker logs|restart|start|stop|kill NAME, ssh HOST ps aux"
-                           : "kubectl logs NAME, kubectl rollout restart NAME, ssh HOST ps aux",
-                    NULL);
+        job_reject(job, "Components run as processes, not containers. Supported commands: {0}",
+                   "구성 요소는 컨테이너가 아닌 프로세스로 실행됩니다. 지원하는 명령: {0}",
+                   docker ? "docker logs|restart|start|stop|kill NAME, ssh HOST ps aux"
+                          : "kubectl logs NAME, kubectl rollout restart NAME, ssh HOST ps aux",
+                   NULL);
         return;
     }
     if (!*name || *operand(job, &at)) {
-        one_refuse(job);
+        reject_operand_count(job);
         return;
     }
     if (!docker)
         job->machine = 0; /* kubectl reaches every component from anywhere. */
-    uint32_t id = unit_need(job, name,
-                            docker ? "Error response from daemon: No such container: {0}"
-                                   : "Error from server (NotFound): pods \"{0}\" not found",
-                            NULL);
+    uint32_t id = require_unit(job, name,
+                               docker ? "Error response from daemon: No such container: {0}"
+                                      : "Error from server (NotFound): pods \"{0}\" not found",
+                               NULL);
     if (id && strcmp(verb, "logs") == 0)
         log_show(job, id);
     else if (id && strcmp(verb, "kill") == 0)
         container_kill(job, id);
     else if (id && !docker && fleet_led_by(job->world, id))
-        job_runs(job, "deploy", id, COMMAND_WORDS);
+        job_run_command(job, "deploy", id, COMMAND_WORDS);
     else if (id)
-        change(job, verb, id);
+        change_process_state(job, verb, id);
 }

@@ -38,18 +38,18 @@ void run_tool(struct job *job)
     char line[200];
     struct text text = TEXT_CLEARED(line);
     if (job->machine) {
-        job_runs(job, "tell", job->machine, 0);
+        job_run_command(job, "tell", job->machine, 0);
         return;
     }
     language_join(&text, &job->words);
     language_clean(&text, 0);
-    job_refuses(
+    job_reject(
         job, "This command runs on a host. Use `ssh HOST {0}`, or log in with `ssh HOST`",
         "호스트에서 실행하는 명령입니다. `ssh HOST {0}` 형식으로 쓰거나 `ssh HOST`로 접속하세요",
         line, NULL);
 }
 
-static bool answers(const struct job *job, uint32_t machine)
+static bool machine_responds(const struct job *job, uint32_t machine)
 {
     return world_reach(job->world, machine).end == REACHABILITY_ANSWERS;
 }
@@ -63,16 +63,16 @@ void run_probe(struct job *job)
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         for (uint32_t id = 0; !job->machine && (id = component_next(job->world, id, kinds[i]));) {
             uint32_t machine = component_at(job->world, id)->machine;
-            if (!answers(job, machine))
+            if (!machine_responds(job, machine))
                 continue;
             job->machine = machine;
-            job_remarks(job, "(from {0})", "({0}에서 실행)", job_name(job, machine), NULL);
+            job_print_remark(job, "(from {0})", "({0}에서 실행)", job_name(job, machine), NULL);
         }
     run_tool(job);
 }
 
 /* Connects to the machine. On failure, sets ssh's error message and returns false. */
-static bool job_reaches(struct job *job, uint32_t machine)
+static bool ssh_connect(struct job *job, uint32_t machine)
 {
     const struct reachability reach = job_reach(job, machine);
     struct text text = TEXT(job->shell->said);
@@ -80,8 +80,8 @@ static bool job_reaches(struct job *job, uint32_t machine)
     if (reach.end == REACHABILITY_ANSWERS)
         return true;
     text_clear(&text);
-    reachability_add(&text, job->world, machine, reach.end);
-    job->shell->end = SHELL_SAYS;
+    reachability_append_error(&text, job->world, machine, reach.end);
+    job->shell->end = SHELL_PRINTS;
     job->shell->failed = true;
     job->shell->waits_ns = reach.waits_ns;
     return false;
@@ -118,17 +118,18 @@ static void ssh(struct job *job, unsigned hops)
     host = strchr(host, '@') ? strchr(host, '@') + 1 : host;
     uint32_t id = job_find(job, host);
     if (!*host) {
-        job_says(job, "usage: ssh destination [command [argument ...]]", NULL, NULL);
+        job_print(job, "usage: ssh destination [command [argument ...]]", NULL, NULL);
     } else if (!id) {
-        job_says(job, "ssh: Could not resolve hostname {0}: Name or service not known", host, NULL);
-    } else if (!job_reaches(job, component_at(job->world, id)->machine)) {
+        job_print(job, "ssh: Could not resolve hostname {0}: Name or service not known", host,
+                  NULL);
+    } else if (!ssh_connect(job, component_at(job->world, id)->machine)) {
         return;
     } else if (at + 1 < job->words.count) {
         job_skip(job, at + 1);
         remote_run(job, hops);
     } else {
         snprintf(job->shell->login, NAME_BYTES, "%s", job_name(job, job->machine));
-        job_runs(job, "show", job->machine, COMMAND_WORDS);
+        job_run_command(job, "show", job->machine, COMMAND_WORDS);
     }
 }
 
@@ -194,7 +195,7 @@ static void not_found(struct job *job)
 {
     char list[400];
     programs_add(&TEXT(list), job->language);
-    job_says(job, "bash: {0}: command not found\n{1}", job_word(job, 0), list);
+    job_print(job, "bash: {0}: command not found\n{1}", job_word(job, 0), list);
     job->shell->filter_count = 0;
 }
 
@@ -204,8 +205,9 @@ static void watch(struct job *job, unsigned hops)
     watch_skip(job);
     remote_run(job, hops);
     if (job->shell->end == SHELL_RUNS && !job->shell->said[0])
-        job_remarks(job, "(watch runs the command only once; repeat it to refresh)",
-                    "(watch는 명령을 한 번만 실행합니다. 갱신하려면 다시 입력하세요)", NULL, NULL);
+        job_print_remark(job, "(watch runs the command only once; repeat it to refresh)",
+                         "(watch는 명령을 한 번만 실행합니다. 갱신하려면 다시 입력하세요)", NULL,
+                         NULL);
 }
 
 static void job_run(struct job *job, unsigned hops)
@@ -216,10 +218,10 @@ static void job_run(struct job *job, unsigned hops)
     const struct program *program = program_find(name);
     unsigned at = 1;
     if (hops > HOPS_MAX) {
-        job_refuses(job, "Too many nested ssh and sudo commands",
-                    "ssh와 sudo가 너무 많이 중첩되었습니다", NULL, NULL);
+        job_reject(job, "Too many nested ssh and sudo commands",
+                   "ssh와 sudo가 너무 많이 중첩되었습니다", NULL, NULL);
     } else if (job->words.count == 0) {
-        job_says(job, "", NULL, NULL);
+        job_print(job, "", NULL, NULL);
     } else if (strcmp(name, "ssh") == 0) {
         ssh(job, hops);
     } else if (strcmp(name, "watch") == 0) {
@@ -249,31 +251,31 @@ static void job_run(struct job *job, unsigned hops)
 
 static bool pipes_read(struct job *job, const char *rest, bool remote)
 {
-    struct job behind = *job;
+    struct job next_command = *job;
     while (rest && rest[0] == '|' && rest[1] != '|') {
-        if ((rest = shell_split(&behind.words, rest + 1)) == NULL)
+        if ((rest = shell_split(&next_command.words, rest + 1)) == NULL)
             break;
-        unsigned program = strcmp(job_word(&behind, 0), "sudo") == 0;
+        unsigned program = strcmp(job_word(&next_command, 0), "sudo") == 0;
         if (strcmp(job_word(job, 0), "echo") == 0 &&
-            word_listed(job_word(&behind, program), "socat nc")) {
+            word_listed(job_word(&next_command, program), "socat nc")) {
             struct command *words = &job->words; /* socat sends echo's output. */
             if (words->used + sizeof "socat" > COMMAND_BYTES)
                 break;
             words->words[0].start = words->used;
             memcpy(words->bytes + words->used, "socat", sizeof "socat");
             words->used += sizeof "socat";
-        } else if (!filter_read(&behind)) {
+        } else if (!filter_read(&next_command)) {
             return false;
         }
     }
     if (rest && rest[strspn(rest, "; ")] && chain_keep(job, rest, remote))
         return true;
     if (!rest)
-        job_refuses(job, "The line has an unterminated quote or is too long",
-                    "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
+        job_reject(job, "The line has an unterminated quote or is too long",
+                   "따옴표가 닫히지 않았거나 명령이 너무 깁니다", NULL, NULL);
     else if (rest[strspn(rest, "; ")])
-        job_refuses(job, "Enter one command per line, without ; && or ||",
-                    "한 줄에 명령을 하나만 입력하세요. ; && || 기호는 쓸 수 없습니다", NULL, NULL);
+        job_reject(job, "Enter one command per line, without ; && or ||",
+                   "한 줄에 명령을 하나만 입력하세요. ; && || 기호는 쓸 수 없습니다", NULL, NULL);
     return rest && !rest[strspn(rest, "; ")];
 }
 
@@ -285,13 +287,13 @@ static bool job_read(struct job *job, const char *line)
 
 /* Returns true if the operator separates two commands. A `;` may also belong to SQL or to a
  * command scheduled with `at` or `every`. */
-static bool joins_commands(const struct job *job, const char *joint, const char *next)
+static bool joins_commands(const struct job *job, const char *separator, const char *next)
 {
     const char *name = job_word(job, 0);
     if (word_listed(name, "show start stop restart kill"))
         return true;
-    if (!job->shell->chains || (joint[0] != ';' && joint[0] != joint[1]) ||
-        joint[strspn(joint, ";&|")] != ' ')
+    if (!job->shell->chains || (separator[0] != ';' && separator[0] != separator[1]) ||
+        separator[strspn(separator, ";&|")] != ' ')
         return false;
     if (strcmp(name, "tell") == 0)
         return strcmp(next, "tell") == 0;
@@ -301,16 +303,17 @@ static bool joins_commands(const struct job *job, const char *joint, const char 
 
 /* Splits a pipeline or command list off a lab command. Such a command may contain a `|` in SQL
  * or a key, so only a `|` before a known filter counts as a pipe. */
-static void own_read(struct job *job, const char *line)
+static void split_lab_command(struct job *job, const char *line)
 {
-    struct command behind;
+    struct command next_command;
     const char *rest = shell_split(&job->words, line);
     while (rest && *rest) {
-        const char *next = shell_split(&behind, rest + 1 + (rest[0] == '|' && rest[1] == '|'));
+        const char *next =
+            shell_split(&next_command, rest + 1 + (rest[0] == '|' && rest[1] == '|'));
         bool piped = rest[0] == '|' && rest[1] != '|';
-        if (piped ? filter_is_known(command_word(&behind, 0)) ||
-                        strcmp(command_word(&behind, 0), "jq") == 0
-                  : joins_commands(job, rest, command_word(&behind, 0))) {
+        if (piped ? filter_is_known(command_word(&next_command, 0)) ||
+                        strcmp(command_word(&next_command, 0), "jq") == 0
+                  : joins_commands(job, rest, command_word(&next_command, 0))) {
             snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
             pipes_read(job, rest, false);
             return;
@@ -320,7 +323,7 @@ static void own_read(struct job *job, const char *line)
 }
 
 /* Returns true if the line invokes a shell program instead of a lab command. */
-static bool is_of_shell(const struct job *job, const char *line)
+static bool is_shell_command(const struct job *job, const char *line)
 {
     const char *name = job_word(job, 0), *next = job_word(job, 1);
     if (strcmp(name, "kill") == 0)
@@ -344,12 +347,12 @@ static bool is_remote(const struct job *job, uint32_t machine)
            (program_find(job_word(job, 2)) || !is_tool(job_word(job, 2)));
 }
 
-bool shell_leaves(const struct shell *shell, const char *line)
+bool shell_is_logout(const struct shell *shell, const char *line)
 {
     return shell->host[0] && word_listed(line, "exit logout");
 }
 
-static bool is_text(const char *line)
+static bool is_valid_utf8_line(const char *line)
 {
     size_t bytes;
     while ((bytes = language_character_bytes(line)) != 0)
@@ -374,27 +377,27 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     shell->failed = false;
     shell->waits_ns = shell->filter_count = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
-    if (!is_text(line))
+    if (!is_valid_utf8_line(line))
         return;
     if (shell->chains && loop_unroll(line, &TEXT(unrolled)))
         line = unrolled;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     shell_split(&job.words, line);
-    uint32_t told = component_find(world, job_word(&job, 1));
-    if (job.words.count == 1 && shell_leaves(shell, job_word(&job, 0))) {
-        job_says(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
+    uint32_t tell_target = component_find(world, job_word(&job, 1));
+    if (job.words.count == 1 && shell_is_logout(shell, job_word(&job, 0))) {
+        job_print(&job, "logout\nConnection to {0} closed.", shell->host, NULL);
         shell->host[0] = 0;
         shell->failed = false;
-    } else if (is_remote(&job, told)) {
+    } else if (is_remote(&job, tell_target)) {
         job.machine = 0; /* `tell` runs from the user's workstation. */
-        if (job_read(&job, line) && job_reaches(&job, told)) {
+        if (job_read(&job, line) && ssh_connect(&job, tell_target)) {
             job_skip(&job, 2);
             remote_run(&job, 0);
         }
-    } else if (!is_of_shell(&job, line)) {
-        own_read(&job, line);
-    } else if (job.machine && !answers(&job, job.machine)) {
-        job_says(&job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
+    } else if (!is_shell_command(&job, line)) {
+        split_lab_command(&job, line);
+    } else if (job.machine && !machine_responds(&job, job.machine)) {
+        job_print(&job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
         shell->host[0] = 0;
     } else if (job_read(&job, line)) {
         job_run(&job, 0);
@@ -434,7 +437,7 @@ static void programs_offer(const struct shell *shell, enum language language, co
 bool shell_complete(const struct shell *shell, const struct language_names *names, const char *line,
                     language_candidate *candidate, void *user)
 {
-    char as[COMMAND_BYTES + NAME_BYTES + 8];
+    char equivalent[COMMAND_BYTES + NAME_BYTES + 8];
     struct command words;
     line += strspn(line, " ");
     line += strncmp(line, "sudo ", 5) == 0 ? 5 : 0;
@@ -456,15 +459,15 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
         return true;
     }
     if (strcmp(name, "ssh") == 0 && before > 1)
-        snprintf(as, sizeof as, "tell %s", line + 4);
+        snprintf(equivalent, sizeof equivalent, "tell %s", line + 4);
     else if (strcmp(name, "redis-cli") == 0 && before > 2 && strncmp(line + 9, " -h ", 4) == 0)
-        snprintf(as, sizeof as, "tell %s", line + 13);
+        snprintf(equivalent, sizeof equivalent, "tell %s", line + 13);
     else if (program_find(name) && !verb_find(name))
-        snprintf(as, sizeof as, "show %s", last);
+        snprintf(equivalent, sizeof equivalent, "show %s", last);
     else if (shell->host[0] && is_tool(name))
-        snprintf(as, sizeof as, "tell %s %s", shell->host, line);
+        snprintf(equivalent, sizeof equivalent, "tell %s %s", shell->host, line);
     else
         return false;
-    language_complete(names, as, candidate, user);
+    language_complete(names, equivalent, candidate, user);
     return true;
 }

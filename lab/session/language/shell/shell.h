@@ -36,7 +36,7 @@ struct shell_filter {
 
 enum shell_end {
     SHELL_RUNS,   /* Execute `line`. */
-    SHELL_SAYS,   /* Print `said`, the program's whole output, after waits_ns. */
+    SHELL_PRINTS, /* Print `said`, the program's whole output, after waits_ns. */
     SHELL_REFUSES /* `said` explains what to type instead. */
 };
 
@@ -73,7 +73,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
 void shell_enter(struct shell *shell, struct text *text, enum language language);
 /* Returns true if the line is `exit` while logged in to a host, which logs out instead of
  * quitting. */
-bool shell_leaves(const struct shell *shell, const char *line);
+bool shell_is_logout(const struct shell *shell, const char *line);
 /* Passes output through the pipeline of the last line. */
 void shell_filter(const struct shell *shell, struct text *text);
 /* Infers from the filtered output whether the command failed. */

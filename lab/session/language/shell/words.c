@@ -31,7 +31,7 @@ static size_t blank_bytes(const char *at)
 }
 
 /* Reads one word and returns the position after it, or NULL if a quote is unclosed. */
-static const char *word_take(struct text *word, const char *at, uint16_t *quoted)
+static const char *read_shell_word(struct text *word, const char *at, uint16_t *quoted)
 {
     char open = 0;
     while (*at && (open || (!blank_bytes(at) && !strchr("|;&", *at)))) {
@@ -71,10 +71,10 @@ const char *shell_split(struct command *words, const char *line)
             return line;
         if (words->count == COMMAND_WORDS || words->used >= COMMAND_BYTES)
             return NULL;
-        struct command_word *place = &words->words[words->count++];
+        struct command_word *entry = &words->words[words->count++];
         struct text word = {words->bytes + words->used, COMMAND_BYTES - words->used, 0, false};
-        place->start = words->used;
-        line = word_take(&word, line, &place->quoted);
+        entry->start = words->used;
+        line = read_shell_word(&word, line, &entry->quoted);
         if (!line || word.cut)
             return NULL;
         words->used = (uint16_t)(words->used + word.used + 1);
@@ -127,26 +127,26 @@ uint32_t job_find(const struct job *job, const char *name)
 
 /* --- Job results ------------------------------------------------------------------------------ */
 
-void job_remarks(struct job *job, const char *en, const char *ko, const char *a, const char *b)
+void job_print_remark(struct job *job, const char *en, const char *ko, const char *a, const char *b)
 {
     struct text text = TEXT_CLEARED(job->shell->said);
     TEXT_TEMPLATE(&text, job->language == LANGUAGE_KO ? ko : en, a, b);
 }
 
-void job_says(struct job *job, const char *words, const char *a, const char *b)
+void job_print(struct job *job, const char *words, const char *a, const char *b)
 {
-    job_remarks(job, words, words, a, b);
-    job->shell->end = SHELL_SAYS;
+    job_print_remark(job, words, words, a, b);
+    job->shell->end = SHELL_PRINTS;
     job->shell->failed = *words != 0;
 }
 
-void job_refuses(struct job *job, const char *en, const char *ko, const char *a, const char *b)
+void job_reject(struct job *job, const char *en, const char *ko, const char *a, const char *b)
 {
-    job_remarks(job, en, ko, a, b);
+    job_print_remark(job, en, ko, a, b);
     job->shell->end = SHELL_REFUSES;
 }
 
-void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from)
+void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned from)
 {
     struct text line = TEXT(job->shell->line);
     text_add(&line, verb); /* Copy it first, because it may be one of the job's words. */
@@ -155,5 +155,5 @@ void job_runs(struct job *job, const char *verb, uint32_t id, unsigned from)
     language_join(&line, &job->words);
     job->shell->end = SHELL_RUNS;
     if (line.cut)
-        job_refuses(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
+        job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }

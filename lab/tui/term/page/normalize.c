@@ -13,14 +13,14 @@ const struct unicode_normalization_form {
     char unused;
 } uninorm_nfc = {0};
 
-uint8_t *u8_normalize(uninorm_t form, const uint8_t *text, size_t bytes, uint8_t *room,
+uint8_t *u8_normalize(uninorm_t form, const uint8_t *text, size_t bytes, uint8_t *buffer,
                       size_t *size)
 {
-    size_t room_bytes = room ? *size : 0;
+    size_t buffer_bytes = buffer ? *size : 0;
     uint8_t *composed = worker_compose(text, bytes, size);
-    if (!composed || !room || *size > room_bytes)
+    if (!composed || !buffer || *size > buffer_bytes)
         return composed;
-    memcpy(room, composed, *size);
+    memcpy(buffer, composed, *size);
     free(composed);
-    return room;
+    return buffer;
 }

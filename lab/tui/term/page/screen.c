@@ -10,7 +10,7 @@
 
 #include "lab/tui/term/page/page.h"
 
-enum { SIDE_MOST = 1000 }; /* Maximum rows or columns. */
+enum { SCREEN_SIDE_MAX = 1000 }; /* Maximum rows or columns. */
 
 static struct {
     bool open, send_all, ascii, mouse;
@@ -21,7 +21,7 @@ static struct {
     size_t unsent_bytes;
 } screen = {.rows = 24, .columns = 80};
 
-static void send(void)
+static void flush_page_output(void)
 {
     if (screen.unsent_bytes)
         worker_show(screen.unsent, screen.unsent_bytes);
@@ -29,37 +29,38 @@ static void send(void)
 }
 
 /* Buffers one character or escape sequence, which is never split between two flushes. */
-static void put(const char *text)
+static void write_page_output(const char *text)
 {
     size_t bytes = strlen(text);
     if (screen.unsent_bytes + bytes > sizeof screen.unsent)
-        send();
+        flush_page_output();
     memcpy(screen.unsent + screen.unsent_bytes, text, bytes);
     screen.unsent_bytes += bytes;
 }
 
-static void put_place(int row, int column)
+static void write_cursor_position(int row, int column)
 {
     char text[32];
     snprintf(text, sizeof text, "\033[%d;%dH", row + 1, column + 1);
-    put(text);
+    write_page_output(text);
 }
 
-static void put_pen(struct pen pen)
+static void write_pen_attributes(struct pen pen)
 {
     char text[48];
     snprintf(text, sizeof text, "\033[0%s%s", pen.bold ? ";1" : "", pen.reverse ? ";7" : "");
-    put(text);
+    write_page_output(text);
     snprintf(text, sizeof text, ";38;5;%d;48;5;%dm", pen.foreground, pen.background);
-    put(screen.palette.colors ? text : "m");
+    write_page_output(screen.palette.colors ? text : "m");
 }
 
 /* The page gives its own background the same theme. */
 static void erase_all(void)
 {
-    put(screen_theme() == THEME_LIGHT ? "\033]11;white\a" : "\033]11;black\a");
-    put_pen(palette_pen(screen.palette, &(struct cell){.width = 1, .background = STYLE_BASE}));
-    put("\033[2J");
+    write_page_output(screen_theme() == THEME_LIGHT ? "\033]11;white\a" : "\033]11;black\a");
+    write_pen_attributes(
+        palette_pen(screen.palette, &(struct cell){.width = 1, .background = STYLE_BASE}));
+    write_page_output("\033[2J");
 }
 
 bool screen_set_locale(void)
@@ -69,17 +70,17 @@ bool screen_set_locale(void)
 
 enum screen_error screen_open(const struct screen_options *options)
 {
-    const char *wish = getenv("NO_COLOR");
+    const char *no_color_value = getenv("NO_COLOR");
     if (!canvas_init(&screen.shown, screen.rows, screen.columns))
         return SCREEN_CANNOT_OPEN;
     screen.open = screen.send_all = true;
     screen.ascii = options->ascii;
-    screen.palette.colors = options->no_color || (wish && *wish) ? 0 : 256;
+    screen.palette.colors = options->no_color || (no_color_value && *no_color_value) ? 0 : 256;
     screen.mouse = !options->no_mouse;
     /* Enable the alternate screen and bracketed paste, disable line wrapping and the cursor, and
      * enable mouse reporting. */
-    put("\033[?1049h\033[?7l\033[?25l\033[?2004h");
-    put(screen.mouse ? "\033[?1000h\033[?1006h" : "");
+    write_page_output("\033[?1049h\033[?7l\033[?25l\033[?2004h");
+    write_page_output(screen.mouse ? "\033[?1000h\033[?1006h" : "");
     return SCREEN_OPENED;
 }
 
@@ -97,8 +98,8 @@ void screen_close(void)
         return;
     screen.open = false;
     canvas_release(&screen.shown);
-    put("\033[0m\033[?1000l\033[?1006l\033[?2004l\033[?25h\033[?7h\033[?1049l");
-    send();
+    write_page_output("\033[0m\033[?1000l\033[?1006l\033[?2004l\033[?25h\033[?7h\033[?1049l");
+    flush_page_output();
 }
 
 bool screen_is_ascii(void)
@@ -137,8 +138,8 @@ void screen_set_size(int rows, int columns)
 {
     if (rows < 1 || columns < 1)
         return;
-    screen.rows = rows < SIDE_MOST ? rows : SIDE_MOST;
-    screen.columns = columns < SIDE_MOST ? columns : SIDE_MOST;
+    screen.rows = rows < SCREEN_SIDE_MAX ? rows : SCREEN_SIDE_MAX;
+    screen.columns = columns < SCREEN_SIDE_MAX ? columns : SCREEN_SIDE_MAX;
     screen.send_all = true;
 }
 
@@ -182,15 +183,15 @@ static void show_row(const struct canvas *canvas, int row, struct pen *last)
         if (cell->width == 0)
             continue;
         if (cursor != column)
-            put_place(row, column);
+            write_cursor_position(row, column);
         struct pen pen = palette_pen(screen.palette, cell);
         if (pen.foreground != last->foreground || pen.background != last->background ||
             pen.bold != last->bold || pen.reverse != last->reverse)
-            put_pen(pen);
+            write_pen_attributes(pen);
         *last = pen;
         if (cell->width > 1 && !width_is_agreed(cell))
-            put("\033[2X"); /* Erase the old content of its second cell. */
-        put(palette_glyph(screen.palette, cell));
+            write_page_output("\033[2X"); /* Erase the old content of its second cell. */
+        write_page_output(palette_glyph(screen.palette, cell));
         cursor = width_is_agreed(cell) ? column + cell->width : -1;
     }
 }
@@ -217,7 +218,7 @@ void screen_show(const struct canvas *canvas)
         return;
     bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;
     if (visible)
-        put_place(canvas->cursor_row, canvas->cursor_column);
-    put(visible ? "\033[?25h" : "\033[?25l");
-    send();
+        write_cursor_position(canvas->cursor_row, canvas->cursor_column);
+    write_page_output(visible ? "\033[?25h" : "\033[?25l");
+    flush_page_output();
 }

@@ -74,7 +74,7 @@ static struct lab *open_shop(void)
     return lab;
 }
 
-static void a_system_is_built_broken_and_kept(void **state)
+static void a_system_can_be_built_broken_and_saved(void **state)
 {
     (void)state;
     struct lab *lab = open_shop();
@@ -100,7 +100,7 @@ static void a_system_is_built_broken_and_kept(void **state)
     close_lab(lab);
 }
 
-static void undo_takes_a_whole_addition_back(void **state)
+static void undo_reverts_a_whole_addition(void **state)
 {
     (void)state;
     struct lab *lab = open_shop();
@@ -246,7 +246,7 @@ static void no_menu_is_cut_at_any_size(void **state)
     close_lab(lab);
 }
 
-static void enter_makes_the_machine_that_is_missing(void **state)
+static void enter_creates_a_missing_machine(void **state)
 {
     (void)state;
     struct lab *lab = open_shop();
@@ -295,17 +295,17 @@ static void saving_never_loses_a_file_or_the_world(void **state)
     assert_non_null(part(lab, "prom"));
     assert_int_not_equal(access(path_of("shop-2.lab"), F_OK), 0);
 
-    assert_true(building_rescue(&lab->model));
+    assert_true(building_autosave(&lab->model));
     assert_true(file_has("unsaved.lab", "add monitor prom"));
     assert_true(file_has("unsaved.lab", "Autosaved on exit (unsaved)"));
-    assert_false(building_rescue(&lab->model));
+    assert_false(building_autosave(&lab->model));
     menu_run(lab, "a", "RabbitMQ");
     menu_run(lab, "w", "Save");
     assert_true(file_has("unsaved.lab", "add rabbitmq") && !file_has("unsaved.lab", "Autosaved"));
     close_lab(lab);
 }
 
-static void a_shared_run_opens_with_its_parts(void **state)
+static void a_shared_run_opens_with_its_components(void **state)
 {
     char line[500];
     (void)state;
@@ -346,7 +346,7 @@ static void a_comparison_is_edited_on_side_b(void **state)
 }
 
 /* The random sequences include faults and moves of the clock. */
-static void no_sequence_of_keys_loses_the_way(void **state)
+static void random_key_sequences_keep_the_world_consistent(void **state)
 {
     static const char *const keys[] = {
         "a1\n",        "a2\n",       "a3\n",       "a4\n",       "a5\n",       "a6\n",
@@ -392,8 +392,8 @@ static void no_sequence_of_keys_loses_the_way(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(a_system_is_built_broken_and_kept, files_remove),
-        cmocka_unit_test(undo_takes_a_whole_addition_back),
+        cmocka_unit_test_teardown(a_system_can_be_built_broken_and_saved, files_remove),
+        cmocka_unit_test(undo_reverts_a_whole_addition),
         cmocka_unit_test(a_restart_keeps_components_and_settings_but_no_fault),
         cmocka_unit_test(the_prompt_remembers_the_commands_of_a_key),
         cmocka_unit_test(the_database_is_suggested_before_its_cache),
@@ -401,11 +401,11 @@ int main(void)
         cmocka_unit_test(no_menu_is_cut_at_any_size),
         cmocka_unit_test(any_value_can_be_typed),
         cmocka_unit_test(a_row_shows_its_cost_before_it_acts),
-        cmocka_unit_test(enter_makes_the_machine_that_is_missing),
+        cmocka_unit_test(enter_creates_a_missing_machine),
         cmocka_unit_test_teardown(saving_never_loses_a_file_or_the_world, files_remove),
-        cmocka_unit_test_teardown(a_shared_run_opens_with_its_parts, files_remove),
+        cmocka_unit_test_teardown(a_shared_run_opens_with_its_components, files_remove),
         cmocka_unit_test(a_comparison_is_edited_on_side_b),
-        cmocka_unit_test_teardown(no_sequence_of_keys_loses_the_way, files_remove),
+        cmocka_unit_test_teardown(random_key_sequences_keep_the_world_consistent, files_remove),
     };
     if (!mkdtemp(data) || setenv("XDG_DATA_HOME", data, 1) != 0)
         return 1;

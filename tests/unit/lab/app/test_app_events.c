@@ -56,7 +56,7 @@ static void next_event_stops_at_the_failover(void **state)
 
 /* Every listed event has text in both languages with the same names, and an unlisted event has
  * no roles. */
-static void each_listed_event_has_words(void **state)
+static void each_listed_event_has_a_description(void **state)
 {
     (void)state;
     for (unsigned what = TRACE_NONE + 1; what < TRACE_COUNT; what++) {
@@ -78,7 +78,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(next_event_stops_at_the_failover),
-        cmocka_unit_test(each_listed_event_has_words),
+        cmocka_unit_test(each_listed_event_has_a_description),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,7 +7,7 @@
  */
 #include "tests/unit/fixtures/every_screen.h"
 
-static uint32_t most_lessons = 1;
+static uint32_t max_lessons = 1;
 static bool every_size; /* Off by default, because it is too slow under the sanitizers. */
 
 static bool is_the_same(const struct canvas *a, const struct canvas *b)
@@ -17,8 +17,8 @@ static bool is_the_same(const struct canvas *a, const struct canvas *b)
            memcmp(a->cells, b->cells, cells * sizeof *a->cells) == 0;
 }
 
-static void something_happened(struct tour *tour, struct lab *lab, const struct canvas *before,
-                               const struct action *action)
+static void assert_key_had_effect(struct tour *tour, struct lab *lab, const struct canvas *before,
+                                  const struct action *action)
 {
     char words[200];
     view_render(&lab->model, &lab->canvas);
@@ -38,7 +38,7 @@ static void something_happened(struct tour *tour, struct lab *lab, const struct 
 static const char message[] = "Hi all,\r\rquick question: 1 2 3 4 5?\r\033[B\033[C\t\rL s 9 g 2\r\r"
                               "b\ra\rq\rq\r:kill cache\ry\rrm -r important\r";
 
-static void give(void *user, const struct key *key)
+static void forward_key(void *user, const struct key *key)
 {
     update_key(user, key);
 }
@@ -46,9 +46,9 @@ static void give(void *user, const struct key *key)
 static void paste_message(struct lab *lab)
 {
     struct keys keys = {.count = 0};
-    keys_feed(&keys, "\033[200~", 6, give, &lab->model);
-    keys_feed(&keys, message, sizeof message - 1, give, &lab->model);
-    keys_feed(&keys, "\033[201~", 6, give, &lab->model);
+    keys_feed(&keys, "\033[200~", 6, forward_key, &lab->model);
+    keys_feed(&keys, message, sizeof message - 1, forward_key, &lab->model);
+    keys_feed(&keys, "\033[201~", 6, forward_key, &lab->model);
 }
 
 /* The prompt is skipped, because each pasted line is a command there, which another test covers. */
@@ -97,7 +97,7 @@ static void another_size_loses_nothing(struct tour *tour, struct lab *lab)
     canvas_release(&before);
 }
 
-static void from_outside(struct tour *tour, struct lab *lab)
+static void check_paste_and_resize(struct tour *tour, struct lab *lab)
 {
     another_size_loses_nothing(tour, lab);
     a_paste_does_no_harm(tour, lab);
@@ -108,7 +108,8 @@ static void from_outside(struct tour *tour, struct lab *lab)
 static void walk(struct every_screen *all, enum language language, int rows, int columns,
                  const char *keys)
 {
-    struct tour tour = {.all = all, .at_screen = from_outside, .pressed = something_happened};
+    struct tour tour = {
+        .all = all, .at_screen = check_paste_and_resize, .pressed = assert_key_had_effect};
     struct lab *lab = open_lab(language);
     tour_size(lab, rows, columns);
     if (*keys >= '0' && *keys <= '9')
@@ -123,12 +124,12 @@ static void walk(struct every_screen *all, enum language language, int rows, int
     close_lab(lab);
 }
 
-static void in_every_lesson(void **state)
+static void listed_keys_work_in_every_lesson(void **state)
 {
     (void)state;
     struct every_screen *all = every_screen_open();
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count && i < most_lessons; i++) {
+    for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count && i < max_lessons; i++) {
         char number[12];
         snprintf(number, sizeof number, "%u", home_of(&lab->model)->lessons[i]->number);
         walk(all, LANGUAGE_KO, 23, 80, number);
@@ -139,7 +140,7 @@ static void in_every_lesson(void **state)
     every_screen_close(all);
 }
 
-static void in_the_sandbox(void **state)
+static void listed_keys_work_in_the_sandbox(void **state)
 {
     (void)state;
     struct every_screen *all = every_screen_open();
@@ -148,7 +149,7 @@ static void in_the_sandbox(void **state)
     every_screen_close(all);
 }
 
-static void in_a_brief(void **state)
+static void listed_keys_work_in_a_brief(void **state)
 {
     (void)state;
     struct every_screen *all = every_screen_open();
@@ -156,7 +157,7 @@ static void in_a_brief(void **state)
     every_screen_close(all);
 }
 
-static void in_a_meeting(void **state)
+static void listed_keys_work_in_a_meeting(void **state)
 {
     (void)state;
     struct every_screen *all = every_screen_open();
@@ -167,13 +168,13 @@ static void in_a_meeting(void **state)
 int main(int argc, char **argv)
 {
     if (argc > 1)
-        most_lessons = (uint32_t)strtoul(argv[1], NULL, 10);
+        max_lessons = (uint32_t)strtoul(argv[1], NULL, 10);
     every_size = argc > 1;
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(in_the_sandbox),
-        cmocka_unit_test(in_a_brief),
-        cmocka_unit_test(in_a_meeting),
-        cmocka_unit_test(in_every_lesson),
+        cmocka_unit_test(listed_keys_work_in_the_sandbox),
+        cmocka_unit_test(listed_keys_work_in_a_brief),
+        cmocka_unit_test(listed_keys_work_in_a_meeting),
+        cmocka_unit_test(listed_keys_work_in_every_lesson),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

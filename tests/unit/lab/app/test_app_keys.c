@@ -19,7 +19,7 @@ static void to_guess(struct lab *lab, uint32_t act)
     assert_true(flow_open_question(&lab->model));
 }
 
-static void a_report_gives_way_to_the_prompt(void **state)
+static void the_prompt_can_be_opened_over_a_report(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -105,7 +105,7 @@ static void home_and_end_work_in_every_list(void **state)
 }
 
 /* The search for the next event must end in a world where nothing happens. */
-static void the_next_event_may_not_come(void **state)
+static void the_search_for_the_next_event_ends_in_a_quiet_world(void **state)
 {
     (void)state;
     static const char script[] = "machine a\nadd store s on a save=\"\"\nmachine b\n"
@@ -121,7 +121,7 @@ static void the_next_event_may_not_come(void **state)
 }
 
 /* With several players at one keyboard, the earlier guess stays visible after Tab. */
-static void what_was_typed_is_seen_after_tab(void **state)
+static void a_typed_guess_stays_visible_after_tab(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -164,13 +164,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(p_draws_larger_on_a_large_screen),
-        cmocka_unit_test(a_report_gives_way_to_the_prompt),
+        cmocka_unit_test(the_prompt_can_be_opened_over_a_report),
         cmocka_unit_test(a_message_lasts_until_the_next_key),
         cmocka_unit_test(each_question_has_its_own_hint),
         cmocka_unit_test(plus_ends_slow_motion),
         cmocka_unit_test(home_and_end_work_in_every_list),
-        cmocka_unit_test(the_next_event_may_not_come),
-        cmocka_unit_test(what_was_typed_is_seen_after_tab),
+        cmocka_unit_test(the_search_for_the_next_event_ends_in_a_quiet_world),
+        cmocka_unit_test(a_typed_guess_stays_visible_after_tab),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

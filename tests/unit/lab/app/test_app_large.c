@@ -47,7 +47,7 @@ static int64_t value_at(const struct track *track, uint64_t time_ns)
     return value;
 }
 
-static void a_counter_is_shown_by_its_growth(void **state)
+static void a_counter_is_shown_as_a_rate(void **state)
 {
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 40, 120);
@@ -63,7 +63,7 @@ static void a_counter_is_shown_by_its_growth(void **state)
     close_lab(lab);
 }
 
-static void it_says_what_a_fault_changed(void **state)
+static void the_screen_shows_what_a_fault_changed(void **state)
 {
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
@@ -78,7 +78,7 @@ static void it_says_what_a_fault_changed(void **state)
 
 /* After a rewind, the history ends at that time. Running on either restores the old future or
  * records a new one. */
-static void it_follows_the_clock_back(void **state)
+static void the_history_follows_a_rewind(void **state)
 {
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
@@ -102,7 +102,7 @@ static void it_follows_the_clock_back(void **state)
     close_lab(lab);
 }
 
-static void twins_have_a_past_each(void **state)
+static void each_variant_has_its_own_history(void **state)
 {
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 60, 200);
@@ -124,7 +124,7 @@ static void twins_have_a_past_each(void **state)
 /* --- Every size ------------------------------------------------------------------------------- */
 
 /* Returns the longest run of empty rows in the body, as a percentage of the body. */
-static int empty_part(struct lab *lab)
+static int empty_rows_percent(struct lab *lab)
 {
     int longest = 0, run = 0, end = lab->canvas.rows - 3;
     view_render(&lab->model, &lab->canvas);
@@ -142,7 +142,7 @@ static void resized(struct lab *lab, int rows, int columns)
 }
 
 /* Checks that the 80x24 screen is unchanged after any larger size. */
-static void back_to_the_small_one(struct lab *lab)
+static void assert_small_screen_unchanged(struct lab *lab)
 {
     static const int sizes[][2] = {{40, 120}, {60, 200}, {39, 120},
                                    {40, 119}, {24, 300}, {100, 80}};
@@ -163,17 +163,18 @@ static void back_to_the_small_one(struct lab *lab)
     }
 }
 
-static void check_sizes(struct lab *lab, int most_empty)
+static void check_sizes(struct lab *lab, int max_empty_percent)
 {
     resized(lab, 24, 80);
     view_render(&lab->model, &lab->canvas);
-    back_to_the_small_one(lab);
+    assert_small_screen_unchanged(lab);
     resized(lab, 40, 120);
-    if (empty_part(lab) > most_empty)
-        fail_msg("%d %% of the screen %s are empty", empty_part(lab), lab->model.screen->name);
+    if (empty_rows_percent(lab) > max_empty_percent)
+        fail_msg("%d %% of the screen %s are empty", empty_rows_percent(lab),
+                 lab->model.screen->name);
 }
 
-static void the_first_lesson_uses_its_room(void **state)
+static void the_first_lesson_uses_the_available_space(void **state)
 {
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
@@ -214,11 +215,11 @@ static void the_asked_number_is_the_large_one(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_counter_is_shown_by_its_growth),
-        cmocka_unit_test(it_says_what_a_fault_changed),
-        cmocka_unit_test(it_follows_the_clock_back),
-        cmocka_unit_test(twins_have_a_past_each),
-        cmocka_unit_test(the_first_lesson_uses_its_room),
+        cmocka_unit_test(a_counter_is_shown_as_a_rate),
+        cmocka_unit_test(the_screen_shows_what_a_fault_changed),
+        cmocka_unit_test(the_history_follows_a_rewind),
+        cmocka_unit_test(each_variant_has_its_own_history),
+        cmocka_unit_test(the_first_lesson_uses_the_available_space),
         cmocka_unit_test(the_asked_number_is_the_large_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -37,9 +37,9 @@ static char screen[16384]; /* The caption, the suggested command and the diagram
 static void redraw(void)
 {
     static struct stage stage;
-    stage_take(&stage, &lab->model);
+    stage_init(&stage, &lab->model);
     struct system_caption caption = caption_of_system(&stage, 0, 114, true);
-    const char *command = finding_take(&stage, 0).suggestion.command;
+    const char *command = finding_most_urgent(&stage, 0).suggestion.command;
     ui_unstyled(screen, sizeof screen,
                 stage_print(&stage, "%s\n%s\n%s\n", caption.headline, caption.detail,
                             command ? command : ""));

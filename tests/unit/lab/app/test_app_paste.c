@@ -6,7 +6,7 @@
 
 #include "lab/app/input/paste.h"
 
-static void give(void *user, const struct key *key)
+static void forward_key(void *user, const struct key *key)
 {
     update_key(user, key);
 }
@@ -15,9 +15,9 @@ static void give(void *user, const struct key *key)
 static void paste(struct lab *lab, const char *text)
 {
     struct keys keys = {.count = 0};
-    keys_feed(&keys, "\033[200~", 6, give, &lab->model);
-    keys_feed(&keys, text, strlen(text), give, &lab->model);
-    keys_feed(&keys, "\033[201~", 6, give, &lab->model);
+    keys_feed(&keys, "\033[200~", 6, forward_key, &lab->model);
+    keys_feed(&keys, text, strlen(text), forward_key, &lab->model);
+    keys_feed(&keys, "\033[201~", 6, forward_key, &lab->model);
     while (paste_run_line(&lab->model))
         continue;
 }
@@ -30,7 +30,7 @@ static void pass_lines(struct lab *lab)
             continue;
 }
 
-static void elsewhere_it_is_nothing(void **state)
+static void a_paste_outside_a_field_is_ignored(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -51,7 +51,7 @@ static void elsewhere_it_is_nothing(void **state)
     close_lab(lab);
 }
 
-static void at_the_prompt_it_is_lines(void **state)
+static void a_paste_at_the_prompt_runs_as_commands(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -69,7 +69,7 @@ static void at_the_prompt_it_is_lines(void **state)
     close_lab(lab);
 }
 
-static void a_refused_line_stops_those_behind_it(void **state)
+static void a_rejected_line_stops_the_following_lines(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -88,7 +88,7 @@ static void a_refused_line_stops_those_behind_it(void **state)
     close_lab(lab);
 }
 
-static void what_is_too_long_is_said_and_not_carried_out(void **state)
+static void an_overlong_line_is_reported_and_not_executed(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -105,7 +105,7 @@ static void what_is_too_long_is_said_and_not_carried_out(void **state)
     close_lab(lab);
 }
 
-static void in_a_field_it_is_text(void **state)
+static void a_paste_into_a_field_is_text(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -184,11 +184,11 @@ static void typed_text_needs_no_rendering(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(elsewhere_it_is_nothing),
-        cmocka_unit_test(at_the_prompt_it_is_lines),
-        cmocka_unit_test(a_refused_line_stops_those_behind_it),
-        cmocka_unit_test(what_is_too_long_is_said_and_not_carried_out),
-        cmocka_unit_test(in_a_field_it_is_text),
+        cmocka_unit_test(a_paste_outside_a_field_is_ignored),
+        cmocka_unit_test(a_paste_at_the_prompt_runs_as_commands),
+        cmocka_unit_test(a_rejected_line_stops_the_following_lines),
+        cmocka_unit_test(an_overlong_line_is_reported_and_not_executed),
+        cmocka_unit_test(a_paste_into_a_field_is_text),
         cmocka_unit_test(a_full_field_reports_the_rest),
         cmocka_unit_test(a_paste_past_the_limit_runs_nothing),
         cmocka_unit_test(no_line_runs_after_quit),

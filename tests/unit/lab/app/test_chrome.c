@@ -127,7 +127,7 @@ static void help_scrolls_to_its_end_on_small_screens(void **state)
     close_lab(lab);
 }
 
-static void an_error_stands_above_the_prompt_and_the_keys(void **state)
+static void an_error_appears_above_the_prompt_and_the_keys(void **state)
 {
     (void)state;
     struct lab *lab = open_page(40, 33);
@@ -142,7 +142,7 @@ static void an_error_stands_above_the_prompt_and_the_keys(void **state)
     close_lab(lab);
 }
 
-static void a_long_answer_is_an_overlay_that_scrolls(void **state)
+static void long_output_opens_a_scrolling_overlay(void **state)
 {
     (void)state;
     struct lab *lab = open_page(120, 40);
@@ -253,8 +253,8 @@ int main(void)
         cmocka_unit_test(the_key_line_has_eight_keys_and_ends_with_help),
         cmocka_unit_test(help_groups_the_keys_that_work_over_the_dimmed_screen),
         cmocka_unit_test(help_scrolls_to_its_end_on_small_screens),
-        cmocka_unit_test(an_error_stands_above_the_prompt_and_the_keys),
-        cmocka_unit_test(a_long_answer_is_an_overlay_that_scrolls),
+        cmocka_unit_test(an_error_appears_above_the_prompt_and_the_keys),
+        cmocka_unit_test(long_output_opens_a_scrolling_overlay),
         cmocka_unit_test(a_click_on_the_timeline_seeks),
         cmocka_unit_test(a_drag_seeks_once_per_frame_and_stops_at_the_ends),
         cmocka_unit_test(a_drag_elsewhere_only_shows_the_hint),

@@ -19,7 +19,7 @@ static struct lab *open_world(void)
     return lab;
 }
 
-static struct lab *at_the_prompt(const char *line)
+static struct lab *run_at_prompt(const char *line)
 {
     struct lab *lab = open_world();
     type(lab, ":");
@@ -30,13 +30,13 @@ static struct lab *at_the_prompt(const char *line)
 }
 
 /* Runs the line in --plain and stores the output in `output_text`. */
-static struct lab *as_a_line(const char *line, char *said, size_t bytes)
+static struct lab *run_in_plain_mode(const char *line, char *output_text, size_t bytes)
 {
     struct lab *lab = open_world();
     FILE *in = stdin, *out = stdout;
     char typed[LINE_BYTES];
     stdin = fmemopen(typed, (size_t)snprintf(typed, sizeof typed, "%s", line), "r");
-    stdout = fmemopen(said, bytes, "w");
+    stdout = fmemopen(output_text, bytes, "w");
     plain_run(&lab->model);
     fclose(stdin);
     fclose(stdout);
@@ -50,7 +50,7 @@ static bool is_up(const struct lab *lab)
     return look_part(&lab->model.look, "cache")->up;
 }
 
-static void twelve_lines(void **state)
+static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
 {
     (void)state;
     static const struct {
@@ -74,16 +74,16 @@ static void twelve_lines(void **state)
         {"report spof", "cache", "cache", .seconds = 3},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        char said[16384] = "";
-        struct lab *labs[2] = {at_the_prompt(rows[i].line),
-                               as_a_line(rows[i].line, said, sizeof said)};
+        char output_text[16384] = "";
+        struct lab *labs[2] = {run_at_prompt(rows[i].line),
+                               run_in_plain_mode(rows[i].line, output_text, sizeof output_text)};
         if (rows[i].shown)
             assert_shows(labs[0], rows[i].shown);
         else
             assert_ptr_equal(labs[0]->model.screen, screens[0]);
-        const char *answer = strstr(said, "> ");
+        const char *answer = strstr(output_text, "> ");
         if (rows[i].printed ? !strstr(answer, rows[i].printed) : strcmp(answer, "> ") != 0)
-            fail_msg("%s: %s", rows[i].line, said);
+            fail_msg("%s: %s", rows[i].line, output_text);
         for (unsigned k = 0; k < 2 && rows[i].shown; k++) {
             assert_int_equal(now_ns(labs[k]), rows[i].seconds * SECOND_NS);
             assert_int_equal(is_up(labs[k]), !rows[i].killed);
@@ -98,9 +98,9 @@ static void twelve_lines(void **state)
 static void plain_digits_still_add_and_undo(void **state)
 {
     (void)state;
-    char said[16384] = "";
-    struct lab *lab = as_a_line("5\n", said, sizeof said),
-               *undone = as_a_line("5\n0\n", said, sizeof said);
+    char output_text[16384] = "";
+    struct lab *lab = run_in_plain_mode("5\n", output_text, sizeof output_text),
+               *undone = run_in_plain_mode("5\n0\n", output_text, sizeof output_text);
     assert_int_equal(lab->model.look.part_count,
                      undone->model.look.part_count + 2); /* plus its host */
     close_lab(lab);
@@ -122,7 +122,7 @@ static void a_digit_without_a_row_stays_in_the_prompt(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(twelve_lines),
+        cmocka_unit_test(a_line_has_the_same_effect_at_the_prompt_and_in_plain),
         cmocka_unit_test(plain_digits_still_add_and_undo),
         cmocka_unit_test(a_digit_without_a_row_stays_in_the_prompt),
     };

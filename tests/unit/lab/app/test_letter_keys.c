@@ -20,7 +20,7 @@ static void j_and_k_are_down_and_up(void **state)
 }
 
 /* On no screen of a lesson may a mistyped letter submit a guess or change the language. */
-static void no_small_letter_changes_the_language_or_guesses(void **state)
+static void no_lowercase_letter_changes_the_language_or_guesses(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -58,7 +58,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(j_and_k_are_down_and_up),
-        cmocka_unit_test(no_small_letter_changes_the_language_or_guesses),
+        cmocka_unit_test(no_lowercase_letter_changes_the_language_or_guesses),
         cmocka_unit_test(a_choice_takes_its_digit_and_no_letter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

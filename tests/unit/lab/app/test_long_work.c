@@ -36,7 +36,7 @@ static void test_slices_find_what_threads_find(void **state)
         while (update_work(&sliced->model))
             steps++;
         assert_true(steps > 100);
-        assert_int_equal(sliced->model.screen, PLACE_SINGLES);
+        assert_int_equal(sliced->model.screen, PLACE_SPOF);
         assert_true(singles_of(&whole->model)->spof->count > 0);
         assert_memory_equal(singles_of(&whole->model)->spof, singles_of(&sliced->model)->spof,
                             sizeof(struct spof));
@@ -45,7 +45,7 @@ static void test_slices_find_what_threads_find(void **state)
     }
 }
 
-static void test_only_esc_acts_meanwhile(void **state)
+static void test_only_esc_works_during_a_search(void **state)
 {
     struct lab *lab = searching(SHOP("1"), true);
     (void)state;
@@ -70,7 +70,7 @@ static void test_only_esc_acts_meanwhile(void **state)
     close_lab(lab); /* in the middle of the search */
 }
 
-static void test_keys_wait_for_a_short_count(void **state)
+static void test_keys_are_deferred_during_a_short_computation(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -85,7 +85,7 @@ static void test_keys_wait_for_a_short_count(void **state)
     close_lab(lab);
 }
 
-static void test_esc_leaves_a_long_link_where_it_is(void **state)
+static void test_esc_stops_the_replay_of_a_long_link(void **state)
 {
     static const char lines[] = "made-with 0.1.0 end 100h\n" SHOP("1");
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -122,7 +122,7 @@ static void assert_values_are_the_same_in_slices(struct lab *lab)
 }
 
 /* Covers a lesson's question and a metric that requires a search. */
-static void test_our_numbers_are_the_same_in_slices(void **state)
+static void test_custom_values_give_the_same_result_in_slices(void **state)
 {
     (void)state;
     static const struct scenario search = {
@@ -142,10 +142,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_slices_find_what_threads_find),
-        cmocka_unit_test(test_only_esc_acts_meanwhile),
-        cmocka_unit_test(test_keys_wait_for_a_short_count),
-        cmocka_unit_test(test_esc_leaves_a_long_link_where_it_is),
-        cmocka_unit_test(test_our_numbers_are_the_same_in_slices),
+        cmocka_unit_test(test_only_esc_works_during_a_search),
+        cmocka_unit_test(test_keys_are_deferred_during_a_short_computation),
+        cmocka_unit_test(test_esc_stops_the_replay_of_a_long_link),
+        cmocka_unit_test(test_custom_values_give_the_same_result_in_slices),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -17,7 +17,7 @@ struct shop {
     int parts;
 };
 
-static void say(struct shop *shop, const char *format, ...)
+static void append_script_line(struct shop *shop, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -34,8 +34,8 @@ static void add(struct shop *shop, const char *kind, const char *name, const cha
     if (shop->parts == PARTS_MOST)
         return;
     shop->parts++;
-    say(shop, "machine m%d zone=%c\nadd %s %s on m%d %s\n", shop->parts, 'a' + shop->parts % 3,
-        kind, name, shop->parts, settings);
+    append_script_line(shop, "machine m%d zone=%c\nadd %s %s on m%d %s\n", shop->parts,
+                       'a' + shop->parts % 3, kind, name, shop->parts, settings);
 }
 
 struct name {
@@ -93,7 +93,7 @@ static void add_mails(struct shop *shop, struct dice *dice, int number)
 static void shop_draw(struct shop *shop, struct dice *dice)
 {
     memset(shop, 0, sizeof *shop);
-    say(shop, "seed %u\n", 1 + draw(dice, 1000));
+    append_script_line(shop, "seed %u\n", 1 + draw(dice, 1000));
     int most = 3 + (int)draw(dice, PARTS_MOST - 3);
     for (int number = 1; shop->parts < most; number++)
         if (draw(dice, 3))
@@ -134,7 +134,7 @@ static void check_size(struct lab *lab, int rows, int columns, const char *selec
     static char screen[65536];
     const struct map_options options = {.selected = selected, .hosts = rows % 2};
     struct canvas canvas;
-    stage_take(&stage, &lab->model);
+    stage_init(&stage, &lab->model);
     assert_true(canvas_init(&canvas, rows, columns));
     canvas.large = columns >= 114;
     assert_in_range(map_height(&stage, columns, rows, &options), 1, rows);
@@ -201,12 +201,14 @@ static void the_selection_is_visible_among_250_components(void **state)
     static struct shop shop;
     struct dice dice = {3};
     (void)state;
-    say(&shop,
+    append_script_line(
+        &shop,
         "machine m\nadd rabbitmq mq on m\nadd client orders on m to=mq op=publish rate=9/s\n");
     for (int i = 0; i < 150; i++)
-        say(&shop, "add worker mail-%d on m from=mq\n", i);
+        append_script_line(&shop, "add worker mail-%d on m from=mq\n", i);
     for (int i = 0; i < 49; i++)
-        say(&shop, "add store s%d on m\nadd client c%d on m to=s%d rate=1/s\n", i, i, i);
+        append_script_line(&shop, "add store s%d on m\nadd client c%d on m to=s%d rate=1/s\n", i, i,
+                           i);
     struct lab *lab = open_shop(&shop);
     command(lab, "kill mail-77");
     check_size(lab, 9, 114, "mail-149");

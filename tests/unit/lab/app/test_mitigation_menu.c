@@ -55,7 +55,7 @@ static int64_t served_later(struct lab *lab)
     return number(lab, "users", "acked") - before;
 }
 
-static void without_a_cure_the_shop_stays_down(void **state)
+static void without_a_mitigation_the_shop_stays_down(void **state)
 {
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
@@ -64,7 +64,7 @@ static void without_a_cure_the_shop_stays_down(void **state)
     close_lab(lab);
 }
 
-static void one_key_cures_and_undo_takes_it_back(void **state)
+static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
 {
     static const struct {
         const char *keys, *part, *key, *value, *counter;
@@ -119,20 +119,20 @@ static void the_picture_shows_an_open_breaker(void **state)
     close_lab(lab);
 }
 
-static void every_cure_is_listed_whole_and_is_taken(void **state)
+static void every_mitigation_is_listed_in_full_and_accepted(void **state)
 {
     (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_storm((enum language)language);
         for (const struct cure *cure = cures; cure->plan; cure++) {
             uint32_t before = typed_count(lab->model.session);
-            if (!cure_is_offered(cure, model_world(&lab->model)))
+            if (!mitigation_is_offered(cure, model_world(&lab->model)))
                 continue;
             if (!cure[1].plan) /* A rollback needs a deploy. */
                 menu_run(lab, "a]", cure[-2].name[language]);
             type(lab, "a]");
             for (const struct cure *above = cures; above < cure; above++)
-                if (cure_is_offered(above, model_world(&lab->model)))
+                if (mitigation_is_offered(above, model_world(&lab->model)))
                     press(lab, KEY_CODE_DOWN);
             assert_shows(lab, cure->name[language]);
             assert_shows(lab, cure->summary[language]);
@@ -145,7 +145,7 @@ static void every_cure_is_listed_whole_and_is_taken(void **state)
     }
 }
 
-static void f_lists_traffic_and_bad_answers(void **state)
+static void f_lists_traffic_and_response_faults(void **state)
 {
     static const char *const rows[][2] = {{"Traffic spike", "spike users x3 for 10s"},
                                           {"Burst", "rush users 600 within 1s"},
@@ -165,7 +165,7 @@ static void f_lists_traffic_and_bad_answers(void **state)
     close_lab(lab);
 }
 
-static void r_ends_bad_answers(void **state)
+static void r_ends_response_faults(void **state)
 {
     static const char *const rows[][2] = {{"Error", "fail-answers shop 0%"},
                                           {"Slow", "slow-answers shop 0%"}};
@@ -194,7 +194,7 @@ static const struct limit_result *searched(struct lab *lab)
     return limit_result(walk->search);
 }
 
-static void m_says_what_a_cure_changes(void **state)
+static void m_shows_what_a_mitigation_changes(void **state)
 {
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
@@ -217,7 +217,7 @@ static void m_says_what_a_cure_changes(void **state)
     close_lab(lab);
 }
 
-static void a_cure_can_be_the_wall(void **state)
+static void a_mitigation_can_be_the_bottleneck(void **state)
 {
     static const char *const rows[][3] = {
         {"set users rate_limit=20/s", "rate_limit", "40/s"},
@@ -250,7 +250,7 @@ static void a_cure_can_be_the_wall(void **state)
     }
 }
 
-static void a_copy_that_is_yet_to_start_is_not_dead(void **state)
+static void an_instance_that_is_yet_to_start_is_not_shown_as_dead(void **state)
 {
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
@@ -267,16 +267,16 @@ static void a_copy_that_is_yet_to_start_is_not_dead(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(without_a_cure_the_shop_stays_down),
-        cmocka_unit_test(one_key_cures_and_undo_takes_it_back),
+        cmocka_unit_test(without_a_mitigation_the_shop_stays_down),
+        cmocka_unit_test(one_key_applies_a_mitigation_and_undo_reverts_it),
         cmocka_unit_test(a_server_that_only_computes_gets_fewer_threads_with_its_queue),
         cmocka_unit_test(the_picture_shows_an_open_breaker),
-        cmocka_unit_test(a_copy_that_is_yet_to_start_is_not_dead),
-        cmocka_unit_test(every_cure_is_listed_whole_and_is_taken),
-        cmocka_unit_test(f_lists_traffic_and_bad_answers),
-        cmocka_unit_test(r_ends_bad_answers),
-        cmocka_unit_test(m_says_what_a_cure_changes),
-        cmocka_unit_test(a_cure_can_be_the_wall),
+        cmocka_unit_test(an_instance_that_is_yet_to_start_is_not_shown_as_dead),
+        cmocka_unit_test(every_mitigation_is_listed_in_full_and_accepted),
+        cmocka_unit_test(f_lists_traffic_and_response_faults),
+        cmocka_unit_test(r_ends_response_faults),
+        cmocka_unit_test(m_shows_what_a_mitigation_changes),
+        cmocka_unit_test(a_mitigation_can_be_the_bottleneck),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -65,12 +65,12 @@ static void look(struct lab *lab, enum moment moment)
             look_at(lab, tight[i][0], tight[i][1]);
 }
 
-static void assert_no_flaws(unsigned least_screens)
+static void assert_no_flaws(unsigned min_screens)
 {
     unsigned found = flaws, seen = screens_seen;
     flaws = screens_seen = 0;
     assert_int_equal(found, 0);
-    assert_true(seen >= least_screens);
+    assert_true(seen >= min_screens);
 }
 
 static void the_canvas_notes_what_is_cut_or_covered(void **state)
@@ -101,7 +101,7 @@ static void look_and_tap(struct lab *lab, enum moment moment)
     lab->model.scroll = 0;
 }
 
-static void lessons_from_the_first_page_to_the_last(void **state)
+static void nothing_is_cut_on_any_page_of_a_lesson(void **state)
 {
     (void)state;
     for (uint32_t number = 1; number <= LESSONS; number++) {
@@ -161,7 +161,7 @@ static void break_a_random_component(struct lab *lab)
     look_at_screen(lab, "world");
 }
 
-static void worlds_that_grow_and_break(void **state)
+static void nothing_is_cut_as_worlds_grow_and_break(void **state)
 {
     static const char *const systems[][9] = {
         {"Web server", "Load balancer", "Another web", "Redis cache", "MySQL", "Replica",
@@ -188,7 +188,7 @@ static void worlds_that_grow_and_break(void **state)
     assert_no_flaws(500);
 }
 
-static void lists_and_search_results(void **state)
+static void nothing_is_cut_in_lists_and_search_results(void **state)
 {
     static const char *const ways[] = {"s", "c", "d", "/redis", "/timeout", "/kill", "/lock"};
     (void)state;
@@ -211,9 +211,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_canvas_notes_what_is_cut_or_covered),
-        cmocka_unit_test(worlds_that_grow_and_break),
-        cmocka_unit_test(lists_and_search_results),
-        cmocka_unit_test(lessons_from_the_first_page_to_the_last),
+        cmocka_unit_test(nothing_is_cut_as_worlds_grow_and_break),
+        cmocka_unit_test(nothing_is_cut_in_lists_and_search_results),
+        cmocka_unit_test(nothing_is_cut_on_any_page_of_a_lesson),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,7 +10,7 @@
 #include "lab/session/snapshot/writes.h"
 
 /* Plays a few frames of the current run and then skips to its end. */
-static void go_on(struct lab *lab)
+static void play_to_end(struct lab *lab)
 {
     for (int i = 0; i < 3 && drive_moving(&lab->model.drive); i++) {
         pass(lab, 3 * FRAME_NS);
@@ -20,7 +20,7 @@ static void go_on(struct lab *lab)
     look_at_all_sizes(lab);
 }
 
-static void of_every_world(void **state)
+static void numbers_are_consistent_in_every_world(void **state)
 {
     (void)state;
     glob_t worlds;
@@ -29,17 +29,17 @@ static void of_every_world(void **state)
     for (size_t i = 0; i < worlds.gl_pathc; i++) {
         assert_true(model_open_file(&lab->model, worlds.gl_pathv[i]));
         assert_true(model_command(&lab->model, "run 3s"));
-        go_on(lab);
+        play_to_end(lab);
         for (uint32_t part = 0; part < lab->model.look.part_count; part++) {
             press(lab, KEY_CODE_TAB);
             look_at_all_sizes(lab);
         }
         if (model_command(&lab->model, "power-cut redis-1")) {
             assert_true(model_command(&lab->model, "run 1s"));
-            go_on(lab);
+            play_to_end(lab);
             assert_true(model_command(&lab->model, "power-on redis-1"));
             assert_true(model_command(&lab->model, "run 1s"));
-            go_on(lab);
+            play_to_end(lab);
         }
         lab->model.message[0] = 0;
         press(lab, KEY_CODE_ENTER);
@@ -69,7 +69,7 @@ static void a_loss_is_counted_once_after_a_promotion(void **state)
     close_lab(lab);
 }
 
-static void a_destroyed_store_shows_its_loss_at_once(void **state)
+static void a_destroyed_redis_shows_its_loss_at_once(void **state)
 {
     (void)state;
     static const char *const worlds[][2] = {{"/worlds/one-redis.lab", "destroy redis-1"},
@@ -116,7 +116,7 @@ static void hiding_one_loss_metric_hides_the_other(void **state)
     close_lab(lab);
 }
 
-static void one_is_one(void **state)
+static void a_count_of_one_uses_the_singular(void **state)
 {
     (void)state;
     char words[80];
@@ -135,11 +135,11 @@ static void one_is_one(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(one_is_one),
+        cmocka_unit_test(a_count_of_one_uses_the_singular),
         cmocka_unit_test(a_loss_is_counted_once_after_a_promotion),
-        cmocka_unit_test(a_destroyed_store_shows_its_loss_at_once),
+        cmocka_unit_test(a_destroyed_redis_shows_its_loss_at_once),
         cmocka_unit_test(hiding_one_loss_metric_hides_the_other),
-        cmocka_unit_test(of_every_world),
+        cmocka_unit_test(numbers_are_consistent_in_every_world),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -18,7 +18,7 @@ static void resize(struct lab *lab, int rows, int columns)
 /* --- The user injects a fault before the file does -------------------------------------------- */
 
 /* Each row has the user's early command and the command that the file runs later. */
-static void no_fault_by_hand_ends_a_run(void **state)
+static void a_manual_fault_never_ends_a_run(void **state)
 {
     (void)state;
     static const char *const rows[][2] = {{"kill cache", "kill cache"},
@@ -88,7 +88,7 @@ static void writes_are_lost_only_when_the_master_returns_empty(void **state)
     close_lab(lab);
 }
 
-static void an_age_is_said_as_exactly_as_it_is_known(void **state)
+static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
 {
     (void)state;
     static const struct {
@@ -111,7 +111,7 @@ static void an_age_is_said_as_exactly_as_it_is_known(void **state)
 
 /* After a replica is promoted, the screen suggests it instead of the former master, which has no
  * power. */
-static void nobody_without_power_answers_for_writes(void **state)
+static void a_host_without_power_is_not_credited_with_writes(void **state)
 {
     (void)state;
     struct lab *lab =
@@ -213,7 +213,7 @@ static enum style style_of(struct lab *lab, const char *name)
     return STYLE_TEXT;
 }
 
-static void a_healthy_part_with_nothing_to_do_is_not_red(void **state)
+static void a_healthy_idle_component_is_not_red(void **state)
 {
     (void)state;
     struct lab *lab = /* a restarts, then b, so all users end up on a. */
@@ -297,16 +297,16 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_caption_does_not_blame_an_idle_resource_for_slow_requests),
-        cmocka_unit_test(no_fault_by_hand_ends_a_run),
+        cmocka_unit_test(a_manual_fault_never_ends_a_run),
         cmocka_unit_test(writes_are_lost_only_when_the_master_returns_empty),
-        cmocka_unit_test(an_age_is_said_as_exactly_as_it_is_known),
-        cmocka_unit_test(nobody_without_power_answers_for_writes),
+        cmocka_unit_test(an_age_is_shown_as_precisely_as_it_is_known),
+        cmocka_unit_test(a_host_without_power_is_not_credited_with_writes),
         cmocka_unit_test(the_sandbox_does_not_change_the_lessons_result),
         cmocka_unit_test(an_explanation_names_the_case_of_each_number),
         cmocka_unit_test(the_inspector_shows_the_settings_of_this_question),
         cmocka_unit_test(faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them),
         cmocka_unit_test(the_caption_says_where_reads_go_without_the_cache),
-        cmocka_unit_test(a_healthy_part_with_nothing_to_do_is_not_red),
+        cmocka_unit_test(a_healthy_idle_component_is_not_red),
         cmocka_unit_test(a_request_that_meets_the_close_shows_both_packets),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

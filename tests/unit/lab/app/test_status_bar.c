@@ -265,11 +265,11 @@ static void capacity_keeps_its_resource_and_plots_the_mean(void **state)
         samples[i] = (struct system_status){.now_ns = i * MS_NS,
                                             .values[STATUS_CAPACITY] = i == 3 ? 100 : 50};
     run.history = (struct status_history){samples, 10, 10};
-    status_series_take(&series, &bar, 0, STATUS_CAPACITY, run.status.now_ns, 2);
+    status_series_build(&series, &bar, 0, STATUS_CAPACITY, run.status.now_ns, 2);
     assert_int_equal(series.values[0], 75);
     assert_int_equal(series.styles[0], STYLE_FLOW);
     /* A series with a point for each sample has the same peak. */
-    status_series_take(&series, &bar, 0, STATUS_CAPACITY, 10 * MS_NS, 10);
+    status_series_build(&series, &bar, 0, STATUS_CAPACITY, 10 * MS_NS, 10);
     assert_int_equal(series.values[3], 75);
     assert_int_equal(series.styles[3], STYLE_FLOW);
 }
@@ -296,7 +296,7 @@ static size_t label_places(const struct status_bar *bar)
 }
 
 /* The values range from those of a healthy system to the longest that a run can produce. */
-static void assert_fits_and_stands_still(struct status_bar bar, int columns, int rows)
+static void assert_fits_and_does_not_move(struct status_bar bar, int columns, int rows)
 {
     struct system_status huge = broken.status;
     const struct system_status *const statuses[] = {&healthy.status, &broken.status, &huge};
@@ -326,7 +326,7 @@ static void nothing_is_cut_or_moves_at_any_width(void **state)
             bar.cases[0].name = "min-replicas-to-write";
             bar.language = i & 2 ? LANGUAGE_KO : LANGUAGE_EN;
             bar.one_row = i & 4;
-            assert_fits_and_stands_still(bar, columns, i & 8 ? 40 : 33);
+            assert_fits_and_does_not_move(bar, columns, i & 8 ? 40 : 33);
         }
 }
 

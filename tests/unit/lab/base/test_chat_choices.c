@@ -123,7 +123,7 @@ static void components_are_read_completely_or_not_at_all(void **state)
     }
 }
 
-static void talk_is_told_from_sentences(void **state)
+static void small_talk_is_distinguished_from_sentences(void **state)
 {
     (void)state;
     assert_true(chat_is_pleasantry("넵 다음 가시죠"));
@@ -142,6 +142,6 @@ int main(void)
         cmocka_unit_test(particles_endings_and_spacing_do_not_matter),
         cmocka_unit_test(a_distinctive_word_or_stem_names_a_choice),
         cmocka_unit_test(components_are_read_completely_or_not_at_all),
-        cmocka_unit_test(talk_is_told_from_sentences)};
+        cmocka_unit_test(small_talk_is_distinguished_from_sentences)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -66,7 +66,7 @@ static const struct content *find(const struct content *list, uint32_t count, co
     return NULL;
 }
 
-static void the_users_own_stand_behind_the_programs(void **state)
+static void user_content_is_listed_after_built_in_content(void **state)
 {
     (void)state;
     uint32_t count, before, worlds;
@@ -98,29 +98,29 @@ static void the_users_own_stand_behind_the_programs(void **state)
     unsetenv("OUTAGE_WORLDS");
 }
 
-static void an_id_tells_two_of_one_name_apart(void **state)
+static void an_id_distinguishes_two_items_with_the_same_name(void **state)
 {
     (void)state;
     static const char *const rows[][2] = {{"%s/a/lessons/01-plug", "01-plug@a"},
                                           {"%s/a/lessons/01-plug/", "01-plug@a"},
                                           {"%s/data/outage/lessons/01-mine", "01-mine@outage"},
                                           {"%s/a/worlds/two-redis.lab", "two-redis.lab"}};
-    char path[PLACE_BYTES], id[100];
+    char path[CONTENT_PATH_BYTES], id[100];
     struct text text = TEXT(id);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         text_clear(&text);
         snprintf(path, sizeof path, rows[i][0], root);
-        place_id(path, &text);
+        content_id(path, &text);
         assert_string_equal(id, rows[i][1]);
     }
     text_clear(&text);
     assert_true(content_paths_home(SHELF_LESSONS, path));
     strcat(path, "/01-plug");
-    place_id(path, &text);
+    content_id(path, &text);
     assert_string_equal(id, "01-plug");
 }
 
-static void home_shows_them_apart(void **state)
+static void home_lists_user_lessons_separately(void **state)
 {
     (void)state;
     where("OUTAGE_LESSONS", "a/lessons");
@@ -166,7 +166,7 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
     content_paths_free(list, count);
 }
 
-static void a_name_is_enough(void **state)
+static void content_can_be_opened_by_name(void **state)
 {
     (void)state;
     assert_shell(0, "$o run one-redis --until 1s", "writes sent");
@@ -186,7 +186,7 @@ static void a_name_is_enough(void **state)
 }
 
 /* The commands that `new` prints work as printed, in a folder that had no lessons. */
-static void a_new_lesson_is_in_this_folder(void **state)
+static void a_new_lesson_is_created_in_the_current_folder(void **state)
 {
     (void)state;
     assert_shell(
@@ -217,13 +217,13 @@ static void a_new_world_runs_and_replaces_nothing(void **state)
 
 static void no_name_hides_another_silently(void **state)
 {
-    char note[1000], word[PLACE_BYTES];
+    char note[1000], word[CONTENT_PATH_BYTES];
     (void)state;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         uint32_t count;
         struct content *list = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count; i++) {
-            place_word(list[i].path, &TEXT(word));
+            content_short_name(list[i].path, &TEXT(word));
             if (content_paths_collision(word, LANGUAGE_EN, &TEXT(note)))
                 fail_msg("%s", note);
         }
@@ -267,12 +267,12 @@ static void a_copied_binary_has_all_its_content(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_users_own_stand_behind_the_programs),
-        cmocka_unit_test(an_id_tells_two_of_one_name_apart),
-        cmocka_unit_test(home_shows_them_apart),
+        cmocka_unit_test(user_content_is_listed_after_built_in_content),
+        cmocka_unit_test(an_id_distinguishes_two_items_with_the_same_name),
+        cmocka_unit_test(home_lists_user_lessons_separately),
         cmocka_unit_test(the_order_file_names_topics_and_skips_what_is_missing),
-        cmocka_unit_test(a_name_is_enough),
-        cmocka_unit_test(a_new_lesson_is_in_this_folder),
+        cmocka_unit_test(content_can_be_opened_by_name),
+        cmocka_unit_test(a_new_lesson_is_created_in_the_current_folder),
         cmocka_unit_test(a_new_world_runs_and_replaces_nothing),
         cmocka_unit_test(no_name_hides_another_silently),
         cmocka_unit_test(a_copied_binary_has_all_its_content),

@@ -36,7 +36,7 @@ static void assert_korean(const char *words)
     }
 }
 
-static void a_value_says_what_to_write(void **state)
+static void an_invalid_value_error_says_what_to_write(void **state)
 {
     (void)state;
     for (unsigned unit = 0; unit < UNIT_COUNTED; unit++) {
@@ -54,7 +54,7 @@ static void a_value_says_what_to_write(void **state)
     }
 }
 
-static void a_file_that_is_not_there_says_so_in_both(void **state)
+static void a_missing_file_is_reported_in_both_languages(void **state)
 {
     (void)state;
     struct error error;
@@ -67,7 +67,7 @@ static void a_file_that_is_not_there_says_so_in_both(void **state)
 }
 
 /* The user's input is never mistaken for one of the program's own terms. */
-static void what_was_typed_stays(void **state)
+static void user_input_is_quoted_unchanged(void **state)
 {
     (void)state;
     struct error error;
@@ -77,7 +77,7 @@ static void what_was_typed_stays(void **state)
     assert_string_equal(words, "invalid value `number`; write a duration with a unit, e.g. 5ms");
 }
 
-static void the_article_fits_what_follows(void **state)
+static void the_article_matches_the_following_noun(void **state)
 {
     (void)state;
     struct error error;
@@ -97,10 +97,10 @@ static void the_article_fits_what_follows(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_value_says_what_to_write),
-        cmocka_unit_test(a_file_that_is_not_there_says_so_in_both),
-        cmocka_unit_test(what_was_typed_stays),
-        cmocka_unit_test(the_article_fits_what_follows),
+        cmocka_unit_test(an_invalid_value_error_says_what_to_write),
+        cmocka_unit_test(a_missing_file_is_reported_in_both_languages),
+        cmocka_unit_test(user_input_is_quoted_unchanged),
+        cmocka_unit_test(the_article_matches_the_following_noun),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -70,7 +70,7 @@ static const struct {
 };
 
 /* A message must say what to specify, use or set, or that the pairing is not supported yet. */
-static bool names_a_way(void)
+static bool message_suggests_a_fix(void)
 {
     static const char *const ways[] = {"specify", "use ",     "via=",  "no way", "only",
                                        "must be", "can call", "takes", "e.g."};
@@ -88,7 +88,7 @@ static char outcome(size_t caller, size_t target)
                     callers[caller].works);
     if (status == 0 && !output[0])
         return 'o';
-    if ((status == 2 || strstr(output, "warning: ")) && names_a_way())
+    if ((status == 2 || strstr(output, "warning: ")) && message_suggests_a_fix())
         return status == 2 ? 'r' : 'w';
     print_error("%s\nwith %s: %s", callers[caller].lines, targets[target].names, output);
     return '!';

@@ -39,7 +39,7 @@ static size_t lines_of(const char *words)
 }
 
 /* This includes the options of subcommands that have their own option table. */
-static void each_option_stands_in_the_help(void **unused)
+static void each_option_appears_in_the_help(void **unused)
 {
     (void)unused;
     assert_int_equal(
@@ -70,7 +70,7 @@ static void help_fits_on_a_screen(void **unused)
 }
 
 /* A newcomer's request or omission gets a response that says what to do. */
-static void newcomers_are_answered(void **unused)
+static void typical_newcomer_input_gets_guidance(void **unused)
 {
     (void)unused;
     static const struct {
@@ -107,7 +107,7 @@ static void newcomers_are_answered(void **unused)
 }
 
 /* Words that are not a name are searched for, in either language. */
-static void help_finds_what_lessons_speak_of(void **unused)
+static void help_finds_the_topics_of_lessons(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O help split brain --lang en"), 0);
@@ -161,10 +161,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_subcommand_has_its_help),
-        cmocka_unit_test(each_option_stands_in_the_help),
+        cmocka_unit_test(each_option_appears_in_the_help),
         cmocka_unit_test(help_fits_on_a_screen),
-        cmocka_unit_test(newcomers_are_answered),
-        cmocka_unit_test(help_finds_what_lessons_speak_of),
+        cmocka_unit_test(typical_newcomer_input_gets_guidance),
+        cmocka_unit_test(help_finds_the_topics_of_lessons),
         cmocka_unit_test(a_missing_word_gets_a_whole_example),
         cmocka_unit_test(kinds_and_help_come_from_the_tables),
     };

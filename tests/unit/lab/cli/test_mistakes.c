@@ -102,7 +102,7 @@ static const char *const errors[][3] = {
     {"at 1s kill web && ^strat web", "`start`", "`start`인가요"},
 };
 
-static void errors_name_the_cause_at_its_place(void **unused)
+static void errors_name_the_cause_and_its_position(void **unused)
 {
     (void)unused;
     for (size_t i = 0; i < ROWS(errors); i++) {
@@ -169,7 +169,7 @@ static void correct_worlds_run_without_a_message(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(errors_name_the_cause_at_its_place),
+        cmocka_unit_test(errors_name_the_cause_and_its_position),
         cmocka_unit_test(a_likely_mistake_runs_with_one_warning),
         cmocka_unit_test(correct_worlds_run_without_a_message),
     };

@@ -256,7 +256,7 @@ static void the_summary_names_what_never_started(void **unused)
     assert_int_equal(count_of("never started"), 0);
 }
 
-static void a_blind_metric_has_no_value(void **unused)
+static void an_unmeasured_metric_has_no_value(void **unused)
 {
     (void)unused;
     static const char *const blind[] = {"u.duplicated",      "u.stale",        "u.deadlocks",
@@ -285,7 +285,7 @@ static void a_blind_metric_has_no_value(void **unused)
 #define HTTP_USERS WEB "add client u on b to=web rate=5/s\n"
 
 /* Version 0.6.0 printed 0 for these metrics, so scripts and world files refer to them. */
-static void a_blind_metric_keeps_its_name_in_every_output(void **unused)
+static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
 {
     (void)unused;
     static const char *const names[] = {"u.unacked_kept",    "u.moved",      "u.duplicated",
@@ -353,7 +353,7 @@ static void spring_properties_are_accepted(void **unused)
     assert_int_equal(count_of("warning"), 0);
 }
 
-static void errors_name_the_way_that_works(void **unused)
+static void errors_suggest_a_working_alternative(void **unused)
 {
     (void)unused;
     static const char *const rows[][2] = {
@@ -418,12 +418,12 @@ int main(void)
         cmocka_unit_test(a_repeated_line_warns_once),
         cmocka_unit_test(every_command_shows_warnings),
         cmocka_unit_test(the_summary_names_what_never_started),
-        cmocka_unit_test(a_blind_metric_has_no_value),
-        cmocka_unit_test(a_blind_metric_keeps_its_name_in_every_output),
+        cmocka_unit_test(an_unmeasured_metric_has_no_value),
+        cmocka_unit_test(an_unmeasured_metric_keeps_its_name_in_every_output),
         cmocka_unit_test(printing_a_component_lists_its_metrics),
         cmocka_unit_test(a_metric_without_a_value_yet_is_still_omitted),
         cmocka_unit_test(spring_properties_are_accepted),
-        cmocka_unit_test(errors_name_the_way_that_works),
+        cmocka_unit_test(errors_suggest_a_working_alternative),
         cmocka_unit_test(shipped_worlds_have_no_warnings),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);

@@ -36,7 +36,7 @@ static char top[] = "/tmp/outage-brief-XXXXXX", folder[64], said[4096];
 static struct brief *brief;
 static struct brief_result result;
 
-static void put(const char *name, const char *words)
+static void write_brief_file(const char *name, const char *words)
 {
     char path[128];
     snprintf(path, sizeof path, "%s/%s", folder, name);
@@ -48,13 +48,13 @@ static void put(const char *name, const char *words)
     fclose(file);
 }
 
-static void whole_put(void)
+static void write_complete_brief(void)
 {
-    put("en.md", FRONT PROSE TRIALS);
-    put("ko.md", FRONT PROSE TRIALS);
-    put("world.lab", WORLD);
-    put("pass-1.lab", GOOD);
-    put("fail-1.lab", NULL);
+    write_brief_file("en.md", FRONT PROSE TRIALS);
+    write_brief_file("ko.md", FRONT PROSE TRIALS);
+    write_brief_file("world.lab", WORLD);
+    write_brief_file("pass-1.lab", GOOD);
+    write_brief_file("fail-1.lab", NULL);
 }
 
 static int begin(void **state)
@@ -64,7 +64,7 @@ static int begin(void **state)
         return 1;
     snprintf(folder, sizeof folder, "%s/small", top);
     mkdir(folder, 0700);
-    whole_put();
+    write_complete_brief();
     brief = brief_open(folder, LANGUAGE_EN, &TEXT(said));
     return brief == NULL;
 }
@@ -74,27 +74,27 @@ static int end(void **state)
     (void)state;
     static const char *const files[] = {"en.md", "ko.md", "world.lab", "pass-1.lab", "fail-1.lab"};
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
-        put(files[i], NULL);
+        write_brief_file(files[i], NULL);
     brief_close(brief);
     return rmdir(folder) || rmdir(top);
 }
 
-static bool tried(const char *design, unsigned jobs)
+static bool run_trials(const char *design, unsigned jobs)
 {
     said[0] = 0;
     return brief_try(brief, design, &(struct brief_options){.jobs = jobs}, &result, &TEXT(said));
 }
 
-static void says(const char *words)
+static void assert_output_has(const char *words)
 {
     if (!strstr(said, words))
         fail_msg("\"%s\" is not in \"%s\"", words, said);
 }
 
-static void a_need_says_since_when_and_which_part(void **state)
+static void a_failed_requirement_reports_its_time_and_component(void **state)
 {
     (void)state;
-    assert_true(tried(WORLD, 1));
+    assert_true(run_trials(WORLD, 1));
     assert_false(result.passed);
     assert_int_equal(result.cost, 10000);
     /* measured before the following mark */
@@ -103,32 +103,32 @@ static void a_need_says_since_when_and_which_part(void **state)
     assert_int_equal(result.needs[3].found.number, 20);
     assert_in_range(result.needs[3].since_ns, 5 * SECOND_NS, 9 * SECOND_NS);
     brief_finding_add(&TEXT(said), brief, &result, 3, LANGUAGE_EN);
-    says(" s; web lost power at 3 s.");
+    assert_output_has(" s; web lost power at 3 s.");
     brief_sum_add(&TEXT(said), brief, &result, LANGUAGE_EN);
     assert_string_equal(
         said, "4 of 5 requirements pass. The design costs 10,000 won a month for 1 host.");
 }
 
-static void what_broke_is_not_rounded_until_it_holds(void **state)
+static void a_failing_value_is_never_rounded_to_a_passing_one(void **state)
 {
     (void)state;
-    assert_true(tried(GOOD, 1));
+    assert_true(run_trials(GOOD, 1));
     result.needs[2] = (struct brief_finding){.known = true, .found = {.unit = UNIT_DURATION}};
     result.needs[2].found.number = 200 * MS_NS + 40 * US_NS;
     brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
-    says("200.04");
+    assert_output_has("200.04");
     result.needs[2].found.number = 300 * MS_NS + 40 * US_NS;
     brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
-    says("Measured 300 ms.");
+    assert_output_has("Measured 300 ms.");
     result.needs[2].since_ns = 3 * SECOND_NS;
     brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
-    says("First detected at 3 s.");
+    assert_output_has("First detected at 3 s.");
     result.needs[2].since_ns = 4 * SECOND_NS;
     brief_finding_add(&TEXT(said), brief, &result, 2, LANGUAGE_EN);
-    says("Checked at 4 s.");
+    assert_output_has("Checked at 4 s.");
 }
 
-static struct brief *ours_open(const char *name)
+static struct brief *open_built_in_brief(const char *name)
 {
     char *path = brief_find(name);
     assert_non_null(path);
@@ -141,28 +141,29 @@ static struct brief *ours_open(const char *name)
 static void a_producer_that_cannot_start_says_why(void **state)
 {
     (void)state;
-    struct brief *orders = ours_open("orders-never-lost");
-    char *design = brief_known(orders, "fail-5.lab");
+    struct brief *orders = open_built_in_brief("orders-never-lost");
+    char *design = brief_read_reference_design(orders, "fail-5.lab");
     assert_true(
         brief_try(orders, design, &(struct brief_options){.jobs = 1}, &result, &TEXT(said)));
     assert_false(result.needs[0].held);
     for (unsigned i = 0; i < LANGUAGES; i++) {
-        snprintf(said, sizeof said, "%s", brief_miss(orders, &result, 0, (enum language)i));
-        says("ConfigException: delivery.timeout.ms should be");
-        says("orders.timeout");
+        snprintf(said, sizeof said, "%s",
+                 brief_failure_reason(orders, &result, 0, (enum language)i));
+        assert_output_has("ConfigException: delivery.timeout.ms should be");
+        assert_output_has("orders.timeout");
     }
     free(design);
     brief_close(orders);
 }
 
-static void what_a_trial_of_ours_kills_stays_away(void **state)
+static void built_in_trials_disable_restarts_for_killed_processes(void **state)
 {
     (void)state;
     static const char *const names[] = {"chat-50000",        "live-taxis",    "notifications",
                                         "orders-never-lost", "sale-database", "shop-sessions",
                                         "first-come-coupons"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        struct brief *ours = ours_open(names[i]);
+        struct brief *ours = open_built_in_brief(names[i]);
         for (uint32_t k = 0; k < ours->trial_count; k++)
             if (strstr(ours->trials[k].lines, "kill "))
                 assert_non_null(strstr(ours->trials[k].lines, "set EACH restart=no"));
@@ -178,7 +179,7 @@ static void threads_slices_and_the_replay_agree(void **state)
     struct text why = TEXT(said);
     struct error error;
     struct value value;
-    assert_true(tried(design, 3));
+    assert_true(run_trials(design, 3));
     assert_int_equal(result.run_count, 3);
     struct brief_trying *trying =
         brief_trying_open(brief, design, &(struct brief_options){0}, &sliced, &why);
@@ -186,7 +187,7 @@ static void threads_slices_and_the_replay_agree(void **state)
         assert_false(sliced.passed);
     brief_trying_close(trying);
     for (unsigned jobs = 1; jobs <= 8; jobs *= 2) {
-        assert_true(tried(design, jobs));
+        assert_true(run_trials(design, jobs));
         assert_int_equal(sliced.held, result.held);
         for (uint32_t i = 0; i < brief->need_count; i++) {
             assert_int_equal(sliced.needs[i].found.number, result.needs[i].found.number);
@@ -207,12 +208,12 @@ static void threads_slices_and_the_replay_agree(void **state)
 static void honest_designs_pass_whatever_their_names(void **state)
 {
     (void)state;
-    assert_true(tried("network latency=5ms\nmachine town\nmachine a ram=1GiB\n"
-                      "add store b on a\nset b appendonly=yes appendfsync=always\n"
-                      "add server c on a " SERVER " sessions=b maxThreads=50\n"
-                      "add client people on town to=c op=http people=20 rate=100/s retry=1\n"
-                      "at 1s kill c\nrun 1000h\nexpect c.requests > 1\nshare /no/such/file\n",
-                      0));
+    assert_true(run_trials("network latency=5ms\nmachine town\nmachine a ram=1GiB\n"
+                           "add store b on a\nset b appendonly=yes appendfsync=always\n"
+                           "add server c on a " SERVER " sessions=b maxThreads=50\n"
+                           "add client people on town to=c op=http people=20 rate=100/s retry=1\n"
+                           "at 1s kill c\nrun 1000h\nexpect c.requests > 1\nshare /no/such/file\n",
+                           0));
     assert_true(result.passed);
     assert_int_equal(result.left_out, 8);
 }
@@ -220,14 +221,14 @@ static void honest_designs_pass_whatever_their_names(void **state)
 static void too_much_hardware_does_not_pass(void **state)
 {
     (void)state;
-    assert_true(tried(GOOD "set web ram=4GiB\n", 0));
+    assert_true(run_trials(GOOD "set web ram=4GiB\n", 0));
     assert_int_equal(result.held, result.of - 1);
     assert_false(result.within_budget);
-    assert_true(tried(GOOD "set web cores=64\n", 0));
+    assert_true(run_trials(GOOD "set web cores=64\n", 0));
     assert_false(result.passed);
 }
 
-static void what_is_given_stays(void **state)
+static void a_design_cannot_change_the_fixed_components(void **state)
 {
     (void)state;
     static const char *const cheats[][2] = {
@@ -260,7 +261,7 @@ static void what_is_given_stays(void **state)
         said[0] = 0;
         if (brief_allows(brief, cheats[i][0], LANGUAGE_EN, &TEXT(said)))
             fail_msg("allowed: %s", cheats[i][0]);
-        says(cheats[i][1]);
+        assert_output_has(cheats[i][1]);
     }
 }
 
@@ -273,11 +274,11 @@ static void a_design_that_omits_the_offer_of_compression_inherits_it(void **stat
 {
     (void)state;
     const struct brief_options options = {.jobs = 1};
-    put("en.md", FRONT PROSE CHAT_TRIAL);
-    put("ko.md", FRONT PROSE CHAT_TRIAL);
-    put("world.lab", CHAT "set people permessage-deflate=yes\n");
+    write_brief_file("en.md", FRONT PROSE CHAT_TRIAL);
+    write_brief_file("ko.md", FRONT PROSE CHAT_TRIAL);
+    write_brief_file("world.lab", CHAT "set people permessage-deflate=yes\n");
     struct brief *chat = brief_open(folder, LANGUAGE_EN, &TEXT(said));
-    whole_put();
+    write_complete_brief();
     assert_non_null(chat);
     assert_true(brief_try(chat, CHAT, &options, &result, &TEXT(said)));
     assert_false(result.passed);
@@ -286,7 +287,7 @@ static void a_design_that_omits_the_offer_of_compression_inherits_it(void **stat
     assert_true(result.passed);
     assert_false(
         brief_allows(chat, CHAT "set people permessage-deflate=no", LANGUAGE_EN, &TEXT(said)));
-    says("requires people.permessage-deflate to be yes");
+    assert_output_has("requires people.permessage-deflate to be yes");
     brief_close(chat);
 }
 
@@ -295,7 +296,7 @@ static void note(void *user, const char *line)
     text_add(user, line);
 }
 
-static void check_says_what_is_wrong(void **state)
+static void check_reports_mistakes_in_a_brief(void **state)
 {
     (void)state;
     static const char *const slips[][3] = {
@@ -315,25 +316,25 @@ static void check_says_what_is_wrong(void **state)
     if (brief_check(folder, 2, LANGUAGE_EN, note, &TEXT(said)) != 0)
         fail_msg("%s", said);
     for (size_t i = 0; i < sizeof slips / sizeof *slips; i++) {
-        put(slips[i][0], slips[i][1]);
+        write_brief_file(slips[i][0], slips[i][1]);
         assert_int_not_equal(brief_check(folder, 1, LANGUAGE_EN, note, &TEXT(said)), 0);
-        says(slips[i][2]);
-        whole_put();
+        assert_output_has(slips[i][2]);
+        write_complete_brief();
     }
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_need_says_since_when_and_which_part),
-        cmocka_unit_test(what_broke_is_not_rounded_until_it_holds),
+        cmocka_unit_test(a_failed_requirement_reports_its_time_and_component),
+        cmocka_unit_test(a_failing_value_is_never_rounded_to_a_passing_one),
         cmocka_unit_test(a_producer_that_cannot_start_says_why),
-        cmocka_unit_test(what_a_trial_of_ours_kills_stays_away),
+        cmocka_unit_test(built_in_trials_disable_restarts_for_killed_processes),
         cmocka_unit_test(threads_slices_and_the_replay_agree),
         cmocka_unit_test(honest_designs_pass_whatever_their_names),
         cmocka_unit_test(too_much_hardware_does_not_pass),
-        cmocka_unit_test(what_is_given_stays),
+        cmocka_unit_test(a_design_cannot_change_the_fixed_components),
         cmocka_unit_test(a_design_that_omits_the_offer_of_compression_inherits_it),
-        cmocka_unit_test(check_says_what_is_wrong)};
+        cmocka_unit_test(check_reports_mistakes_in_a_brief)};
     return cmocka_run_group_tests(tests, begin, end);
 }

@@ -68,7 +68,7 @@ static int teardown(void **state)
     return rmdir(folder);
 }
 
-static struct incident *read_it(const char *script, const char *text)
+static struct incident *parse_incident(const char *script, const char *text)
 {
     struct text reason = TEXT(why);
     file_write("world.lab", script);
@@ -77,18 +77,18 @@ static struct incident *read_it(const char *script, const char *text)
     return incident_open(folder, LANGUAGE_EN, &reason);
 }
 
-static struct incident *incident_read_well(void)
+static struct incident *parse_valid_incident(void)
 {
-    struct incident *incident = read_it(world, words);
+    struct incident *incident = parse_incident(world, words);
     if (!incident)
         fail_msg("%s", why);
     return incident;
 }
 
-static void the_learner_gets_no_word_of_the_cause(void **state)
+static void the_learners_script_does_not_reveal_the_cause(void **state)
 {
     (void)state;
-    struct incident *incident = incident_read_well();
+    struct incident *incident = parse_valid_incident();
     static const char *const told[] = {"cause", "told", "expect",  "fault", "goal",
                                        "sign",  "plug", "variant", "takes"};
     for (size_t i = 0; i < sizeof told / sizeof *told; i++)
@@ -102,10 +102,10 @@ static void the_learner_gets_no_word_of_the_cause(void **state)
     incident_close(incident);
 }
 
-static void what_the_author_wrote_is_there(void **state)
+static void the_authors_text_is_parsed(void **state)
 {
     (void)state;
-    struct incident *incident = incident_read_well();
+    struct incident *incident = parse_valid_incident();
     const struct incident_way *ways = incident->ways;
     assert_int_equal(incident->way_count, 3);
     assert_int_equal(incident->look_ns, 2 * SECOND_NS);
@@ -127,7 +127,7 @@ static void what_the_author_wrote_is_there(void **state)
     incident_close(incident);
 }
 
-static void an_error_names_its_place(void **state)
+static void an_error_names_its_position(void **state)
 {
     (void)state;
     static const struct {
@@ -143,31 +143,31 @@ static void an_error_names_its_place(void **state)
         {"", "---\nid: a\ntitle: b\n---\ntext\n", "/en.md:5:1: "},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_null(read_it(rows[i].world, rows[i].text));
+        assert_null(parse_incident(rows[i].world, rows[i].text));
         if (!strstr(why, rows[i].place))
             fail_msg("%s, not %s", why, rows[i].place);
     }
 }
 
-static struct session *at_the_page(const struct incident *incident)
+static struct session *open_session_at_page(const struct incident *incident)
 {
     struct session *session = opened(incident->script);
     assert_int_equal(session_finish(session, TIME_NEVER), SESSION_WAITING);
     return session;
 }
 
-static void each_way_is_counted_from_the_same_instant(void **state)
+static void each_response_is_evaluated_from_the_same_instant(void **state)
 {
     (void)state;
-    struct incident *incident = incident_read_well();
-    struct session *session = at_the_page(incident);
+    struct incident *incident = parse_valid_incident();
+    struct session *session = open_session_at_page(incident);
     struct error error;
     session_advance(session, session_now(session) + SECOND_NS, 0);
     uint64_t digest = session_digest(session);
     struct incident_trial *trial = incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
     assert_non_null(trial);
     unsigned before = 0, steps = 0;
-    while (incident_trial_go_on(trial, 500)) {
+    while (incident_trial_advance(trial, 500)) {
         assert_true(incident_trial_percent(trial) >= before);
         before = incident_trial_percent(trial);
         steps++;
@@ -189,17 +189,17 @@ static void each_way_is_counted_from_the_same_instant(void **state)
 static unsigned steps_of(struct incident_trial *trial)
 {
     unsigned steps = 1;
-    while (incident_trial_go_on(trial, 100))
+    while (incident_trial_advance(trial, 100))
         steps++;
     return steps;
 }
 
 /* If only the verdicts are needed, a response that has missed a goal need not run to its end. */
-static void a_way_ends_with_its_verdict(void **state)
+static void a_trial_stops_once_its_verdict_is_known(void **state)
 {
     (void)state;
-    struct incident *incident = incident_read_well();
-    struct session *session = at_the_page(incident);
+    struct incident *incident = parse_valid_incident();
+    struct session *session = open_session_at_page(incident);
     struct error error;
     incident->goals[0].loss = INCIDENT_FAILED;
     unsigned steps[2];
@@ -220,21 +220,21 @@ static void a_way_ends_with_its_verdict(void **state)
     incident_close(incident);
 }
 
-static void a_way_goes_on_where_a_command_has_nothing_to_do(void **state)
+static void a_trial_continues_after_a_command_without_effect(void **state)
 {
     (void)state;
-    struct incident *incident = incident_read_well();
-    struct session *session = at_the_page(incident);
+    struct incident *incident = parse_valid_incident();
+    struct session *session = open_session_at_page(incident);
     struct error error;
     line(session, "remove orders");
     struct incident_trial *trial =
         incident_trial_open(incident, session, SECOND_NS * 3, LANGUAGE_EN, &error);
-    incident_trial_go_on(trial, 0);
+    incident_trial_advance(trial, 0);
     assert_int_equal(incident_trial_row(trial, 2)->refused_line, incident->page_line + 13);
     assert_true(incident_trial_row(trial, 2)->done);
     incident_trial_close(trial);
     trial = incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
-    incident_trial_go_on(trial, 10);
+    incident_trial_advance(trial, 10);
     incident_trial_close(trial); /* in the middle of the trial */
     session_close(session);
     incident_close(incident);
@@ -257,14 +257,15 @@ static void a_command_takes_its_time(void **state)
                 {"set redis-1.bandwidth 1Gbit", 3},
                 {"set redis-1 somaxconn=9", 0},
                 {"tell cache DBSIZE", 0}};
-    struct incident *incident = incident_read_well();
-    struct session *session = at_the_page(incident);
+    struct incident *incident = parse_valid_incident();
+    struct session *session = open_session_at_page(incident);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct command command;
         struct error error;
         assert_true(language_split(&command, rows[i].line, 0, &error));
-        assert_int_equal(incident_takes(incident, session_variant(session, 0)->world, &command),
-                         rows[i].minutes * 60 * SECOND_NS);
+        assert_int_equal(
+            incident_command_delay(incident, session_variant(session, 0)->world, &command),
+            rows[i].minutes * 60 * SECOND_NS);
     }
     session_close(session);
     incident_close(incident);
@@ -274,7 +275,7 @@ static void a_command_takes_its_time(void **state)
 
 static char *sealed_text(size_t *bytes)
 {
-    struct incident *incident = incident_read_well();
+    struct incident *incident = parse_valid_incident();
     struct incident_files files = {(char *)world, {(char *)words, (char *)words}};
     char *sealed = NULL;
     FILE *memory = open_memstream(&sealed, bytes);
@@ -285,7 +286,7 @@ static char *sealed_text(size_t *bytes)
     return sealed;
 }
 
-static void a_sealed_file_says_three_things_and_no_more(void **state)
+static void a_sealed_file_reveals_only_its_header(void **state)
 {
     (void)state;
     size_t bytes;
@@ -310,7 +311,7 @@ static void a_sealed_file_says_three_things_and_no_more(void **state)
     free(sealed);
 }
 
-static void as_mail_changes_it(void **state)
+static void a_sealed_file_survives_crlf_conversion(void **state)
 {
     (void)state;
     size_t bytes, used = 0;
@@ -329,7 +330,7 @@ static void as_mail_changes_it(void **state)
     free(sealed);
 }
 
-static void a_damaged_one_is_refused(void **state)
+static void a_damaged_sealed_file_is_rejected(void **state)
 {
     (void)state;
     size_t bytes;
@@ -360,16 +361,16 @@ static void a_damaged_one_is_refused(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_learner_gets_no_word_of_the_cause),
-        cmocka_unit_test(what_the_author_wrote_is_there),
-        cmocka_unit_test(an_error_names_its_place),
-        cmocka_unit_test(each_way_is_counted_from_the_same_instant),
-        cmocka_unit_test(a_way_ends_with_its_verdict),
-        cmocka_unit_test(a_way_goes_on_where_a_command_has_nothing_to_do),
+        cmocka_unit_test(the_learners_script_does_not_reveal_the_cause),
+        cmocka_unit_test(the_authors_text_is_parsed),
+        cmocka_unit_test(an_error_names_its_position),
+        cmocka_unit_test(each_response_is_evaluated_from_the_same_instant),
+        cmocka_unit_test(a_trial_stops_once_its_verdict_is_known),
+        cmocka_unit_test(a_trial_continues_after_a_command_without_effect),
         cmocka_unit_test(a_command_takes_its_time),
-        cmocka_unit_test(a_sealed_file_says_three_things_and_no_more),
-        cmocka_unit_test(as_mail_changes_it),
-        cmocka_unit_test(a_damaged_one_is_refused),
+        cmocka_unit_test(a_sealed_file_reveals_only_its_header),
+        cmocka_unit_test(a_sealed_file_survives_crlf_conversion),
+        cmocka_unit_test(a_damaged_sealed_file_is_rejected),
     };
     return cmocka_run_group_tests(tests, setup, teardown);
 }

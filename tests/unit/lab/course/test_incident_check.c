@@ -8,7 +8,7 @@
 
 static char said[8000];
 
-static void say(void *user, const char *line)
+static void collect_check_output(void *user, const char *line)
 {
     (void)user;
     size_t used = strlen(said);
@@ -16,13 +16,14 @@ static void say(void *user, const char *line)
 }
 
 /* Checks the incident skeleton with one change applied. */
-static uint32_t checked(const char *file, const char *from, const char *to, unsigned seeds)
+static uint32_t check_modified_skeleton(const char *file, const char *from, const char *to,
+                                        unsigned seeds)
 {
     struct folder folder = folder_copy("on-call/skeleton");
     if (file)
         folder_change(&folder, file, from, to);
     said[0] = 0;
-    uint32_t failed = incident_check(folder.lesson, seeds, LANGUAGE_EN, say, NULL);
+    uint32_t failed = incident_check(folder.lesson, seeds, LANGUAGE_EN, collect_check_output, NULL);
     folder_close(&folder);
     return failed;
 }
@@ -30,12 +31,12 @@ static uint32_t checked(const char *file, const char *from, const char *to, unsi
 static void the_skeleton_passes(void **state)
 {
     (void)state;
-    if (checked(NULL, NULL, NULL, 1) != 0)
+    if (check_modified_skeleton(NULL, NULL, NULL, 1) != 0)
         fail_msg("%s", said);
 }
 
 /* Mistakes that need no run are found without one. */
-static void what_is_written_is_held_to_the_rules(void **state)
+static void mistakes_in_the_files_are_reported(void **state)
 {
     (void)state;
     static const struct {
@@ -54,14 +55,14 @@ static void what_is_written_is_held_to_the_rules(void **state)
         {"world.lab", "watch users", "watch host-3.cpu users", "is visible on the first screen"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        uint32_t failed = checked(rows[i].file, rows[i].from, rows[i].to, 0);
+        uint32_t failed = check_modified_skeleton(rows[i].file, rows[i].from, rows[i].to, 0);
         bool passes = strcmp(rows[i].place, "passes") == 0;
         if (passes ? failed != 0 : failed == 0 || !strstr(said, rows[i].place))
             fail_msg("%s: wanted %s, found %s", rows[i].from, rows[i].place, said);
     }
 }
 
-static void what_happens_is_held_to_them_too(void **state)
+static void mistakes_that_need_a_run_are_reported(void **state)
 {
     (void)state;
     static const struct {
@@ -72,7 +73,8 @@ static void what_happens_is_held_to_them_too(void **state)
         {"right start more", "right start more\ngoal world.failed <= 2", "fails a goal"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        if (checked("world.lab", rows[i].from, rows[i].to, 1) == 0 || !strstr(said, rows[i].place))
+        if (check_modified_skeleton("world.lab", rows[i].from, rows[i].to, 1) == 0 ||
+            !strstr(said, rows[i].place))
             fail_msg("%s: wanted %s, found %s", rows[i].to, rows[i].place, said);
 }
 
@@ -80,8 +82,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_skeleton_passes),
-        cmocka_unit_test(what_is_written_is_held_to_the_rules),
-        cmocka_unit_test(what_happens_is_held_to_them_too),
+        cmocka_unit_test(mistakes_in_the_files_are_reported),
+        cmocka_unit_test(mistakes_that_need_a_run_are_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

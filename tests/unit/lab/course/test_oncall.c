@@ -58,7 +58,7 @@ static bool take_line(void *user, const char *line)
 
 /* Asserts that the progress database and the exported text both contain the incident and its
  * page. */
-static void assert_is_kept(struct oncall *oncall)
+static void assert_call_is_saved(struct oncall *oncall)
 {
     static char exported[1 << 16];
     char path[128];
@@ -66,7 +66,7 @@ static void assert_is_kept(struct oncall *oncall)
     struct text text = TEXT(exported);
     snprintf(path, sizeof path, "%s/progress.db", night_folder);
     struct progress *progress = progress_open(path, 1000);
-    assert_true(oncall_keep(oncall, progress, 1000, 2000));
+    assert_true(oncall_store_progress(oncall, progress, 1000, 2000));
     assert_int_equal(progress_calls(progress, NULL, &call, 1), 1);
     assert_int_equal(call.started_ms, 1000);
     text_clear(&text);
@@ -78,7 +78,7 @@ static void assert_is_kept(struct oncall *oncall)
     unlink(path);
 }
 
-static void a_right_way_ends_the_alert_and_stands_among_the_ways(void **state)
+static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
 {
     struct oncall *oncall = night_open();
     struct oncall_way ways[16];
@@ -87,7 +87,7 @@ static void a_right_way_ends_the_alert_and_stands_among_the_ways(void **state)
     (void)state;
     /* The page has not been acknowledged. */
     assert_false(oncall_type(oncall, "tell lb-1 show stat"));
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_says(night_type(oncall, "tell lb-1 show stat"), "DOWN");
     assert_says(night_type(oncall, "bed"), "still active");
     night_type(oncall, "set lb-1 to=api-2");
@@ -112,18 +112,18 @@ static void a_right_way_ends_the_alert_and_stands_among_the_ways(void **state)
     assert_int_equal(result.repaired_ns, 3 * SECOND_NS); /* one inspection */
     assert_true(result.looking.of[INCIDENT_FAILED] > 0);
     assert_true(result.recovered_ns != TIME_NEVER);
-    assert_is_kept(oncall);
+    assert_call_is_saved(oncall);
     oncall_close(oncall);
 }
 
-static void a_wrong_way_leaves_the_alert_on(void **state)
+static void a_wrong_response_leaves_the_alert_firing(void **state)
 {
     struct oncall *oncall = night_open();
     struct oncall_way ways[16];
     uint32_t count;
     struct error error;
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     night_type(oncall, "restart lb-1");
     night_type(oncall, "1");
     assert_says(night_type(oncall, "wait 61s"), "Graph 1 (Refused)");
@@ -150,11 +150,11 @@ static void a_wrong_way_leaves_the_alert_on(void **state)
 
 /* --- The time that commands take -------------------------------------------------------------- */
 
-static void a_look_costs_seconds_and_a_dead_machine_its_time_out(void **state)
+static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **state)
 {
     struct oncall *oncall = night_open();
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     uint64_t begin = seconds(oncall);
     assert_says(night_type(oncall, "print users.throughput"), "s ago)");
     assert_int_equal(seconds(oncall), begin + 2);
@@ -173,11 +173,11 @@ static void a_look_costs_seconds_and_a_dead_machine_its_time_out(void **state)
     oncall_close(oncall);
 }
 
-static void what_is_ordered_comes_later(void **state)
+static void slow_commands_complete_later(void **state)
 {
     struct oncall *oncall = night_open();
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_says(night_type(oncall, "add server api-3 on host-9"), "host-9");
     uint64_t ordered = seconds(oncall);
     night_type(oncall, "machine host-9");
@@ -207,13 +207,13 @@ static void end_and_count(struct oncall *oncall)
 
 /* An improvement is attributed to a command that has completed, not to one that is still
  * pending. */
-static void what_is_ordered_is_credited_when_it_comes(void **state)
+static void a_slow_command_is_credited_when_it_completes(void **state)
 {
     struct oncall *oncall = night_open();
     struct oncall_moment moments[64];
     unsigned found = 0;
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     night_type(oncall, "restart redis-1"); /* This takes 20 s. */
     night_type(oncall, "2");
     night_type(oncall, "start api-1");
@@ -234,7 +234,7 @@ static void what_is_ordered_is_credited_when_it_comes(void **state)
 }
 
 /* One of two masters becomes a replica of the other, so writes go missing and some come back. */
-static void the_timeline_loses_as_much_as_the_table(void **state)
+static void the_timeline_and_the_table_report_the_same_loss(void **state)
 {
     static const char *const lines[] = {"tell redis-2 CONFIG SET min-replicas-to-write 1",
                                         "wait 1min",
@@ -249,7 +249,7 @@ static void the_timeline_loses_as_much_as_the_table(void **state)
     struct oncall_result result;
     int64_t sum = 0;
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         night_type(oncall, lines[i]);
         if (oncall_asks(oncall) == ONCALL_ASKS_BET)
@@ -272,12 +272,12 @@ static void the_timeline_loses_as_much_as_the_table(void **state)
 }
 
 /* Clients with persistent connections send few requests, so their failures are failed connects. */
-static void who_cannot_connect_is_counted_as_failed(void **state)
+static void failed_connects_count_as_failures(void **state)
 {
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
     struct oncall_result result;
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     night_type(oncall, "wait 1min");
     end_and_count(oncall);
     oncall_result(oncall, &result);
@@ -291,15 +291,15 @@ static void a_pause_takes_notes_and_no_command(void **state)
     struct oncall_result result;
     (void)state;
     assert_false(oncall_pause(oncall, 0)); /* The page is still unacknowledged. */
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     uint64_t now_ns = oncall_now(oncall);
     assert_true(oncall_pause(oncall, 1000));
-    oncall_pass(oncall, 60 * SECOND_NS, 0);
+    oncall_advance(oncall, 60 * SECOND_NS, 0);
     assert_int_equal(oncall_now(oncall), now_ns);
     assert_false(oncall_type(oncall, "start api-1"));
     assert_true(oncall_type(oncall, "# the doorbell"));
     oncall_resume(oncall, 61000);
-    oncall_pass(oncall, 2 * SECOND_NS, 0);
+    oncall_advance(oncall, 2 * SECOND_NS, 0);
     assert_int_equal(oncall_now(oncall), now_ns + 2 * SECOND_NS);
     oncall_result(oncall, &result);
     assert_int_equal(result.paused_ms, 60000);
@@ -308,7 +308,7 @@ static void a_pause_takes_notes_and_no_command(void **state)
 
 /* --- Plain-text mode -------------------------------------------------------------------------- */
 
-static void the_same_lines_give_the_same_bytes(void **state)
+static void the_same_input_gives_the_same_output(void **state)
 {
     static char first[1 << 16], again[1 << 16];
     char line[600];
@@ -339,7 +339,7 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
     struct oncall *oncall = night_open();
     night_write("world.lab", night_world);
     unsigned gaps = 0;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     while (seconds(oncall) < 45) {
         gaps += strstr(night_type(oncall, "print users.last_latency_p99"), "no data") != NULL;
         const struct oncall_status status = oncall_status(oncall);
@@ -360,7 +360,7 @@ static void a_flush_loses_every_queued_job(void **state)
     (void)state;
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     struct oncall_result result;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     long queued = strtol(night_type(oncall, "tell redis-1 DBSIZE") + strlen("(integer)"), NULL, 10);
     assert_true(queued > 2000);
     night_type(oncall, "tell redis-1 FLUSHALL");
@@ -403,7 +403,7 @@ static void the_result_agrees_with_the_console(void **state)
     struct oncall_moment moments[64];
     struct oncall_result result;
     char page[8192];
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_says(night_type(oncall, "show api-1"), "not running");
     assert_null(strstr(night_type(oncall, "show api-2"), "not running"));
     night_type(oncall, "start api-1");
@@ -433,15 +433,15 @@ static void the_result_agrees_with_the_console(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_right_way_ends_the_alert_and_stands_among_the_ways),
-        cmocka_unit_test(a_wrong_way_leaves_the_alert_on),
-        cmocka_unit_test(a_look_costs_seconds_and_a_dead_machine_its_time_out),
-        cmocka_unit_test(what_is_ordered_comes_later),
-        cmocka_unit_test(what_is_ordered_is_credited_when_it_comes),
-        cmocka_unit_test(the_timeline_loses_as_much_as_the_table),
-        cmocka_unit_test(who_cannot_connect_is_counted_as_failed),
+        cmocka_unit_test(a_correct_response_resolves_the_alert_and_is_ranked),
+        cmocka_unit_test(a_wrong_response_leaves_the_alert_firing),
+        cmocka_unit_test(an_inspection_takes_seconds_and_a_dead_machine_times_out),
+        cmocka_unit_test(slow_commands_complete_later),
+        cmocka_unit_test(a_slow_command_is_credited_when_it_completes),
+        cmocka_unit_test(the_timeline_and_the_table_report_the_same_loss),
+        cmocka_unit_test(failed_connects_count_as_failures),
         cmocka_unit_test(a_pause_takes_notes_and_no_command),
-        cmocka_unit_test(the_same_lines_give_the_same_bytes),
+        cmocka_unit_test(the_same_input_gives_the_same_output),
         cmocka_unit_test(p99_has_a_value_whenever_requests_succeed),
         cmocka_unit_test(a_flush_loses_every_queued_job),
         cmocka_unit_test(every_condition_has_a_description),

@@ -12,7 +12,7 @@ static const char *const secrets[] = {"plug",      "mark fault", "stop api-1",  
                                       "at_risk",   "acked_lost", "unreachable", "Another list",
                                       "world.lab", "SIGTERM to", NULL};
 
-static void assert_tells_nothing(const char *words, const char *way)
+static void assert_reveals_nothing(const char *words, const char *way)
 {
     for (const char *const *secret = secrets; *secret; secret++)
         if (strstr(words, *secret) && !strstr(way, *secret))
@@ -41,7 +41,7 @@ static void command_try(struct oncall *oncall, const char *command)
         char line[100];
         uint64_t now_ns = oncall_now(oncall);
         snprintf(line, sizeof line, "%s%s", command, words[i]);
-        assert_tells_nothing(night_type(oncall, line), line);
+        assert_reveals_nothing(night_type(oncall, line), line);
         if (oncall_now(oncall) != now_ns)
             fail_msg("`%s` moves the clock", line);
         const struct oncall_said last = oncall_said(oncall, oncall_said_count(oncall) - 1);
@@ -50,11 +50,11 @@ static void command_try(struct oncall *oncall, const char *command)
     }
 }
 
-static void every_other_command_is_closed(void **state)
+static void every_other_command_is_rejected(void **state)
 {
     struct oncall *oncall = night_open();
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     for (const struct verb *verb = verbs; verb->name; verb++)
         if (!is_open(verb->name))
             command_try(oncall, verb->name);
@@ -64,7 +64,7 @@ static void every_other_command_is_closed(void **state)
     oncall_close(oncall);
 }
 
-static void looks_tell_no_more_than_at_work(void **state)
+static void inspections_reveal_no_more_than_real_tools(void **state)
 {
     static const char *const lines[] = {"print users.acked_lost",
                                         "print users.lost",
@@ -86,9 +86,9 @@ static void looks_tell_no_more_than_at_work(void **state)
                                         "page"};
     struct oncall *oncall = night_open();
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        assert_tells_nothing(night_type(oncall, lines[i]), lines[i]);
+        assert_reveals_nothing(night_type(oncall, lines[i]), lines[i]);
         assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND); /* None of them is a change. */
     }
     oncall_close(oncall);
@@ -97,13 +97,13 @@ static void looks_tell_no_more_than_at_work(void **state)
 static void take_candidate(void *user, const char *word, const char *help)
 {
     (void)help;
-    assert_tells_nothing(word, user);
+    assert_reveals_nothing(word, user);
     assert_string_not_equal(word, "scheduled");
     assert_string_not_equal(word, "rewind");
     assert_string_not_equal(word, "power-cut");
 }
 
-static void completion_and_the_page_tell_nothing(void **state)
+static void completion_and_the_page_reveal_nothing(void **state)
 {
     static const char *const lines[] = {"", "r", "s", "print ", "print users.", "tell ", "show "};
     struct oncall *oncall = night_open();
@@ -111,11 +111,11 @@ static void completion_and_the_page_tell_nothing(void **state)
     struct oncall_price prices[12];
     (void)state;
     for (uint32_t i = 0, count = oncall_alerts(oncall, alerts, 8); i < count; i++)
-        assert_tells_nothing(alerts[i].condition, "alerts");
+        assert_reveals_nothing(alerts[i].condition, "alerts");
     for (uint32_t i = 0, count = oncall_prices(oncall, prices, 12); i < count; i++)
-        assert_tells_nothing(prices[i].commands, "prices");
-    assert_tells_nothing(night_said(oncall, 0), "the ringing phone");
-    oncall_answer(oncall);
+        assert_reveals_nothing(prices[i].commands, "prices");
+    assert_reveals_nothing(night_said(oncall, 0), "the ringing phone");
+    oncall_acknowledge(oncall);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         char line[40];
         snprintf(line, sizeof line, "%s", lines[i]);
@@ -167,7 +167,7 @@ static uint64_t price_listed(const struct world *world, const struct oncall_pric
     return time_ns;
 }
 
-static void prices_are_kept(const char *folder)
+static void assert_listed_durations(const char *folder)
 {
     char why[512], path[512];
     struct text text = TEXT(why);
@@ -192,7 +192,7 @@ static void prices_are_kept(const char *folder)
             text_clear(&words);
             language_join(&words, command);
             uint64_t listed_ns = price_listed(world, prices, count, line);
-            if (listed_ns != incident_takes(incident, world, command))
+            if (listed_ns != incident_command_delay(incident, world, command))
                 fail_msg("%s: the page says %llu s of `%s`", folder,
                          (unsigned long long)(listed_ns / SECOND_NS), line);
         }
@@ -200,7 +200,7 @@ static void prices_are_kept(const char *folder)
     oncall_close(oncall);
 }
 
-static void each_command_takes_what_the_page_says(void **state)
+static void each_command_takes_the_listed_time(void **state)
 {
     static const char *const folders[] = {
         "01-error-pages",      "02-now-and-then", "03-no-login",    "04-slow-checkout",
@@ -209,7 +209,7 @@ static void each_command_takes_what_the_page_says(void **state)
         "13-slow-shop"};
     (void)state;
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
-        prices_are_kept(folders[i]);
+        assert_listed_durations(folders[i]);
 }
 
 /* Types the command, skips the prediction prompt, and returns whether it counted as a change. */
@@ -221,7 +221,7 @@ static bool counts_as_change(struct oncall *oncall, const char *line)
     return oncall_said(oncall, typed).changes;
 }
 
-static void sql_is_a_look_or_a_change(void **state)
+static void sql_counts_as_an_inspection_or_a_change(void **state)
 {
     static const char *const looks[] = {
         "tell db-3 SELECT count(*) FROM data",
@@ -236,7 +236,7 @@ static void sql_is_a_look_or_a_change(void **state)
         "restore db-1 from=dump on=host-5"};
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/10-no-projects");
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_null(strstr(night_type(oncall, "page"), "host-5"));
     assert_non_null(strstr(night_type(oncall, looks[2]), "(0 rows)"));
     for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
@@ -252,7 +252,7 @@ static void code_can_be_read_and_deployed(void **state)
 {
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/13-slow-shop");
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_non_null(strstr(night_type(oncall, "show api-1"), "show checkout"));
     assert_non_null(strstr(night_type(oncall, "print api-1.pool_active"), " 20 ("));
     assert_false(counts_as_change(oncall, "set users route=browse"));
@@ -268,12 +268,12 @@ static void code_can_be_read_and_deployed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_other_command_is_closed),
-        cmocka_unit_test(looks_tell_no_more_than_at_work),
-        cmocka_unit_test(completion_and_the_page_tell_nothing),
-        cmocka_unit_test(sql_is_a_look_or_a_change),
+        cmocka_unit_test(every_other_command_is_rejected),
+        cmocka_unit_test(inspections_reveal_no_more_than_real_tools),
+        cmocka_unit_test(completion_and_the_page_reveal_nothing),
+        cmocka_unit_test(sql_counts_as_an_inspection_or_a_change),
         cmocka_unit_test(code_can_be_read_and_deployed),
-        cmocka_unit_test(each_command_takes_what_the_page_says),
+        cmocka_unit_test(each_command_takes_the_listed_time),
     };
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

@@ -1,8 +1,8 @@
 /* Tests saving, finding, exporting and merging the designs for briefs and named results. */
 #include "tests/unit/fixtures/progress_fixture.h"
 
-static void keep(struct progress *progress, const char *script, bool passed, uint64_t won,
-                 uint64_t now_ms)
+static void save_design(struct progress *progress, const char *script, bool passed, uint64_t won,
+                        uint64_t now_ms)
 {
     struct saved_design design = {.brief = "shop", .passed = passed, .won = won, .cents = won / 14};
     assert_true(progress_design(progress, &design, script, now_ms));
@@ -19,7 +19,7 @@ static struct saved_design found(struct progress *progress, enum design_choice w
     return design;
 }
 
-static void take(struct progress *to, struct progress *from)
+static void import_progress(struct progress *to, struct progress *from)
 {
     char words[300], *text = text_of(from);
     uint32_t added;
@@ -34,16 +34,16 @@ static void the_cheapest_that_passed_outlasts_later_drafts(void **state)
     struct where place = place_make();
     struct progress *progress = open_good(&place);
     struct saved_design design;
-    keep(progress, "draft\n", false, 10000, NOW);
+    save_design(progress, "draft\n", false, 10000, NOW);
     assert_false(progress_design_find(progress, "shop", DESIGN_CHEAPEST_PASSED, &design, NULL));
-    keep(progress, "two\n", false, 20000, NOW);
-    keep(progress, "two\n", true, 20000, NOW);
-    keep(progress, "two\n", false, 20000, NOW + 50); /* The design keeps its earlier pass. */
+    save_design(progress, "two\n", false, 20000, NOW);
+    save_design(progress, "two\n", true, 20000, NOW);
+    save_design(progress, "two\n", false, 20000, NOW + 50); /* The design keeps its earlier pass. */
     design = found(progress, DESIGN_LAST, "two\n");
     assert_true(design.passed);
     assert_true(design.kept_ms < NOW + 50);
-    keep(progress, "four\n", true, 40000, NOW + 60);
-    keep(progress, "# \"초안\"\n", false, 7000, NOW - 1000); /* The clock went backwards. */
+    save_design(progress, "four\n", true, 40000, NOW + 60);
+    save_design(progress, "# \"초안\"\n", false, 7000, NOW - 1000); /* The clock went backwards. */
     progress_close(progress);
     progress = open_good(&place);
     assert_false(found(progress, DESIGN_LAST, "# \"초안\"\n").passed);
@@ -54,20 +54,20 @@ static void the_cheapest_that_passed_outlasts_later_drafts(void **state)
     place_remove(&place);
 }
 
-static void two_computers_add_their_designs_and_results_up(void **state)
+static void designs_and_results_of_two_computers_are_merged(void **state)
 {
     (void)state;
     struct where here = place_make(), there = place_make();
     struct progress *one = open_good(&here), *other = open_good(&there);
     struct saved_result result = {"played", "01-plug", NOW, "gone", 370, "가"}, results[2];
-    keep(one, "two\n", true, 20000, NOW);
-    keep(other, "draft\n", false, 20000, NOW); /* at the same instant */
-    keep(other, "four\n", true, 40000, NOW + 1);
+    save_design(one, "two\n", true, 20000, NOW);
+    save_design(other, "draft\n", false, 20000, NOW); /* at the same instant */
+    save_design(other, "four\n", true, 40000, NOW + 1);
     assert_true(progress_result(one, &result, NOW));
     result.number = 39;
     assert_true(progress_result(other, &result, NOW + 1));
-    take(one, other);
-    take(other, one);
+    import_progress(one, other);
+    import_progress(other, one);
     char *text = text_of(one), *same = text_of(other);
     assert_string_equal(text, same);
     assert_non_null(strstr(text, "passed=0 won=20000 cents=1428 script=\"draft\\n\""));
@@ -85,7 +85,7 @@ static void two_computers_add_their_designs_and_results_up(void **state)
     place_remove(&there);
 }
 
-static void the_files_of_released_versions_take_designs(void **state)
+static void progress_files_of_released_versions_can_store_designs(void **state)
 {
     (void)state;
     for (int format = 4; format <= 5; format++) {
@@ -95,7 +95,7 @@ static void the_files_of_released_versions_take_designs(void **state)
                  format, place.file);
         assert_int_equal(shell_run(line, said, sizeof said), 0);
         struct progress *progress = open_good(&place);
-        keep(progress, "two\n", true, 20000, NOW);
+        save_design(progress, "two\n", true, 20000, NOW);
         found(progress, DESIGN_CHEAPEST_PASSED, "two\n");
         progress_close(progress);
         assert_int_equal(place_files(&place, "progress.db.version-", false), 1);
@@ -107,8 +107,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_cheapest_that_passed_outlasts_later_drafts),
-        cmocka_unit_test(two_computers_add_their_designs_and_results_up),
-        cmocka_unit_test(the_files_of_released_versions_take_designs),
+        cmocka_unit_test(designs_and_results_of_two_computers_are_merged),
+        cmocka_unit_test(progress_files_of_released_versions_can_store_designs),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

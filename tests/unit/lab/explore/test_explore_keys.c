@@ -24,7 +24,7 @@ static void press_and_wait(struct lab *lab, enum key_code code)
 
 /* --- Faults and settings ---------------------------------------------------------------------- */
 
-static void a_fault_happens_at_the_key_press_and_the_run_goes_on(void **state)
+static void a_fault_happens_at_the_key_press_and_the_run_continues(void **state)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
     (void)state;
@@ -42,7 +42,7 @@ static void a_fault_happens_at_the_key_press_and_the_run_goes_on(void **state)
     close_lab(lab);
 }
 
-static void a_setting_replays_the_same_faults_and_undo_takes_each_step_back(void **state)
+static void a_setting_replays_the_same_faults_and_undo_reverts_each_step(void **state)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
     (void)state;
@@ -326,8 +326,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory),
-        cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_goes_on),
-        cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_takes_each_step_back),
+        cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_continues),
+        cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_reverts_each_step),
         cmocka_unit_test(a_fault_without_a_target_is_not_offered_and_its_row_skips_it),
         cmocka_unit_test(a_typed_value_is_checked_and_becomes_a_row),
         cmocka_unit_test(a_fault_after_the_last_request_still_gets_its_caption),

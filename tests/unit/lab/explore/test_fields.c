@@ -22,7 +22,7 @@ static struct script_fields read_fields(void)
     return fields;
 }
 
-static void a_field_accepts_what_people_type(void **state)
+static void a_field_accepts_common_number_formats(void **state)
 {
     static const struct {
         int field;
@@ -63,7 +63,7 @@ static void a_wrong_value_names_the_range_and_changes_nothing(void **state)
     }
 }
 
-static void a_link_gives_back_any_value(void **state)
+static void any_value_survives_a_round_trip_through_a_link(void **state)
 {
     struct stream random = stream_of(1, "fields", "values");
     (void)state;
@@ -103,7 +103,7 @@ static void an_expression_keeps_its_unit(void **state)
     }
 }
 
-static void a_wrong_expression_has_its_place(void **state)
+static void an_invalid_expression_reports_its_position(void **state)
 {
     static const char *const lines[] = {
         "\nx ${users}",     "\nx ${ram + every}", "\nx ${1 / 0}", "\nx ${1s - every}",
@@ -160,11 +160,11 @@ static void a_second_peak_keeps_that_of_a_later_component(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_field_accepts_what_people_type),
+        cmocka_unit_test(a_field_accepts_common_number_formats),
         cmocka_unit_test(a_wrong_value_names_the_range_and_changes_nothing),
-        cmocka_unit_test(a_link_gives_back_any_value),
+        cmocka_unit_test(any_value_survives_a_round_trip_through_a_link),
         cmocka_unit_test(an_expression_keeps_its_unit),
-        cmocka_unit_test(a_wrong_expression_has_its_place),
+        cmocka_unit_test(an_invalid_expression_reports_its_position),
         cmocka_unit_test(a_plain_run_uses_the_defaults),
         cmocka_unit_test(a_second_peak_keeps_that_of_a_later_component),
     };

@@ -47,7 +47,7 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
 }
 
 /* The balancer's client sees failures once the servers are killed. */
-static void its_visitors_get_answers_until_all_servers_are_gone(void **unused)
+static void the_client_is_served_until_all_servers_are_down(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg", shop, "--with-client --lang ko > my.lab"), 0);
@@ -58,7 +58,7 @@ static void its_visitors_get_answers_until_all_servers_are_gone(void **unused)
                      0);
 }
 
-static void redis_behind_tcp_is_a_store(void **unused)
+static void a_tcp_backend_is_imported_as_redis(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
@@ -77,7 +77,7 @@ static void redis_behind_tcp_is_a_store(void **unused)
     assert_line("#   add client orders on app to=redis op=set rate=200/s start=5s");
 }
 
-static void what_haproxy_refuses_has_its_place(void **unused)
+static void invalid_haproxy_lines_are_reported_with_their_position(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
@@ -149,7 +149,7 @@ static const char site[] =
     "    image: redis\n"
     "    command: [redis-server, --replicaof, cache, '6379']\n";
 
-static void a_compose_file_keeps_flags_files_and_who_calls_whom(void **unused)
+static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
 {
     (void)unused;
     write_file("redis.conf", "appendonly yes\n");
@@ -165,7 +165,7 @@ static void a_compose_file_keeps_flags_files_and_who_calls_whom(void **unused)
     assert_line("add client visitors on users to=proxy op=http rate=200/s");
 }
 
-static void its_store_is_missed_when_it_is_killed(void **unused)
+static void requests_fail_when_the_imported_redis_is_killed(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("compose.yaml", site, "--with-client --lang ko > my.lab"), 0);
@@ -271,7 +271,7 @@ static void variables_come_from_the_shell_and_from_files(void **unused)
     assert_line("add store pasted on pasted-host appendonly=yes restart_by=docker");
 }
 
-static void other_compose_files_are_read_with_their_own_places(void **unused)
+static void other_compose_files_are_read_with_their_own_positions(void **unused)
 {
     (void)unused;
     static const char text[] = "include:\n"
@@ -305,7 +305,7 @@ static void other_compose_files_are_read_with_their_own_places(void **unused)
 
 /* Bitnami's image looks for configuration files by itself, whereas Redis reads only the one that
  * its command names. */
-static void a_mounted_redis_conf_counts_where_it_is_read(void **unused)
+static void a_mounted_redis_conf_applies_only_if_it_is_read(void **unused)
 {
     (void)unused;
     write_file("redis.conf", "maxmemory 5mb\n");
@@ -362,7 +362,7 @@ static void a_mounted_haproxy_cfg_leads_to_the_services(void **unused)
 }
 
 /* Includes a YAML bomb, whose ten lines expand exponentially. */
-static void no_yaml_is_refused_with_its_place(void **unused)
+static void invalid_yaml_is_rejected_with_its_position(void **unused)
 {
     (void)unused;
     char bomb[1024] = "services:\n  a0: &a0 {image: redis}\n", deep[400] = "services: ";
@@ -401,20 +401,20 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_haproxy_cfg_keeps_its_values),
-        cmocka_unit_test(its_visitors_get_answers_until_all_servers_are_gone),
-        cmocka_unit_test(redis_behind_tcp_is_a_store),
-        cmocka_unit_test(what_haproxy_refuses_has_its_place),
+        cmocka_unit_test(the_client_is_served_until_all_servers_are_down),
+        cmocka_unit_test(a_tcp_backend_is_imported_as_redis),
+        cmocka_unit_test(invalid_haproxy_lines_are_reported_with_their_position),
         cmocka_unit_test(retries_of_haproxy_are_explained),
         cmocka_unit_test(the_ring_of_haproxy_follows_the_server_ids),
-        cmocka_unit_test(a_compose_file_keeps_flags_files_and_who_calls_whom),
-        cmocka_unit_test(its_store_is_missed_when_it_is_killed),
+        cmocka_unit_test(a_compose_file_keeps_its_flags_files_and_calls),
+        cmocka_unit_test(requests_fail_when_the_imported_redis_is_killed),
         cmocka_unit_test(sentinels_and_queues_have_their_clients),
         cmocka_unit_test(a_monitor_has_the_intervals_of_its_files),
         cmocka_unit_test(variables_come_from_the_shell_and_from_files),
-        cmocka_unit_test(other_compose_files_are_read_with_their_own_places),
-        cmocka_unit_test(a_mounted_redis_conf_counts_where_it_is_read),
+        cmocka_unit_test(other_compose_files_are_read_with_their_own_positions),
+        cmocka_unit_test(a_mounted_redis_conf_applies_only_if_it_is_read),
         cmocka_unit_test(a_mounted_haproxy_cfg_leads_to_the_services),
-        cmocka_unit_test(no_yaml_is_refused_with_its_place),
+        cmocka_unit_test(invalid_yaml_is_rejected_with_its_position),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

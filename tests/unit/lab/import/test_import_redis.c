@@ -6,7 +6,7 @@
 
 #define NOT_SIMULATED "is not supported; "
 
-static void old_names_are_taken(void **unused)
+static void old_setting_names_are_accepted(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("redis.conf",
@@ -27,7 +27,7 @@ static void old_names_are_taken(void **unused)
     assert_line("4) \"7\"");
 }
 
-static void what_is_not_simulated_becomes_the_nearest(void **unused)
+static void an_unsimulated_value_becomes_the_nearest_one(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("redis.conf",
@@ -41,7 +41,7 @@ static void what_is_not_simulated_becomes_the_nearest(void **unused)
                 "64 is the nearest supported value");
 }
 
-static void what_another_program_fills_in_has_its_default(void **unused)
+static void a_template_variable_gets_its_default(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("redis.conf",
@@ -57,7 +57,7 @@ static void what_another_program_fills_in_has_its_default(void **unused)
     assert_line("add sentinel s3 on sentinel-3 watch=m quorum=2");
 }
 
-static void limits_of_all_classes_may_stand_on_one_line(void **unused)
+static void limits_of_all_classes_may_share_one_line(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("redis.conf",
@@ -78,7 +78,7 @@ static void limits_of_all_classes_may_stand_on_one_line(void **unused)
 
 /* --- Included files and Windows encodings ----------------------------------------------------- */
 
-static void included_lines_stand_where_the_include_stands(void **unused)
+static void included_lines_apply_at_the_position_of_the_include(void **unused)
 {
     (void)unused;
     write_file("a.inc", "maxmemory 2mb\nappendonly yes\nfoo bar\n");
@@ -130,7 +130,7 @@ static void text_is_read_in_the_encodings_of_windows(void **unused)
         "-:2:11: the line contains a NUL byte; remove it, or check that this is a text file");
 }
 
-static void what_never_ends_is_refused(void **unused)
+static void endless_input_is_rejected(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O import /dev/zero"), 2);
@@ -142,7 +142,7 @@ static void what_never_ends_is_refused(void **unused)
 
 /* --- Command lines and CONFIG GET output ------------------------------------------------------ */
 
-static void a_command_line_sets_as_a_file_does(void **unused)
+static void a_command_line_is_imported_like_a_file(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("$O import redis-server --appendonly yes --save '' --maxmemory 256mb"), 0);
@@ -164,7 +164,7 @@ static void a_command_line_sets_as_a_file_does(void **unused)
     assert_line("redis-server:1:27: invalid value `maybe`; write yes or no, e.g. yes");
 }
 
-static void answers_of_config_get_are_settings(void **unused)
+static void config_get_output_is_imported_as_settings(void **unused)
 {
     (void)unused;
     static const char *const forms[] = {
@@ -205,7 +205,7 @@ static void a_sentinel_conf_fails_over(void **unused)
                      0);
 }
 
-static void what_sentinel_wrote_has_as_many_copies_as_it_names(void **unused)
+static void a_rewritten_sentinel_conf_gets_the_replicas_that_it_lists(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("sentinel.conf",
@@ -246,17 +246,17 @@ static int folder_remove(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(old_names_are_taken),
-        cmocka_unit_test(what_is_not_simulated_becomes_the_nearest),
-        cmocka_unit_test(what_another_program_fills_in_has_its_default),
-        cmocka_unit_test(limits_of_all_classes_may_stand_on_one_line),
-        cmocka_unit_test(included_lines_stand_where_the_include_stands),
+        cmocka_unit_test(old_setting_names_are_accepted),
+        cmocka_unit_test(an_unsimulated_value_becomes_the_nearest_one),
+        cmocka_unit_test(a_template_variable_gets_its_default),
+        cmocka_unit_test(limits_of_all_classes_may_share_one_line),
+        cmocka_unit_test(included_lines_apply_at_the_position_of_the_include),
         cmocka_unit_test(text_is_read_in_the_encodings_of_windows),
-        cmocka_unit_test(what_never_ends_is_refused),
-        cmocka_unit_test(a_command_line_sets_as_a_file_does),
-        cmocka_unit_test(answers_of_config_get_are_settings),
+        cmocka_unit_test(endless_input_is_rejected),
+        cmocka_unit_test(a_command_line_is_imported_like_a_file),
+        cmocka_unit_test(config_get_output_is_imported_as_settings),
         cmocka_unit_test(a_sentinel_conf_fails_over),
-        cmocka_unit_test(what_sentinel_wrote_has_as_many_copies_as_it_names),
+        cmocka_unit_test(a_rewritten_sentinel_conf_gets_the_replicas_that_it_lists),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/import_fixture.h"
 
 /* Imports a file and stores the world in my.lab and in `output`. */
-static void bring(const char *file)
+static void import_sample(const char *file)
 {
     char line[512];
     snprintf(line, sizeof line,
@@ -15,20 +15,20 @@ static void bring(const char *file)
         fail_msg("%s:\n%s", file, output);
 }
 
-static void goes_on(const char *lines)
+static void assert_run_passes(const char *lines)
 {
     write_file("more.lab", lines);
     if (sh("cat my.lab more.lab | $O run - --quiet") != 0)
         fail_msg("%s", output);
 }
 
-static void says(const char *words)
+static void assert_output_has(const char *words)
 {
     if (!strstr(output, words))
         fail_msg("no `%s` in:\n%s", words, output);
 }
 
-static void has_not(const char *words)
+static void assert_output_lacks(const char *words)
 {
     if (strstr(output, words))
         fail_msg("`%s` in:\n%s", words, output);
@@ -45,42 +45,42 @@ static void spof(void)
 static void a_memory_limit_sets_the_heap(void **unused)
 {
     (void)unused;
-    bring("01-memory-limit.yml");
+    import_sample("01-memory-limit.yml");
     assert_line("machine shop-host ram=512MiB");
     assert_line("add server shop on shop-host heap=128MiB restart_by=docker");
-    goes_on("run 3min\nexpect shop-host.oom_kills == 0\nexpect visitors.acked > 30000\n");
+    assert_run_passes("run 3min\nexpect shop-host.oom_kills == 0\nexpect visitors.acked > 30000\n");
 }
 
-static void all_that_a_service_needs_is_called(void **unused)
+static void a_service_calls_all_its_dependencies(void **unused)
 {
     (void)unused;
-    bring("02-database-and-cache.yml");
+    import_sample("02-database-and-cache.yml");
     assert_line(
         "add server shop on shop-host calls=db,cache calls_op=update,get restart_by=docker");
     spof();
     assert_line("3 single points of failure: db, cache, shop");
 }
 
-static void visitors_go_to_the_published_port(void **unused)
+static void the_client_uses_the_published_port(void **unused)
 {
     (void)unused;
-    bring("03-front-door.yml");
+    import_sample("03-front-door.yml");
     assert_line("add client visitors on users to=shop op=http rate=200/s");
-    has_not("visitors-2");
+    assert_output_lacks("visitors-2");
     spof();
     assert_line("helper - kill -9 100% 0 0 receives no requests in this run");
-    has_not("nobody noticed");
+    assert_output_lacks("nobody noticed");
 }
 
-static void only_what_the_file_joins_is_a_cluster(void **unused)
+static void only_nodes_that_the_file_joins_form_a_cluster(void **unused)
 {
     (void)unused;
-    bring("04-two-queues.yml");
+    import_sample("04-two-queues.yml");
     assert_line("add rabbitmq event-queue on event-queue-host restart_by=docker");
-    bring("05-two-logs.yml");
+    import_sample("05-two-logs.yml");
     assert_line("add kafka audit-1 on audit-1-host restart_by=docker");
-    says(" to=audit-1 op=produce");
-    bring("clusters.yml");
+    assert_output_has(" to=audit-1 op=produce");
+    import_sample("clusters.yml");
     assert_line("add rabbitmq mq-2 on mq-2-host join=mq-1 restart_by=docker");
     assert_line("add rabbitmq mq-3 on mq-3-host restart_by=docker");
     assert_line("add kafka log-2 on log-2-host join=log-1 restart_by=docker");
@@ -88,33 +88,35 @@ static void only_what_the_file_joins_is_a_cluster(void **unused)
     assert_line("add server shop on shop-host calls=main,db via=watch-1,watch-2,watch-3 "
                 "calls_op=get,update restart_by=docker");
     assert_line("add worker mailer on mailer-host from=mq-1 calls=db restart_by=docker");
-    says("mailer: main                 a simulated worker calls only one component");
-    goes_on("run 3s\nexpect visitors.failed == 0\nexpect mailer.done > 20\n");
+    assert_output_has("mailer: main                 a simulated worker calls only one component");
+    assert_run_passes("run 3s\nexpect visitors.failed == 0\nexpect mailer.done > 20\n");
 }
 
 static void a_redis_cluster_has_one_client(void **unused)
 {
     (void)unused;
-    bring("06-redis-cluster.yml");
+    import_sample("06-redis-cluster.yml");
     assert_line("cluster create node-0,node-1,node-2 replicas=node-3,node-4,node-5");
-    has_not("orders-2");
-    goes_on("run 3s\nexpect orders.acked > 400\n");
-    bring("07-cluster-create.yml");
+    assert_output_lacks("orders-2");
+    assert_run_passes("run 3s\nexpect orders.acked > 400\n");
+    import_sample("07-cluster-create.yml");
     assert_line("cluster create r0,r1,r2 replicas=r3,r4,r5");
     assert_line("#    21  create                       a one-off job");
-    has_not("add store create");
-    has_not("orders-2");
+    assert_output_lacks("add store create");
+    assert_output_lacks("orders-2");
 }
 
-static void silent_websockets_stay_for_timeout_tunnel(void **unused)
+static void idle_websockets_stay_open_for_timeout_tunnel(void **unused)
 {
     (void)unused;
-    bring("08-tunnel.cfg");
-    goes_on("remove visitors\nset c1 websocket=yes\nset c2 websocket=yes\n"
-            "add client people on users to=web op=ws connections=50 send=0/s retry=unlimited\n"
-            "run 10min\nexpect people.connects == 50\n");
-    bring("haproxy-retries.cfg");
-    says("add balancer three on haproxy-1 to=a,b policy=source check=no retries=3 redispatch=yes");
+    import_sample("08-tunnel.cfg");
+    assert_run_passes(
+        "remove visitors\nset c1 websocket=yes\nset c2 websocket=yes\n"
+        "add client people on users to=web op=ws connections=50 send=0/s retry=unlimited\n"
+        "run 10min\nexpect people.connects == 50\n");
+    import_sample("haproxy-retries.cfg");
+    assert_output_has(
+        "add balancer three on haproxy-1 to=a,b policy=source check=no retries=3 redispatch=yes");
 }
 
 static void nginx_has_the_values_of_its_file(void **unused)
@@ -124,75 +126,77 @@ static void nginx_has_the_values_of_its_file(void **unused)
         " to=a,b weights=3,1 policy=hash check=no max_fails=5 fail_timeout=30s retries=1 "
         "timeout_connect=5s timeout_server=5min keepalive=no proxy_next_upstream=\"error timeout\" "
         "worker_connections=512";
-    bring("09-nginx/nginx.conf");
-    says(values);
-    says("worker_connections=512\n");
-    bring("09-nginx/docker-compose.yml");
-    says(values);
-    says("worker_connections=512 restart_by=docker\n");
-    says("#     6  max_fails fail_timeout ");
-    goes_on("run 2s\nexpect visitors.failed == 0\n");
+    import_sample("09-nginx/nginx.conf");
+    assert_output_has(values);
+    assert_output_has("worker_connections=512\n");
+    import_sample("09-nginx/docker-compose.yml");
+    assert_output_has(values);
+    assert_output_has("worker_connections=512 restart_by=docker\n");
+    assert_output_has("#     6  max_fails fail_timeout ");
+    assert_run_passes("run 2s\nexpect visitors.failed == 0\n");
 }
 
 static void nginx_keeps_its_limits(void **unused)
 {
     (void)unused;
-    bring("nginx-limits.conf");
-    says(" proxy_next_upstream=\"error timeout http_500\" proxy_next_upstream_tries=2 "
-         "limit_req=\"rate=30r/s zone=api burst=20 nodelay\" limit_conn=10 "
-         "limit_key=binary_remote_addr limit_req_status=429 worker_connections=512\n");
-    says("only the first limit of this type is used");
-    says("the settings of another location");
-    goes_on("run 2s\nexpect visitors.acked <= 81\nexpect nginx.rate_limited > 200\n");
+    import_sample("nginx-limits.conf");
+    assert_output_has(" proxy_next_upstream=\"error timeout http_500\" proxy_next_upstream_tries=2 "
+                      "limit_req=\"rate=30r/s zone=api burst=20 nodelay\" limit_conn=10 "
+                      "limit_key=binary_remote_addr limit_req_status=429 worker_connections=512\n");
+    assert_output_has("only the first limit of this type is used");
+    assert_output_has("the settings of another location");
+    assert_run_passes("run 2s\nexpect visitors.acked <= 81\nexpect nginx.rate_limited > 200\n");
 }
 
 static void nginx_follows_includes_and_its_dockerfile(void **unused)
 {
     (void)unused;
-    bring("edge/compose.yaml");
-    says("add balancer edge on edge-host to=one,two,spare backup=spare policy=leastconn check=no "
-         "max_fails=3 retries=2 ");
+    import_sample("edge/compose.yaml");
+    assert_output_has(
+        "add balancer edge on edge-host to=one,two,spare backup=spare policy=leastconn check=no "
+        "max_fails=3 retries=2 ");
     assert_line("tell edge disable server two");
     assert_line("add balancer edge-api on edge-host to=api check=no max_fails=1 retries=0 "
                 "timeout_connect=1min timeout_server=5s keepalive=no close=balancer "
                 "proxy_next_upstream=\"error timeout\" "
                 "worker_connections=1024 worker_processes=2 restart_by=docker");
-    says("add balancer inner on inner-host to=api check=no max_fails=1 retries=0 "
-         "timeout_connect=500ms ");
-    says(" to=edge-api op=http");
-    has_not(" to=one op=http");
-    says("/somewhere/else.conf         the file was not found");
-    says("unused                       no proxy_pass uses this upstream");
-    goes_on("run 2s\nexpect spare.requests == 0\nkill one\nrun 2s\nexpect spare.requests > "
-            "300\nexpect two.requests == 0\n");
-    bring("edge/nginx.conf");
-    says("add balancer nginx on nginx-1 to=one,two,spare backup=spare ");
+    assert_output_has("add balancer inner on inner-host to=api check=no max_fails=1 retries=0 "
+                      "timeout_connect=500ms ");
+    assert_output_has(" to=edge-api op=http");
+    assert_output_lacks(" to=one op=http");
+    assert_output_has("/somewhere/else.conf         the file was not found");
+    assert_output_has("unused                       no proxy_pass uses this upstream");
+    assert_run_passes(
+        "run 2s\nexpect spare.requests == 0\nkill one\nrun 2s\nexpect spare.requests > "
+        "300\nexpect two.requests == 0\n");
+    import_sample("edge/nginx.conf");
+    assert_output_has("add balancer nginx on nginx-1 to=one,two,spare backup=spare ");
 }
 
-static void what_nginx_refuses_has_its_place(void **unused)
+static void invalid_nginx_lines_are_reported_with_their_position(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("one.conf", "server {\n  listen 80\n}\n", ""), 2);
-    says("one.conf:3:1: unexpected }");
+    assert_output_has("one.conf:3:1: unexpected }");
     assert_int_equal(import_as("one.conf", "server {\n  listen 80;\n", ""), 2);
-    says("unexpected end of the file");
+    assert_output_has("unexpected end of the file");
     assert_int_equal(import_as("one.conf", "http {}\ninclude one.conf;\n", ""), 2);
-    says("check whether a file includes itself");
+    assert_output_has("check whether a file includes itself");
 }
 
 static void kafka_keeps_its_settings(void **unused)
 {
     (void)unused;
-    bring("10-kafka-settings.yml");
+    import_sample("10-kafka-settings.yml");
     assert_line("add kafka kafka on kafka-host partitions=6 unclean.leader.election.enable=true "
                 "retention=3h replica.lag.time.max=10000ms restart_by=docker");
-    goes_on("run 1s\n");
+    assert_run_passes("run 1s\n");
 }
 
-static void a_config_server_is_asked_at_the_start(void **unused)
+static void a_config_server_is_called_at_startup(void **unused)
 {
     (void)unused;
-    bring("11-config-server.yml");
+    import_sample("11-config-server.yml");
     assert_line("add server shop on shop-host calls_at_start=config restart_by=docker");
     spof();
     assert_line("config - kill -9 100% 0 0 only needed at startup");
@@ -201,16 +205,18 @@ static void a_config_server_is_asked_at_the_start(void **unused)
 static void prometheus_has_its_rules(void **unused)
 {
     (void)unused;
-    bring("12-prometheus/docker-compose.yml");
-    says(" scrape_interval=30s evaluation_interval=1min group_wait=10s group_interval=1min "
-         "repeat_interval=1h ");
+    import_sample("12-prometheus/docker-compose.yml");
+    assert_output_has(
+        " scrape_interval=30s evaluation_interval=1min group_wait=10s group_interval=1min "
+        "repeat_interval=1h ");
     assert_line("alert shop-down \"shop.up == 0\" for=2min");
-    goes_on("set visitors rate=1/s\nkill shop\nrun 2min\nexpect prometheus.pages == 0\nrun "
-            "3min\nexpect prometheus.pages == 1\n");
+    assert_run_passes(
+        "set visitors rate=1/s\nkill shop\nrun 2min\nexpect prometheus.pages == 0\nrun "
+        "3min\nexpect prometheus.pages == 1\n");
     assert_int_equal(sh("$O import '" OUTAGE_SOURCE_DIR
                         "/tests/import/12-prometheus/prometheus/prometheus.yml'"),
                      2);
-    says("import the Compose file that mounts it");
+    assert_output_has("import the Compose file that mounts it");
 }
 
 static void rules_get_the_names_of_the_lab(void **unused)
@@ -238,25 +244,26 @@ static void rules_get_the_names_of_the_lab(void **unused)
     assert_line("alert gone \"cache.up == 0\"");
     assert_line("alert full \"rate(cache.evicted_keys[5m]) > 0\" severity=ticket");
     assert_line("alert any \"*.connected_clients > 9\"");
-    says("#     6  Own                          this rule uses a metric, label or function that is "
-         "not "
-         "simulated");
-    says("#     2  remote_write ");
+    assert_output_has(
+        "#     6  Own                          this rule uses a metric, label or function that is "
+        "not "
+        "simulated");
+    assert_output_has("#     2  remote_write ");
 }
 
-static void images_and_folders_by_other_names(void **unused)
+static void images_and_folders_are_recognized_under_other_names(void **unused)
 {
     (void)unused;
-    bring("13-haproxy-by-another-name.yml");
-    says("add balancer lb on lb-host to=a,b ");
-    bring("14-folder-with-a-slash.yml");
+    import_sample("13-haproxy-by-another-name.yml");
+    assert_output_has("add balancer lb on lb-host to=a,b ");
+    import_sample("14-folder-with-a-slash.yml");
     assert_line("add store cache on cache-host maxmemory=5mb restart_by=docker");
 }
 
 static void a_spring_service_has_its_pool_cache_and_database(void **unused)
 {
     (void)unused;
-    bring("shop/compose.yaml");
+    import_sample("shop/compose.yaml");
     assert_line("add postgres db on db-host max_connections=50 synchronous_commit=remote_apply "
                 "lock_timeout=2s statement_timeout=5000 max_wal_size=2GB restart_by=docker");
     assert_line("add postgres second on second-host hot_standby_feedback=on replicaof=db "
@@ -270,50 +277,55 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "cache_ttl=10min cold=10% maximumPoolSize=5 connectionTimeout=3000 socketTimeout=20s "
         "redis_client=lettuce heap=256MiB restart=on-failure restart_by=docker "
         "MaximumRetryCount=3");
-    says("add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 retries=1 "
-         "timeout_connect=1min timeout_server=90s keepalive=no proxy_next_upstream=\"error "
-         "timeout\" "
-         "worker_connections=512 restart_by=docker\n");
-    says("flyway                       a one-off job");
-    says("shared_buffers               not simulated");
-    says("app: window ");
-    says("app: SPRING_DATASOURCE_PASSWORD these environment variables are not simulated");
-    has_not("secret-word");
-    has_not("visitors-2");
-    goes_on("run 5s\nexpect visitors.failed == 0\nexpect app-1.cache_hits > 50\nexpect db.replicas "
-            "== 1\n"
-            "kill app-1\nrun 1s\nexpect app-1.up == 1\n");
+    assert_output_has(
+        "add balancer proxy on proxy-host to=app-1,app-2 check=no max_fails=1 retries=1 "
+        "timeout_connect=1min timeout_server=90s keepalive=no proxy_next_upstream=\"error "
+        "timeout\" "
+        "worker_connections=512 restart_by=docker\n");
+    assert_output_has("flyway                       a one-off job");
+    assert_output_has("shared_buffers               not simulated");
+    assert_output_has("app: window ");
+    assert_output_has(
+        "app: SPRING_DATASOURCE_PASSWORD these environment variables are not simulated");
+    assert_output_lacks("secret-word");
+    assert_output_lacks("visitors-2");
+    assert_run_passes(
+        "run 5s\nexpect visitors.failed == 0\nexpect app-1.cache_hits > 50\nexpect db.replicas "
+        "== 1\n"
+        "kill app-1\nrun 1s\nexpect app-1.up == 1\n");
 }
 
 static void mysql_has_its_file_and_its_replica(void **unused)
 {
     (void)unused;
-    bring("shop/mysql.yaml");
+    import_sample("shop/mysql.yaml");
     assert_line(
         "add mysql source on source-host max_connections=40 innodb_flush_log_at_trx_commit=2 "
         "log_bin=on sync_binlog=0 innodb_deadlock_detect=off innodb_redo_log_capacity=512M "
         "restart_by=docker");
     assert_line(
         "add mysql reader on reader-host wait_timeout=60 replicaof=source restart_by=docker");
-    says("add server site on site-host calls=reader,source calls_op=select,update stack=tomcat "
-         "heap=256MiB ");
-    says("spare                        receives no requests");
-    goes_on("run 20s\nexpect visitors.failed == 0\nexpect source.commits > 3000\n");
+    assert_output_has(
+        "add server site on site-host calls=reader,source calls_op=select,update stack=tomcat "
+        "heap=256MiB ");
+    assert_output_has("spare                        receives no requests");
+    assert_run_passes("run 20s\nexpect visitors.failed == 0\nexpect source.commits > 3000\n");
 }
 
-static void files_of_databases_alone(void **unused)
+static void database_configuration_files_can_be_imported_alone(void **unused)
 {
     (void)unused;
-    bring("shop/postgresql.conf");
-    says("add postgres db on db-host max_connections=300 synchronous_commit=remote_apply ");
-    goes_on("run 2s\nexpect orders.acked > 300\nkill walreceiver\nrun 1s\nmark gone\nrun "
-            "2s\nexpect orders.acked.since == 0\n");
-    bring("shop/conf.d/my.cnf");
-    says("add mysql db on db-host innodb_flush_log_at_trx_commit=2 sync_binlog=0 ");
-    goes_on("run 2s\nexpect orders.acked > 300\n");
+    import_sample("shop/postgresql.conf");
+    assert_output_has(
+        "add postgres db on db-host max_connections=300 synchronous_commit=remote_apply ");
+    assert_run_passes("run 2s\nexpect orders.acked > 300\nkill walreceiver\nrun 1s\nmark gone\nrun "
+                      "2s\nexpect orders.acked.since == 0\n");
+    import_sample("shop/conf.d/my.cnf");
+    assert_output_has("add mysql db on db-host innodb_flush_log_at_trx_commit=2 sync_binlog=0 ");
+    assert_run_passes("run 2s\nexpect orders.acked > 300\n");
     assert_int_equal(import_as("one.conf", "[mariadb]\nlog-bin\nmax_connections=many\n", ""), 0);
     assert_line("add mariadb db on db-host log_bin=on");
-    says("#     3  max_connections              the value is out of range");
+    assert_output_has("#     3  max_connections              the value is out of range");
 }
 
 /* `spof` tests what happens without a component, not how soon Docker restarts it. */
@@ -327,7 +339,7 @@ static void a_restart_policy_hides_no_single_point(void **unused)
             "  blog: {image: wordpress, ports: ['80:80'], links: [db], restart: unless-stopped}\n",
             "--with-client > my.lab"),
         0);
-    goes_on("run 1s\nkill db\nrun 10s\nexpect db.up == 1\n");
+    assert_run_passes("run 1s\nkill db\nrun 10s\nexpect db.up == 1\n");
     spof();
     assert_line("2 single points of failure: db, blog");
 }
@@ -341,7 +353,7 @@ static void containers_follow_docker_at_boot_and_stop(void **unused)
                   "  cache: {image: redis, restart: always, stop_grace_period: 1m30s}\n",
                   "> my.lab"),
         0);
-    goes_on(
+    assert_run_passes(
         "power-cut db-host\npower-on db-host\nexpect db.up == 0\n"
         "pause cache\nstop cache\nrun 89s\nexpect cache.up == 1\nrun 2s\nexpect cache.up == 0\n");
 }
@@ -357,24 +369,24 @@ static void odd_services_make_a_world_that_runs(void **unused)
             "  watch: {image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=world]}\n",
             "--with-client | tee my.lab"),
         0);
-    says("compose.override.yaml        not read");
-    says("this Sentinel does not monitor any Redis server in this file");
-    goes_on("run 1s\nexpect visitors.acked > 100\n");
+    assert_output_has("compose.override.yaml        not read");
+    assert_output_has("this Sentinel does not monitor any Redis server in this file");
+    assert_run_passes("run 1s\nexpect visitors.acked > 100\n");
     assert_int_equal(sh("rm compose.override.yaml"), 0);
 }
 
-static void empty_and_large_files_are_called_so(void **unused)
+static void empty_and_oversized_files_are_reported_as_such(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("compose.yaml", "", ""), 2);
-    says("the file is empty");
+    assert_output_has("the file is empty");
     assert_int_equal(sh("$O import '" OUTAGE_SOURCE_DIR "/tests/import/empty-compose.yml'"), 2);
-    says("services: {cache: {image: redis}}");
+    assert_output_has("services: {cache: {image: redis}}");
     assert_int_equal(sh("(echo 'services:'; echo ' a:'; echo '  ports:'; seq 60000 | sed 's/^/  - "
                         "/') | $O import -"),
                      2);
-    says("the limit is 50000 values");
-    has_not("alias");
+    assert_output_has("the limit is 50000 values");
+    assert_output_lacks("alias");
 }
 
 static int folder_make(void **unused)
@@ -397,36 +409,36 @@ static void without_a_client_nothing_is_a_single_point(void **unused)
     (void)unused;
     write_file("my.lab", "machine a\nadd postgres db on a\nadd server shop on a calls=db\n");
     assert_int_equal(sh("$O spof my.lab"), 0);
-    says("Measuring availability requires a client");
-    has_not("cannot respond without it");
+    assert_output_has("Measuring availability requires a client");
+    assert_output_lacks("cannot respond without it");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_memory_limit_sets_the_heap),
-        cmocka_unit_test(all_that_a_service_needs_is_called),
-        cmocka_unit_test(visitors_go_to_the_published_port),
-        cmocka_unit_test(only_what_the_file_joins_is_a_cluster),
+        cmocka_unit_test(a_service_calls_all_its_dependencies),
+        cmocka_unit_test(the_client_uses_the_published_port),
+        cmocka_unit_test(only_nodes_that_the_file_joins_form_a_cluster),
         cmocka_unit_test(a_redis_cluster_has_one_client),
-        cmocka_unit_test(silent_websockets_stay_for_timeout_tunnel),
+        cmocka_unit_test(idle_websockets_stay_open_for_timeout_tunnel),
         cmocka_unit_test(nginx_has_the_values_of_its_file),
         cmocka_unit_test(nginx_keeps_its_limits),
         cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
-        cmocka_unit_test(what_nginx_refuses_has_its_place),
+        cmocka_unit_test(invalid_nginx_lines_are_reported_with_their_position),
         cmocka_unit_test(kafka_keeps_its_settings),
-        cmocka_unit_test(a_config_server_is_asked_at_the_start),
+        cmocka_unit_test(a_config_server_is_called_at_startup),
         cmocka_unit_test(prometheus_has_its_rules),
         cmocka_unit_test(rules_get_the_names_of_the_lab),
-        cmocka_unit_test(images_and_folders_by_other_names),
+        cmocka_unit_test(images_and_folders_are_recognized_under_other_names),
         cmocka_unit_test(a_spring_service_has_its_pool_cache_and_database),
         cmocka_unit_test(mysql_has_its_file_and_its_replica),
-        cmocka_unit_test(files_of_databases_alone),
+        cmocka_unit_test(database_configuration_files_can_be_imported_alone),
         cmocka_unit_test(a_restart_policy_hides_no_single_point),
         cmocka_unit_test(containers_follow_docker_at_boot_and_stop),
         cmocka_unit_test(without_a_client_nothing_is_a_single_point),
         cmocka_unit_test(odd_services_make_a_world_that_runs),
-        cmocka_unit_test(empty_and_large_files_are_called_so),
+        cmocka_unit_test(empty_and_oversized_files_are_reported_as_such),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

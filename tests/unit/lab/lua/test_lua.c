@@ -57,7 +57,7 @@ static struct result run(const char *text)
     return run_with(text, 2, 50000000, 0);
 }
 
-static void answers(const char *text, const char *expected)
+static void assert_reply(const char *text, const char *expected)
 {
     struct result result = run(text);
     assert_string_equal(result.answer, expected);
@@ -70,15 +70,16 @@ static void fails_with(const char *text, const char *words)
         fail_msg("%s: %s", text, result.answer);
 }
 
-static void values_become_answers(void **state)
+static void lua_values_are_converted_to_replies(void **state)
 {
     (void)state;
     assert_ptr_equal(script_engine(), &lua_script_engine);
-    answers("return {KEYS[1],#ARGV,-3.9,true,false,{ok='x\\ny'},nil,4}",
-            "*6\r\n$3\r\nkey\r\n:2\r\n:-3\r\n:1\r\n$-1\r\n+x y\r\n");
+    assert_reply("return {KEYS[1],#ARGV,-3.9,true,false,{ok='x\\ny'},nil,4}",
+                 "*6\r\n$3\r\nkey\r\n:2\r\n:-3\r\n:1\r\n$-1\r\n+x y\r\n");
     const char *rich =
         "redis.setresp(3) return {false,{double=3.5},{map={a=1}},{set={b=1}},{big_number='12'}}";
-    answers(rich, "*5\r\n:0\r\n$3\r\n3.5\r\n*2\r\n$1\r\na\r\n:1\r\n*1\r\n$1\r\nb\r\n$2\r\n12\r\n");
+    assert_reply(rich,
+                 "*5\r\n:0\r\n$3\r\n3.5\r\n*2\r\n$1\r\na\r\n:1\r\n*1\r\n$1\r\nb\r\n$2\r\n12\r\n");
     struct result third = run_with(rich, 3, 1000, 0);
     assert_string_equal(third.answer,
                         "*5\r\n#f\r\n,3.5\r\n%1\r\n$1\r\na\r\n:1\r\n~1\r\n$1\r\nb\r\n(12\r\n");
@@ -111,14 +112,16 @@ static void each_reply_comes_back_as_it_was(void **state)
 static void errors_name_script_and_line(void **state)
 {
     (void)state;
-    answers("\nredis.call('-OOM full\\r\\n')", "-OOM full script: SHA, on @user_script:2.\r\n");
-    answers("error('x')", "-ERR user_script:1: x" AT_LINE_1);
-    answers("return select(2,pcall(redis.call,'-OOM full\\r\\n'))", "$8\r\nOOM full\r\n");
-    answers("return 1+", "-ERR Error compiling script (new function): user_script:1: unexpected "
-                         "symbol near '<eof>'\r\n");
-    answers("return os", "-ERR user_script:1: Script attempted to access nonexistent global "
-                         "variable 'os'" AT_LINE_1);
-    answers("return loadstring(string.dump(function() end))", "$-1\r\n");
+    assert_reply("\nredis.call('-OOM full\\r\\n')",
+                 "-OOM full script: SHA, on @user_script:2.\r\n");
+    assert_reply("error('x')", "-ERR user_script:1: x" AT_LINE_1);
+    assert_reply("return select(2,pcall(redis.call,'-OOM full\\r\\n'))", "$8\r\nOOM full\r\n");
+    assert_reply("return 1+",
+                 "-ERR Error compiling script (new function): user_script:1: unexpected "
+                 "symbol near '<eof>'\r\n");
+    assert_reply("return os", "-ERR user_script:1: Script attempted to access nonexistent global "
+                              "variable 'os'" AT_LINE_1);
+    assert_reply("return loadstring(string.dump(function() end))", "$-1\r\n");
     fails_with("\033Lua", "unexpected symbol near 'char(27)'");
     static const char *const writes[] = {"a=1",
                                          "redis=1",
@@ -131,51 +134,54 @@ static void errors_name_script_and_line(void **state)
         fails_with(writes[i], "Attempt to modify a readonly table");
 }
 
-static void libraries_give_redis_bytes(void **state)
+static void libraries_return_the_same_bytes_as_redis(void **state)
 {
     (void)state;
-    answers("return cmsgpack.pack(127,128,-33,{1,'x'},{a=true})",
-            "$13\r\n\x7f\xcc\x80\xd0\xdf\x92\x01\xa1x\x81\xa1"
-            "a\xc3\r\n");
-    answers("local t={'b','C','a'} table.sort(t) return table.concat(t)", "$3\r\nCab\r\n");
-    answers("return {cmsgpack.unpack_one('\\1\\2\\3',1)}", "*2\r\n:2\r\n:2\r\n");
-    answers("return {struct.unpack('dLc0',struct.pack('dLc0',2,3,'abc'))}",
-            "*3\r\n:2\r\n$3\r\nabc\r\n:20\r\n");
-    answers("return cjson.encode(cjson.decode('[1,null,{\"a\":2.5}]'))..bit.tohex(255,2)",
-            "$20\r\n[1,null,{\"a\":2.5}]ff\r\n");
-    answers("return (('f(a(b)c) THE'):gsub('%b()','<%0>'):gsub('%f[%u]%u+',string.lower))",
-            "$14\r\nf<(a(b)c)> the\r\n");
+    assert_reply("return cmsgpack.pack(127,128,-33,{1,'x'},{a=true})",
+                 "$13\r\n\x7f\xcc\x80\xd0\xdf\x92\x01\xa1x\x81\xa1"
+                 "a\xc3\r\n");
+    assert_reply("local t={'b','C','a'} table.sort(t) return table.concat(t)", "$3\r\nCab\r\n");
+    assert_reply("return {cmsgpack.unpack_one('\\1\\2\\3',1)}", "*2\r\n:2\r\n:2\r\n");
+    assert_reply("return {struct.unpack('dLc0',struct.pack('dLc0',2,3,'abc'))}",
+                 "*3\r\n:2\r\n$3\r\nabc\r\n:20\r\n");
+    assert_reply("return cjson.encode(cjson.decode('[1,null,{\"a\":2.5}]'))..bit.tohex(255,2)",
+                 "$20\r\n[1,null,{\"a\":2.5}]ff\r\n");
+    assert_reply("return (('f(a(b)c) THE'):gsub('%b()','<%0>'):gsub('%f[%u]%u+',string.lower))",
+                 "$14\r\nf<(a(b)c)> the\r\n");
 }
 
 /* Uses random patterns and bytes. Each checksum is what redis-server returns for the same
  * script. */
-static void random_input_gives_redis_sums(void **state)
+static void random_input_gives_the_same_checksums_as_redis(void **state)
 {
     (void)state;
-    answers("math.randomseed(1) local P={'a','b','.','%a','%d','%S','[ab]','[^a]','[a-c]','[]]','"
-            "[%d-]','*','+','-','?','(',')','()','^','$','%1','%2','%bab','%f[a]','%','[',']','%z"
-            "','%.','1'} local T={'a','b','c','1',' ',']','\\0','-','\\200'} local function r(t,n) "
-            "local s='' for i=1,math.random(0,n) do s=s..t[math.random(#t)] end return s end "
-            "local h='' for i=1,3000 do local p,s=r(P,6),r(T,8) h=redis.sha1hex(h..cmsgpack.pack("
-            "{pcall(string.find,s,p,math.random(-3,4))},{pcall(string.match,s,p)},{pcall(string.g"
-            "sub,s,p,'<%1%0%%>')},{pcall(function() local o={} for a in s:gmatch(p) do o[#o+1]=a "
-            "end return o end)})) end return h",
-            "$40\r\n16cdebf831bd9ae268b0d2ca26667e6cf2bad2cd\r\n");
-    answers("math.randomseed(2) local h='' for i=1,3000 do local s='' for j=1,math.random(8) do "
-            "s=s..string.char(math.random(3)==1 and math.random(0,4) or math.random(128,223)) end"
-            " local r={pcall(cmsgpack.unpack,s)} h=redis.sha1hex(h..(r[1] and cmsgpack.pack(r) or"
-            " 'no')) end return h",
-            "$40\r\nff93b763fe4a34cdcac307b27603602048020411\r\n");
-    answers("math.randomseed(3) local "
-            "F={'b','B','h','H','i','I3','i5','l','L','T','f','d','x','>','<','!','!2',' '} local"
-            " h='' for i=1,2000 do local f='' for j=1,4 do f=f..F[math.random(#F)] end local "
-            "s=struct.pack(f,math.random(-99999,99999),math.random()*1e12,-1,200) "
-            "h=redis.sha1hex(h..s..struct.size(f)..table.concat({struct.unpack(f,s)},' ')) end "
-            "return h",
-            "$40\r\n40a7291286504b2dbc1c5f56f8b0927d1524e180\r\n");
+    assert_reply(
+        "math.randomseed(1) local P={'a','b','.','%a','%d','%S','[ab]','[^a]','[a-c]','[]]','"
+        "[%d-]','*','+','-','?','(',')','()','^','$','%1','%2','%bab','%f[a]','%','[',']','%z"
+        "','%.','1'} local T={'a','b','c','1',' ',']','\\0','-','\\200'} local function r(t,n) "
+        "local s='' for i=1,math.random(0,n) do s=s..t[math.random(#t)] end return s end "
+        "local h='' for i=1,3000 do local p,s=r(P,6),r(T,8) h=redis.sha1hex(h..cmsgpack.pack("
+        "{pcall(string.find,s,p,math.random(-3,4))},{pcall(string.match,s,p)},{pcall(string.g"
+        "sub,s,p,'<%1%0%%>')},{pcall(function() local o={} for a in s:gmatch(p) do o[#o+1]=a "
+        "end return o end)})) end return h",
+        "$40\r\n16cdebf831bd9ae268b0d2ca26667e6cf2bad2cd\r\n");
+    assert_reply(
+        "math.randomseed(2) local h='' for i=1,3000 do local s='' for j=1,math.random(8) do "
+        "s=s..string.char(math.random(3)==1 and math.random(0,4) or math.random(128,223)) end"
+        " local r={pcall(cmsgpack.unpack,s)} h=redis.sha1hex(h..(r[1] and cmsgpack.pack(r) or"
+        " 'no')) end return h",
+        "$40\r\nff93b763fe4a34cdcac307b27603602048020411\r\n");
+    assert_reply(
+        "math.randomseed(3) local "
+        "F={'b','B','h','H','i','I3','i5','l','L','T','f','d','x','>','<','!','!2',' '} local"
+        " h='' for i=1,2000 do local f='' for j=1,4 do f=f..F[math.random(#F)] end local "
+        "s=struct.pack(f,math.random(-99999,99999),math.random()*1e12,-1,200) "
+        "h=redis.sha1hex(h..s..struct.size(f)..table.concat({struct.unpack(f,s)},' ')) end "
+        "return h",
+        "$40\r\n40a7291286504b2dbc1c5f56f8b0927d1524e180\r\n");
 }
 
-static void random_numbers_go_on_between_calls(void **state)
+static void the_random_sequence_continues_between_calls(void **state)
 {
     (void)state;
     struct result first = run("return math.random(1000)");
@@ -207,7 +213,7 @@ static void endless_scripts_stop(void **state)
     assert_int_equal(run_with("\n\nwhile true do end", 2, 1000, 0).job.line, 3);
 }
 
-static void large_and_deep_end_with_errors(void **state)
+static void oversized_and_deeply_nested_values_raise_errors(void **state)
 {
     (void)state;
     fails_with("return pcall(string.rep,'x',2^30)", "a script may use 64 MB");
@@ -219,7 +225,7 @@ static void large_and_deep_end_with_errors(void **state)
     fails_with("return unpack({},-2,2^31-1)", "too many results to unpack");
     assert_int_equal(run("local t={} t[1]=t return t").end, SCRIPT_DONE);
     /* This allocates 200 MB in total. */
-    answers(
+    assert_reply(
         "local s,t=('x'):rep(1e5),{} for i=1,2000 do t[i%7]=s:sub(i*13)..i end return t[0]:sub(-5)",
         "$5\r\nx1995\r\n");
 }
@@ -244,7 +250,7 @@ static void calls_share_nothing(void **state)
         char text[32], expected[32];
         snprintf(text, sizeof text, "return %d", i);
         snprintf(expected, sizeof expected, ":%d\r\n", i);
-        answers(text, expected);
+        assert_reply(text, expected);
     }
     for (int i = 0; i < 2; i++)
         assert_int_equal(pthread_create(&threads[i], NULL, run_often, &results[i]), 0);
@@ -260,14 +266,14 @@ static void calls_share_nothing(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(values_become_answers),
+        cmocka_unit_test(lua_values_are_converted_to_replies),
         cmocka_unit_test(each_reply_comes_back_as_it_was),
         cmocka_unit_test(errors_name_script_and_line),
-        cmocka_unit_test(libraries_give_redis_bytes),
-        cmocka_unit_test(random_input_gives_redis_sums),
-        cmocka_unit_test(random_numbers_go_on_between_calls),
+        cmocka_unit_test(libraries_return_the_same_bytes_as_redis),
+        cmocka_unit_test(random_input_gives_the_same_checksums_as_redis),
+        cmocka_unit_test(the_random_sequence_continues_between_calls),
         cmocka_unit_test(endless_scripts_stop),
-        cmocka_unit_test(large_and_deep_end_with_errors),
+        cmocka_unit_test(oversized_and_deeply_nested_values_raise_errors),
         cmocka_unit_test(calls_share_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

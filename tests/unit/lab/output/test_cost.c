@@ -17,7 +17,7 @@ static void assert_has(const char *all, const char *words)
 
 /* --- The price table -------------------------------------------------------------------------- */
 
-static void a_machine_costs_the_cheapest_row_that_holds_it(void **state)
+static void a_machine_costs_the_cheapest_row_that_fits_it(void **state)
 {
     (void)state;
     assert_true(prices_read(&prices, "p.lab",
@@ -32,7 +32,7 @@ static void a_machine_costs_the_cheapest_row_that_holds_it(void **state)
     assert_null(price_of(&prices, 3, 5 * GIB));
 }
 
-static void a_wrong_table_says_where_and_has_no_price(void **state)
+static void an_invalid_table_reports_the_position_and_gives_no_price(void **state)
 {
     (void)state;
     static const char *const wrong[][2] = {
@@ -167,8 +167,8 @@ static void without_a_table_nothing_looks_free(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_machine_costs_the_cheapest_row_that_holds_it),
-        cmocka_unit_test(a_wrong_table_says_where_and_has_no_price),
+        cmocka_unit_test(a_machine_costs_the_cheapest_row_that_fits_it),
+        cmocka_unit_test(an_invalid_table_reports_the_position_and_gives_no_price),
         cmocka_unit_test(the_report_names_each_machine_and_the_source),
         cmocka_unit_test(the_map_follows_what_is_built),
         cmocka_unit_test(without_a_table_nothing_looks_free),

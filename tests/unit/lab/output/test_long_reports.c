@@ -42,7 +42,7 @@ static void assert_cut(const char *script, const char *report, const char *headi
     }
 }
 
-static void thousands_of_machines(void **state)
+static void a_report_on_thousands_of_machines_is_truncated(void **state)
 {
     (void)state;
     static char script[100000];
@@ -52,7 +52,7 @@ static void thousands_of_machines(void **state)
     assert_cut(script, "report machines", "machine ", 3200);
 }
 
-static void thousands_of_partitions(void **state)
+static void a_report_on_thousands_of_partitions_is_truncated(void **state)
 {
     (void)state;
     char script[1000];
@@ -66,8 +66,8 @@ static void thousands_of_partitions(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(thousands_of_machines),
-        cmocka_unit_test(thousands_of_partitions),
+        cmocka_unit_test(a_report_on_thousands_of_machines_is_truncated),
+        cmocka_unit_test(a_report_on_thousands_of_partitions_is_truncated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

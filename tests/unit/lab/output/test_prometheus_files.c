@@ -45,7 +45,7 @@ static void alerts_have_the_exporters_names(void **unused)
 }
 
 /* If promtool is installed, it must accept the file. */
-static void promtool_takes_the_file(void **unused)
+static void promtool_accepts_the_rules_file(void **unused)
 {
     (void)unused;
     const char *promtool = getenv("OUTAGE_PROMTOOL");
@@ -87,7 +87,7 @@ static int samples(const char *script, const char *then)
     return shell_run(line, said, sizeof said);
 }
 
-static void samples_are_what_exporters_tell(void **unused)
+static void samples_match_what_exporters_report(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {
@@ -110,7 +110,7 @@ static void samples_are_what_exporters_tell(void **unused)
 }
 
 /* The last value of each second is the same in both files, and rewound samples are in neither. */
-static void samples_are_those_of_csv(void **unused)
+static void samples_match_the_csv_output(void **unused)
 {
     (void)unused;
     assert_int_equal(
@@ -120,7 +120,7 @@ static void samples_are_those_of_csv(void **unused)
         0);
 }
 
-static void promtool_takes_the_samples(void **unused)
+static void promtool_accepts_the_samples(void **unused)
 {
     (void)unused;
     if (shell_run("test -x \"$OUTAGE_PROMTOOL\"", said, sizeof said) != 0)
@@ -137,11 +137,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(alerts_have_the_exporters_names),
-        cmocka_unit_test(promtool_takes_the_file),
+        cmocka_unit_test(promtool_accepts_the_rules_file),
         cmocka_unit_test(a_world_without_alerts_has_no_rules),
-        cmocka_unit_test(samples_are_what_exporters_tell),
-        cmocka_unit_test(samples_are_those_of_csv),
-        cmocka_unit_test(promtool_takes_the_samples),
+        cmocka_unit_test(samples_match_what_exporters_report),
+        cmocka_unit_test(samples_match_the_csv_output),
+        cmocka_unit_test(promtool_accepts_the_samples),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -30,7 +30,7 @@ static void draw_close(struct svg *svg)
     fclose(svg->file);
 }
 
-static void test_markup_is_text(void **state)
+static void test_markup_is_escaped(void **state)
 {
     struct svg svg;
     (void)state;
@@ -46,10 +46,10 @@ static void test_markup_is_text(void **state)
 
 /* --- Axes ------------------------------------------------------------------------------------- */
 
-static void check_axis(enum unit unit, int64_t least, int64_t most, int64_t to, int64_t step)
+static void check_axis(enum unit unit, int64_t min, int64_t max, int64_t to, int64_t step)
 {
-    struct svg_axis axis = svg_axis_of(unit, least, most, 5);
-    assert_int_equal(axis.from, least);
+    struct svg_axis axis = svg_axis_of(unit, min, max, 5);
+    assert_int_equal(axis.from, min);
     assert_int_equal(axis.to, to);
     assert_int_equal(axis.step, step);
 }
@@ -68,7 +68,7 @@ static void test_steps_are_round(void **state)
     assert_true(wide.from < 0 && wide.to > 0 && (wide.to - wide.from) / wide.step <= 7);
 }
 
-static void test_values_stand_at_their_place(void **state)
+static void test_values_are_drawn_at_their_position(void **state)
 {
     struct svg_plot plot = {.left = 100,
                             .top = 50,
@@ -110,7 +110,7 @@ static void check_has(const char *words)
 #define AT_ZERO ",636"
 
 /* The output is byte-identical on every computer. */
-static void test_tiny_world(void **state)
+static void test_a_tiny_world_matches_the_golden_file(void **state)
 {
     const char *update = getenv("OUTAGE_GOLDEN");
     const char *path = OUTAGE_SOURCE_DIR "/tests/golden/chart.svg";
@@ -129,7 +129,7 @@ static void test_tiny_world(void **state)
 }
 
 /* The time axis runs from pixel 66.9 to 1220, so 4.5 s is at 585.8. */
-static void test_marks_stand_at_their_time(void **state)
+static void test_marks_are_drawn_at_their_time(void **state)
 {
     (void)state;
     chart(TINY "at 4500ms power-cut redis-1\nrun 10s\n", LANGUAGE_KO);
@@ -148,7 +148,7 @@ static void test_short_dip_is_kept(void **state)
     free(drawn);
 }
 
-static void test_rewound_is_gone(void **state)
+static void test_rewound_data_is_omitted(void **state)
 {
     (void)state;
     chart(TINY "run 2s\npower-cut redis-1\nrun 3s\nrewind 1s\nrun 3s\n", LANGUAGE_EN);
@@ -168,7 +168,7 @@ static void test_variants_have_their_names(void **state)
 }
 
 /* Lost data is red and data at risk is amber. The text below the curves matches the screen's. */
-static void test_it_speaks_as_the_screen(void **state)
+static void test_colors_and_text_match_the_screen(void **state)
 {
     (void)state;
     chart("machine app-1\nmachine redis-1\nadd store cache on redis-1 save=\"\"\n"
@@ -176,13 +176,13 @@ static void test_it_speaks_as_the_screen(void **state)
           "add client users on app-1 to=web op=http rate=100/s arrival=constant\n"
           "watch users.failed cache.at_risk\nat 2005ms kill cache\nrun 5s\n",
           LANGUAGE_EN);
-    check_has("fill=\"" SVG_GONE "\">kill cache</text>");
-    check_has("fill=\"none\" stroke=\"" SVG_GONE "\"");
+    check_has("fill=\"" SVG_LOST "\">kill cache</text>");
+    check_has("fill=\"none\" stroke=\"" SVG_LOST "\"");
     check_has("fill=\"none\" stroke=\"" SVG_WAITS "\"");
     check_has(">lost</text>");
-    check_has("fill=\"" SVG_GONE "\">201 writes</text>");
+    check_has("fill=\"" SVG_LOST "\">201 writes</text>");
     check_has(">0/s (100 sent)</text>");
-    check_has("fill=\"" SVG_GONE "\">cannot reach cache</text>");
+    check_has("fill=\"" SVG_LOST "\">cannot reach cache</text>");
     check_has(">DOWN</text>");
     free(drawn);
 }
@@ -190,14 +190,14 @@ static void test_it_speaks_as_the_screen(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_markup_is_text),
+        cmocka_unit_test(test_markup_is_escaped),
         cmocka_unit_test(test_steps_are_round),
-        cmocka_unit_test(test_values_stand_at_their_place),
-        cmocka_unit_test(test_tiny_world),
-        cmocka_unit_test(test_marks_stand_at_their_time),
+        cmocka_unit_test(test_values_are_drawn_at_their_position),
+        cmocka_unit_test(test_a_tiny_world_matches_the_golden_file),
+        cmocka_unit_test(test_marks_are_drawn_at_their_time),
         cmocka_unit_test(test_short_dip_is_kept),
-        cmocka_unit_test(test_rewound_is_gone),
-        cmocka_unit_test(test_it_speaks_as_the_screen),
+        cmocka_unit_test(test_rewound_data_is_omitted),
+        cmocka_unit_test(test_colors_and_text_match_the_screen),
         cmocka_unit_test(test_variants_have_their_names),
     };
     charts_show_worlds();

@@ -21,7 +21,7 @@ static void assert_passes(struct lab *lab)
     assert_shows(lab, "Your design passes");
 }
 
-static void the_file_is_checked_alike(struct lab *lab)
+static void assert_saved_file_has_same_result(struct lab *lab)
 {
     static struct brief_result result;
     const struct design *design = design_of(&lab->model);
@@ -75,7 +75,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     change(lab, "hub", "Persistence", "AOF");
     assert_passes(lab);
     assert_shows(lab, "40,000 won");
-    the_file_is_checked_alike(lab);
+    assert_saved_file_has_same_result(lab);
     enter(lab);
     assert_shows(lab, "20,000 won");
     assert_shows(lab, "Sticky sessions");
@@ -98,7 +98,7 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     assert_int_equal(shell_run(line, said, sizeof said), 0);
 }
 
-static void what_is_given_stays_and_a_change_can_be_undone(void **state)
+static void fixed_components_stay_and_a_change_can_be_undone(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -128,7 +128,7 @@ static void what_is_given_stays_and_a_change_can_be_undone(void **state)
     close_lab(lab);
 }
 
-static void the_check_goes_in_slices_and_can_be_stopped(void **state)
+static void the_check_runs_in_slices_and_can_be_stopped(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -144,7 +144,7 @@ static void the_check_goes_in_slices_and_can_be_stopped(void **state)
 }
 
 /* Checks each brief in both languages on the smallest screen. */
-static void all_requirements_are_in_sight(void **state)
+static void all_requirements_are_visible(void **state)
 {
     (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
@@ -286,11 +286,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_newcomer_keeps_everybody_logged_in),
-        cmocka_unit_test(what_is_given_stays_and_a_change_can_be_undone),
-        cmocka_unit_test(the_check_goes_in_slices_and_can_be_stopped),
+        cmocka_unit_test(fixed_components_stay_and_a_change_can_be_undone),
+        cmocka_unit_test(the_check_runs_in_slices_and_can_be_stopped),
         cmocka_unit_test(a_long_plan_is_shown_whole),
         cmocka_unit_test(each_primary_has_its_own_replica_row),
-        cmocka_unit_test(all_requirements_are_in_sight),
+        cmocka_unit_test(all_requirements_are_visible),
         cmocka_unit_test(edits_in_the_code_tab_change_the_design),
         cmocka_unit_test(a_typed_error_has_no_column),
         cmocka_unit_test(a_near_miss_has_only_the_digits_that_it_needs),

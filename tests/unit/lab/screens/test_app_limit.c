@@ -46,11 +46,11 @@ static const struct limit_result *result_of(const struct lab *lab)
     return limit_result(walk_of(&lab->model)->search);
 }
 
-static void search_out(struct lab *lab)
+static void finish_search(struct lab *lab)
 {
     const struct walk *walk = walk_of(&lab->model);
     while (!walk_is_answered(walk) ||
-           result_of(lab)->stage < (walk->fix_lifts ? LIMIT_MOVING : LIMIT_DONE)) {
+           result_of(lab)->stage < (walk->fix_lifts ? LIMIT_TESTING_FIXES : LIMIT_DONE)) {
         assert_true(update_wants_frames(&lab->model));
         frame(lab);
     }
@@ -61,7 +61,7 @@ static void search_out(struct lab *lab)
 static uint64_t limit_of(struct lab *lab)
 {
     press(lab, KEY_CODE_ENTER);
-    search_out(lab);
+    finish_search(lab);
     return walk_limit(walk_of(&lab->model));
 }
 
@@ -155,7 +155,7 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
             if (walk->seen != seen)
                 assert_whole(lab);
         }
-        search_out(lab);
+        finish_search(lab);
         assert_in_range(walk_limit(walk), 18, 20);
         assert_shows(lab, tr(lab->model.language, "Closest guess: B", "가장 가까운 예측: B"));
         assert_shows(lab, "Ann 40,000");
@@ -163,7 +163,7 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
         assert_whole(lab);
         press(lab, KEY_CODE_RIGHT);
         type(lab, "v");
-        search_out(lab);
+        finish_search(lab);
         assert_int_equal(walk->specimen.load, result_of(lab)->breaks_at);
         assert_whole(lab);
         press(lab, KEY_CODE_ESCAPE);
@@ -193,7 +193,7 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
         assert_true(--click.row > 0);
     mouse_or_key(&lab->model, &lab->canvas, &click);
     assert_shows(lab, "after 1 fix");
-    search_out(lab);
+    finish_search(lab);
     assert_in_range(walk_limit(walk_of(&lab->model)), 37, 40);
     assert_int_equal(look_setting(look, look_part(look, "web"), "maxThreads"), 2);
     press(lab, KEY_CODE_ESCAPE);
@@ -227,7 +227,7 @@ static void escape_returns_to_the_world_as_it_was(void **state)
     close_lab(lab);
 }
 
-static void the_goals_of_the_file_count(void **state)
+static void the_goals_of_the_file_are_used(void **state)
 {
     char script[sizeof shop + 80];
     (void)state;
@@ -240,7 +240,7 @@ static void the_goals_of_the_file_count(void **state)
     close_lab(lab);
 }
 
-static void what_cannot_be_searched_gets_a_sentence(void **state)
+static void a_world_that_cannot_be_searched_gets_an_explanation(void **state)
 {
     struct lab *lab = open_world(LANGUAGE_EN, "machine a\nadd store cache on a\n");
     (void)state;
@@ -264,7 +264,7 @@ static void what_cannot_be_searched_gets_a_sentence(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_offers_it_when_its_questions_are_over(void **state)
+static void a_lesson_offers_the_search_after_its_questions(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -281,7 +281,7 @@ static void a_lesson_offers_it_when_its_questions_are_over(void **state)
     close_lab(lab);
 }
 
-static void plain_says_all_at_once(void **state)
+static void plain_prints_the_whole_result_at_once(void **state)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop);
     struct app_answer answer;
@@ -361,7 +361,7 @@ static void a_connection_limit_is_lifted_with_one_enter(void **state)
         press(lab, KEY_CODE_ENTER);
         assert_shows(lab, tr(language, "passed before the fix", "변경 전에는"));
         assert_whole(lab);
-        search_out(lab);
+        finish_search(lab);
         assert_true(walk_limit(walk_of(&lab->model)) > 4 * 100);
         assert_string_equal(walk_of(&lab->model)->fix.list[0].key, "heap");
         assert_shows(lab, tr(language, "Utilization of heap", "부하별 힙 사용률"));
@@ -403,7 +403,7 @@ static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
             update_time(&lab->model, SECOND_NS / DRAWS_PER_SECOND);
             assert_true(lab->model.redraw);
             assert_true(walk->progress.done_ns <= walk->progress.planned_ns);
-            if (walk_is_naming(walk))
+            if (walk_is_finding_bottleneck(walk))
                 break;
             if (walk_has_unseen_run(walk))
                 continue;
@@ -468,14 +468,14 @@ int main(void)
         cmocka_unit_test(guesses_come_from_the_chat),
         cmocka_unit_test(escape_returns_to_the_world_as_it_was),
         cmocka_unit_test(tab_completes_the_command),
-        cmocka_unit_test(the_goals_of_the_file_count),
-        cmocka_unit_test(what_cannot_be_searched_gets_a_sentence),
-        cmocka_unit_test(a_lesson_offers_it_when_its_questions_are_over),
+        cmocka_unit_test(the_goals_of_the_file_are_used),
+        cmocka_unit_test(a_world_that_cannot_be_searched_gets_an_explanation),
+        cmocka_unit_test(a_lesson_offers_the_search_after_its_questions),
         cmocka_unit_test(a_connection_limit_is_lifted_with_one_enter),
         cmocka_unit_test(only_connection_limits_are_lifted_and_none_is_lowered),
         cmocka_unit_test(a_slow_search_shows_its_bounds_and_every_activity),
         cmocka_unit_test(the_chart_keeps_a_latency_that_rises),
         cmocka_unit_test(the_progress_fits_beside_a_large_load),
-        cmocka_unit_test(plain_says_all_at_once)};
+        cmocka_unit_test(plain_prints_the_whole_result_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

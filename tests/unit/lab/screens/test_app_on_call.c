@@ -12,7 +12,7 @@ static const char *const secrets[] = {
     "plug", "stop api-1", "Another list", "Start it again", "variant", "Restart the b", NULL};
 
 /* Checks the screen at both sizes, with and without the `?` overlay. */
-static void assert_tells_nothing(struct lab *lab)
+static void assert_reveals_nothing(struct lab *lab)
 {
     static const int sizes[2][2] = {{24, 80}, {60, 200}};
     for (int i = 0; i < 4; i++) {
@@ -28,7 +28,7 @@ static void assert_tells_nothing(struct lab *lab)
 }
 
 /* Lets this many seconds of wall-clock time pass. */
-static void live(struct lab *lab, unsigned seconds)
+static void pass_seconds(struct lab *lab, unsigned seconds)
 {
     for (unsigned i = 0; i < 2 * seconds && on_call_listener.moves(&lab->model); i++) {
         on_call_listener.time(&lab->model, SECOND_NS / 2);
@@ -43,49 +43,49 @@ static void line_type(struct lab *lab, const char *words)
     press(lab, KEY_CODE_ENTER);
 }
 
-static struct lab *answered(void)
+static struct lab *open_acknowledged_incident(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     if (!on_call_open(&lab->model, night_folder))
         fail_msg("%s", lab->model.message);
     assert_shows(lab, "No alerts yet.");
-    assert_tells_nothing(lab);
-    live(lab, 10);
+    assert_reveals_nothing(lab);
+    pass_seconds(lab, 10);
     assert_shows(lab, "You have been paged.");
     assert_shows(lab, "errors-high");
-    assert_tells_nothing(lab);
+    assert_reveals_nothing(lab);
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(lab->model.screen, PLACE_CALL);
     return lab;
 }
 
-static void a_night_by_keys(void **state)
+static void an_incident_can_be_played_by_keys(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     line_type(lab, "tell lb-1 show stat");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "DOWN");
-    assert_tells_nothing(lab);
+    assert_reveals_nothing(lab);
     line_type(lab, "set lb-1 to=api-2");
     assert_shows(lab, "Which graph will return to normal");
     assert_shows(lab, "(Throughput),");
     assert_hides(lab, "0-4");
     type(lab, "1"); /* One key is enough, without Enter. */
-    live(lab, 1);
+    pass_seconds(lab, 1);
     assert_hides(lab, "Which graph");
     line_type(lab, "wait");
-    live(lab, 30);
+    pass_seconds(lab, 30);
     assert_shows(lab, "Alert cleared: errors-high");
     line_type(lab, "resolve");
-    live(lab, 60);
+    pass_seconds(lab, 60);
     assert_int_equal(lab->model.screen, PLACE_RETRO);
-    assert_tells_nothing(lab);
+    assert_reveals_nothing(lab);
     line_type(lab, "its server was DOWN");
     line_type(lab, "");
-    assert_tells_nothing(lab);
+    assert_reveals_nothing(lab);
     line_type(lab, "");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "Start it again");
     assert_shows(lab, "Resolved within 1 min. Your response m");
     assert_shows(lab, "Lost writes");
@@ -100,7 +100,7 @@ static void a_night_by_keys(void **state)
     type(lab, "R");
     assert_shows(lab, "How many requests will fail this time?");
     line_type(lab, "20");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "You have been paged.");
     close_lab(lab);
 }
@@ -108,15 +108,15 @@ static void a_night_by_keys(void **state)
 static void no_typed_command_goes_unanswered(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     line_type(lab, "print api-2");
-    live(lab, 3);
+    pass_seconds(lab, 3);
     assert_shows(lab, " s ago)");
     assert_hides(lab, "has no");
     line_type(lab, "wait 30s");
     line_type(lab, "print api-2.up");
     assert_string_equal(lab->model.field.text, "");
-    live(lab, 30);
+    pass_seconds(lab, 30);
     assert_shows(lab, "› print api-2.up");
     line_type(lab, "stop api-2");
     if (oncall_asks(on_call_of(&lab->model)->oncall) == ONCALL_ASKS_BET)
@@ -128,13 +128,13 @@ static void no_typed_command_goes_unanswered(void **state)
 static void a_pause_covers_all_but_the_notes(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     uint64_t at_ns;
     line_type(lab, "# errors, no slow answers");
     assert_shows(lab, "Refused");
     type(lab, " "); /* On an empty line, Space is a shortcut. */
     at_ns = oncall_now(on_call_of(&lab->model)->oncall);
-    live(lab, 5);
+    pass_seconds(lab, 5);
     assert_true(at_ns == oncall_now(on_call_of(&lab->model)->oncall));
     assert_hides(lab, "Refused");
     assert_shows(lab, "# errors, no slow answers");
@@ -145,10 +145,10 @@ static void a_pause_covers_all_but_the_notes(void **state)
     close_lab(lab);
 }
 
-static void the_screen_knows_only_what_was_told(void **state)
+static void the_screen_shows_only_what_the_output_has_revealed(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     page_resize(lab, 120, 40);
     assert_shows(lab, "? shown later");
     assert_shows(lab, "scraped ");
@@ -156,7 +156,7 @@ static void the_screen_knows_only_what_was_told(void **state)
     assert_hides(lab, "api-1");
     assert_hides(lab, "DOWN");
     line_type(lab, "show lb-1");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "balancer, host-3");
     assert_shows(lab, "to api-1");
     assert_hides(lab, "─ api-1 "); /* It has been named, but not inspected. */
@@ -165,7 +165,7 @@ static void the_screen_knows_only_what_was_told(void **state)
     const struct on_call *call = on_call_of(&lab->model);
     struct oncall_said typed = oncall_said(call->oncall, oncall_said_count(call->oncall) - 1);
     assert_int_equal(typed.kind, ONCALL_TYPED);
-    live(lab, 4);
+    pass_seconds(lab, 4);
     uint32_t redis = 0;
     while (redis + 1 < call->known_count && strcmp(call->known[redis].name, "redis-1") != 0)
         redis++;
@@ -178,14 +178,14 @@ static void the_screen_knows_only_what_was_told(void **state)
 static void commands_and_names_can_be_clicked(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
     page_resize(lab, 120, 40);
     page_click_on(lab, "lb-1 and"); /* The baseline is prose, not a link. */
     assert_false(oncall_busy(oncall));
     struct key place = page_find(lab, "inspect: lb-1");
     page_click(lab, place.row, place.column + 10);
-    live(lab, 6);
+    pass_seconds(lab, 6);
     assert_shows(lab, "› show lb-1");
     page_click_on(lab, "restart  a process");
     page_click_on(lab, "balancer, host-3");
@@ -214,11 +214,11 @@ static void choose(struct lab *lab, const char *word)
 static void an_incident_is_resolved_by_mouse_alone(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     page_click_on(lab, "show: settings");
     assert_hides(lab, "api-1"); /* No output has named it yet. */
     choose(lab, "lb-1");
-    live(lab, 6);
+    pass_seconds(lab, 6);
     assert_shows(lab, "› show lb-1");
     page_click_on(lab, "set: parameters");
     choose(lab, "lb-1");
@@ -235,13 +235,13 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
     assert_int_equal(oncall_asks(on_call_of(&lab->model)->oncall), ONCALL_ASKS_COMMAND);
     for (int i = 0; i < 5 && !shows(lab, "The alert has cleared."); i++) {
         choose(lab, "wait");
-        live(lab, 20);
+        pass_seconds(lab, 20);
     }
     page_click_on(lab, "resolve: when");
-    live(lab, 60);
+    pass_seconds(lab, 60);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         page_click_on(lab, "Continue");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "Another list");
     assert_shows(lab, "See the root cause");
     close_lab(lab);
@@ -250,7 +250,7 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
 static void a_click_keeps_the_line_that_is_being_typed(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     type(lab, "# my note");
     page_click_on(lab, "hint: ask");
     assert_string_equal(lab->model.field.text, "# my note");
@@ -270,7 +270,7 @@ static void korean_input_is_pointed_out(void **state)
 {
     (void)state;
     struct oncall *oncall = night_open();
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_non_null(strstr(night_type(oncall, "노ㅙ lb-1"), "Korean input is on"));
     assert_non_null(strstr(night_type(oncall, "힌트"), "colleague"));
     oncall_close(oncall);
@@ -284,7 +284,7 @@ static void the_stored_retrospective_has_the_outcome(void **state)
         char page[8192];
         struct oncall *oncall = night_open();
         oncall_language(oncall, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
-        oncall_answer(oncall);
+        oncall_acknowledge(oncall);
         night_type(oncall, "start api-1");
         night_type(oncall, "wait");
         night_type(oncall, ends[i]);
@@ -325,7 +325,7 @@ static void nothing_is_cut(void **state)
         assert_fits(lab);
         assert_true(on_call_open(&lab->model, night_folder));
         assert_fits(lab);
-        live(lab, 1);
+        pass_seconds(lab, 1);
         assert_fits(lab);
         press(lab, KEY_CODE_ENTER);
         oncall_group_join(oncall_group(on_call_of(&lab->model)->oncall), "minsu");
@@ -333,7 +333,7 @@ static void nothing_is_cut(void **state)
         for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
             line_type(lab, lines[i]);
             assert_fits(lab);
-            live(lab, 6);
+            pass_seconds(lab, 6);
             assert_fits(lab);
         }
         assert_int_equal(on_call_of(&lab->model)->step, RETRO_TIMELINE);
@@ -341,10 +341,10 @@ static void nothing_is_cut(void **state)
     }
 }
 
-static void leaving_is_asked_once(void **state)
+static void leaving_asks_for_confirmation_once(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     type(lab, "half a line");
     press(lab, KEY_CODE_ESCAPE);
     assert_int_equal(lab->model.field.used, 0);
@@ -357,7 +357,7 @@ static void leaving_is_asked_once(void **state)
     close_lab(lab);
 }
 
-static void the_list_has_sentences_only(void **state)
+static void the_list_shows_only_symptoms(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -385,7 +385,7 @@ static void two_digits_choose_an_incident(void **state)
 static void escape_ends_the_three_questions(void **state)
 {
     (void)state;
-    struct lab *lab = answered();
+    struct lab *lab = open_acknowledged_incident();
     line_type(lab, "#");
     assert_shows(lab, "Enter next");
     assert_shows(lab, "Esc cancel");
@@ -402,7 +402,7 @@ static void an_alert_shows_its_threshold(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     assert_true(on_call_open(&lab->model, OUTAGE_SOURCE_DIR "/on-call/01-error-pages"));
-    live(lab, 10);
+    pass_seconds(lab, 10);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "error rate of lb-1 is above 5%");
     line_type(lab, "wait");
@@ -413,10 +413,10 @@ static void an_alert_shows_its_threshold(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_night_by_keys),
+        cmocka_unit_test(an_incident_can_be_played_by_keys),
         cmocka_unit_test(no_typed_command_goes_unanswered),
         cmocka_unit_test(a_pause_covers_all_but_the_notes),
-        cmocka_unit_test(the_screen_knows_only_what_was_told),
+        cmocka_unit_test(the_screen_shows_only_what_the_output_has_revealed),
         cmocka_unit_test(two_digits_choose_an_incident),
         cmocka_unit_test(escape_ends_the_three_questions),
         cmocka_unit_test(commands_and_names_can_be_clicked),
@@ -425,8 +425,8 @@ int main(void)
         cmocka_unit_test(korean_input_is_pointed_out),
         cmocka_unit_test(the_stored_retrospective_has_the_outcome),
         cmocka_unit_test(nothing_is_cut),
-        cmocka_unit_test(leaving_is_asked_once),
-        cmocka_unit_test(the_list_has_sentences_only),
+        cmocka_unit_test(leaving_asks_for_confirmation_once),
+        cmocka_unit_test(the_list_shows_only_symptoms),
         cmocka_unit_test(an_alert_shows_its_threshold),
     };
     return cmocka_run_group_tests(tests, night_setup, night_teardown);

@@ -64,7 +64,7 @@ static void go_to(struct lab *lab, uint64_t number)
     assert_int_equal(shown(lab)->number, number);
 }
 
-static void one_server_reaches_all(void **state)
+static void one_server_delivers_to_all_members(void **state)
 {
     (void)state;
     struct lab *lab = open_room(PARTS SERVER("a", "") USERS("a"));
@@ -76,7 +76,7 @@ static void one_server_reaches_all(void **state)
     close_lab(lab);
 }
 
-static void without_a_bus_half_never_gets_it(void **state)
+static void without_a_bus_half_of_the_room_misses_the_message(void **state)
 {
     (void)state;
     struct lab *lab = open_room(TWO("", ""));
@@ -87,7 +87,7 @@ static void without_a_bus_half_never_gets_it(void **state)
     close_lab(lab);
 }
 
-static void a_bus_takes_it_to_the_other_server(void **state)
+static void a_bus_delivers_the_message_to_the_other_server(void **state)
 {
     (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
@@ -103,7 +103,7 @@ static void a_bus_takes_it_to_the_other_server(void **state)
 }
 
 /* The server that lacks the bus is named, whichever server the sender uses. */
-static void one_of_two_is_on_the_bus(void **state)
+static void the_server_without_the_bus_is_named(void **state)
 {
     (void)state;
     struct lab *lab = open_room(TWO("bus=hub", ""));
@@ -122,7 +122,7 @@ static void one_of_two_is_on_the_bus(void **state)
 
 /* A message is not shown as missed until that is certain, because the server first waits for its
  * bus. */
-static void without_its_store_nobody_gets_it(void **state)
+static void without_redis_no_member_receives_the_message(void **state)
 {
     (void)state;
     struct lab *lab = open_room(TWO("bus=hub", "bus=hub"));
@@ -157,7 +157,7 @@ static void a_paused_server_is_late_not_lost(void **state)
     close_lab(lab);
 }
 
-static void a_message_server_is_on_the_way(void **state)
+static void a_message_server_appears_in_the_path(void **state)
 {
     (void)state;
     struct lab *lab = open_room(PARTS SERVER("msg", "publish=hub") SERVER(
@@ -172,7 +172,7 @@ static void a_message_server_is_on_the_way(void **state)
 }
 
 /* Each server has its own heading. */
-static void four_servers_have_room(void **state)
+static void four_servers_fit_on_the_screen(void **state)
 {
     (void)state;
     struct lab *lab = open_room(PARTS SERVER("a", "bus=hub") SERVER("b", "bus=hub")
@@ -209,7 +209,7 @@ static void keys_lead_to_messages_and_rooms(void **state)
 
 /* A phone on its own network link joins a room of other users, and the last packet to it is
  * lost. */
-static void a_lost_packet_is_said(void **state)
+static void a_lost_packet_is_reported(void **state)
 {
     (void)state;
     struct lab *lab = open_room(PARTS SERVER("a", "") "machine phone-1\n" USERS(
@@ -230,7 +230,7 @@ static void a_lost_packet_is_said(void **state)
 }
 
 /* The message has reached the users' machine, but they do not read it. */
-static void who_does_not_read_is_told_apart(void **state)
+static void members_that_do_not_read_are_distinguished(void **state)
 {
     (void)state;
     struct lab *lab = open_room(PARTS SERVER("a", "") USERS("a"));
@@ -266,17 +266,17 @@ static void a_guess_hides_the_other_server(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(one_server_reaches_all),
-        cmocka_unit_test(without_a_bus_half_never_gets_it),
-        cmocka_unit_test(a_bus_takes_it_to_the_other_server),
-        cmocka_unit_test(one_of_two_is_on_the_bus),
-        cmocka_unit_test(without_its_store_nobody_gets_it),
+        cmocka_unit_test(one_server_delivers_to_all_members),
+        cmocka_unit_test(without_a_bus_half_of_the_room_misses_the_message),
+        cmocka_unit_test(a_bus_delivers_the_message_to_the_other_server),
+        cmocka_unit_test(the_server_without_the_bus_is_named),
+        cmocka_unit_test(without_redis_no_member_receives_the_message),
         cmocka_unit_test(a_paused_server_is_late_not_lost),
-        cmocka_unit_test(a_message_server_is_on_the_way),
-        cmocka_unit_test(four_servers_have_room),
+        cmocka_unit_test(a_message_server_appears_in_the_path),
+        cmocka_unit_test(four_servers_fit_on_the_screen),
         cmocka_unit_test(keys_lead_to_messages_and_rooms),
-        cmocka_unit_test(a_lost_packet_is_said),
-        cmocka_unit_test(who_does_not_read_is_told_apart),
+        cmocka_unit_test(a_lost_packet_is_reported),
+        cmocka_unit_test(members_that_do_not_read_are_distinguished),
         cmocka_unit_test(a_guess_hides_the_other_server),
 
     };

@@ -287,8 +287,8 @@ static bool picture_has(struct lab *lab, const char *first, const char *second)
     static struct stage stage;
     char row[1024];
     bool found = false;
-    stage_take(&stage, &lab->model);
-    stage_take_twins(&stage);
+    stage_init(&stage, &lab->model);
+    stage_init_comparison(&stage);
     canvas_resize(&lab->canvas, picture_code.rows(&stage, 114), 114);
     canvas_clear(&lab->canvas);
     picture_code.draw(&stage, 0, &lab->canvas);

@@ -305,7 +305,7 @@ static void check_passing_designs(struct lab *lab)
     for (int number = 1;; number++) {
         char name[32];
         snprintf(name, sizeof name, "pass-%d.lab", number);
-        char *file = brief_known(design->brief, name);
+        char *file = brief_read_reference_design(design->brief, name);
         if (!file) {
             assert_true(number > 1);
             return;

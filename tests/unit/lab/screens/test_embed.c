@@ -13,7 +13,7 @@ static struct lab *embedded(const char *word)
 }
 
 /* Runs until the picture restarts, and returns the time that it had reached. */
-static uint64_t until_it_begins_again(struct lab *lab)
+static uint64_t run_until_restart(struct lab *lab)
 {
     uint64_t was_ns = 0;
     for (unsigned i = 0; now_ns(lab) >= was_ns; i++) {
@@ -44,7 +44,7 @@ static void test_each_lesson_plays_in_a_small_frame(void **state)
     }
 }
 
-static void test_a_lesson_pauses_and_begins_again(void **state)
+static void test_a_lesson_pauses_and_restarts(void **state)
 {
     struct lab *lab = embedded("#handshake&embed");
     (void)state;
@@ -53,8 +53,8 @@ static void test_a_lesson_pauses_and_begins_again(void **state)
     assert_false(update_wants_frames(&lab->model));
     assert_shows(lab, "paused");
     mouse_or_key(&lab->model, &lab->canvas, &(struct key){.code = KEY_CODE_CLICK, .row = 5});
-    uint64_t end_ns = until_it_begins_again(lab);
-    assert_int_equal(until_it_begins_again(lab), end_ns);
+    uint64_t end_ns = run_until_restart(lab);
+    assert_int_equal(run_until_restart(lab), end_ns);
     close_lab(lab);
 }
 
@@ -71,12 +71,12 @@ static void test_a_shared_run_repeats_its_actions(void **state)
         assert_hides(lab, "DOWN");
         frames(lab, 3 * SECOND_NS);
         assert_shows(lab, "DOWN");
-        assert_int_equal(until_it_begins_again(lab), 12 * SECOND_NS);
+        assert_int_equal(run_until_restart(lab), 12 * SECOND_NS);
     }
     close_lab(lab);
 }
 
-static void test_what_cannot_play_is_said_in_the_frame(void **state)
+static void test_an_error_is_shown_in_the_frame(void **state)
 {
     static const char *const rows[][2] = {{"#conections&embed", "#connections?"},
                                           {"#run=y00s&embed", "truncated"},
@@ -93,10 +93,9 @@ static void test_what_cannot_play_is_said_in_the_frame(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_each_lesson_plays_in_a_small_frame),
-        cmocka_unit_test(test_a_lesson_pauses_and_begins_again),
-        cmocka_unit_test(test_a_shared_run_repeats_its_actions),
-        cmocka_unit_test(test_what_cannot_play_is_said_in_the_frame)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_each_lesson_plays_in_a_small_frame),
+                                       cmocka_unit_test(test_a_lesson_pauses_and_restarts),
+                                       cmocka_unit_test(test_a_shared_run_repeats_its_actions),
+                                       cmocka_unit_test(test_an_error_is_shown_in_the_frame)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

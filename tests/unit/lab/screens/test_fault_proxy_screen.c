@@ -4,14 +4,14 @@
 
 #include "lab/screens/fault_proxy/screen.h"
 
-static struct lab *plug_lab(struct rig *rig, enum language language)
+static struct lab *open_proxy_lab(struct rig *rig, enum language language)
 {
     struct lab *lab = calloc(1, sizeof *lab);
     model_init(&lab->model, through_screens, language);
     lab->model.wall_ns = test_clock;
     assert_true(canvas_init(&lab->canvas, 24, 80));
     rig_open(rig, true);
-    plug_show(&lab->model, rig->through);
+    proxy_screen_show(&lab->model, rig->through);
     return lab;
 }
 
@@ -24,7 +24,7 @@ static void frame_after(struct lab *lab, struct rig *rig, uint64_t ms)
 static void a_cut_shows_each_wait_and_never_the_bytes(void **state)
 {
     static struct rig rig;
-    struct lab *lab = plug_lab(&rig, LANGUAGE_EN);
+    struct lab *lab = open_proxy_lab(&rig, LANGUAGE_EN);
     char words[80];
     (void)state;
     snprintf(words, sizeof words, "Point your app at 127.0.0.1:%u instead of 127.0.0.1:%u.",
@@ -62,7 +62,7 @@ static void every_key_works_at_every_size(void **state)
 {
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}, {10, 30}};
     static struct rig rig;
-    struct lab *lab = plug_lab(&rig, LANGUAGE_KO);
+    struct lab *lab = open_proxy_lab(&rig, LANGUAGE_KO);
     struct ends all[THROUGH_ROWS + 5];
     (void)state;
     for (size_t i = 0; i < sizeof all / sizeof *all; i++)

@@ -86,7 +86,7 @@ static void nothing_runs_behind_another_screen(void **state)
     close_lab(lab);
 }
 
-static void lessons_stand_under_their_topics(void **state)
+static void lessons_are_listed_under_their_topics(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 200, 60);
@@ -271,7 +271,7 @@ int main(void)
         cmocka_unit_test(the_card_runs_the_selected_lesson_with_its_guess_open),
         cmocka_unit_test(without_a_tour_the_preview_starts_over_before_the_fault),
         cmocka_unit_test(nothing_runs_behind_another_screen),
-        cmocka_unit_test(lessons_stand_under_their_topics),
+        cmocka_unit_test(lessons_are_listed_under_their_topics),
         cmocka_unit_test(progress_has_marks_words_and_its_own_button),
         cmocka_unit_test(an_unfinished_meeting_is_the_first_row),
         cmocka_unit_test(the_selected_row_is_visible_in_the_longest_list),

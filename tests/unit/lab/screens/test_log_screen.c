@@ -10,7 +10,7 @@ static const char script[] =
     "add worker mail-1 on work-1 from=k1,k2,k3 group=mail commit=after work=1ms\n"
     "add worker mail-2 on work-2 from=k1,k2,k3 group=mail commit=after work=1ms\n";
 
-static void it_shows_who_leads_and_who_reads(void **state)
+static void the_screen_shows_leaders_and_consumers(void **state)
 {
     (void)state;
     struct lab *lab = open_script(LANGUAGE_KO, script);
@@ -32,7 +32,7 @@ static void it_shows_who_leads_and_who_reads(void **state)
 
 /* A consumer is removed only after 45 s without a heartbeat, and then the other worker takes
  * over. */
-static void it_says_how_long_nobody_reads(void **state)
+static void the_screen_shows_how_long_partitions_go_unconsumed(void **state)
 {
     (void)state;
     struct lab *lab = open_script(LANGUAGE_EN, script);
@@ -78,8 +78,8 @@ static void many_partitions_scroll(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_shows_who_leads_and_who_reads),
-        cmocka_unit_test(it_says_how_long_nobody_reads),
+        cmocka_unit_test(the_screen_shows_leaders_and_consumers),
+        cmocka_unit_test(the_screen_shows_how_long_partitions_go_unconsumed),
         cmocka_unit_test(many_partitions_scroll),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -34,7 +34,7 @@ static void chat(struct lab *lab, enum form form, const char *const *lines)
 }
 #define CHAT(lab, form, ...) chat(lab, form, (const char *const[]){__VA_ARGS__, NULL})
 
-static void live(struct lab *lab, unsigned seconds)
+static void pass_seconds(struct lab *lab, unsigned seconds)
 {
     for (unsigned i = 0; i < 2 * seconds && on_call_listener.moves(&lab->model); i++) {
         on_call_listener.time(&lab->model, SECOND_NS / 2);
@@ -48,19 +48,19 @@ static struct oncall *night(struct lab *lab)
     return on_call_of(&lab->model)->oncall;
 }
 
-static struct lab *ringing_in(struct lab *lab)
+static struct lab *start_incident_in(struct lab *lab)
 {
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
     assert_true(on_call_open(&lab->model, night_folder));
-    live(lab, 1);
+    pass_seconds(lab, 1);
     assert_shows(lab, "You have been paged.");
     return lab;
 }
 
-static struct lab *ringing(void)
+static struct lab *open_paged_incident(void)
 {
-    return ringing_in(open_lab(LANGUAGE_EN));
+    return start_incident_in(open_lab(LANGUAGE_EN));
 }
 
 static uint32_t changes(struct lab *lab)
@@ -86,12 +86,12 @@ static void repair(struct lab *lab, enum form form)
          "minsu", "ㅋㅋ");
     assert_shows(lab, "jiyeon › show lb-1");
     assert_shows(lab, "minsu: reads the alert aloud");
-    live(lab, 6);
+    pass_seconds(lab, 6);
     assert_shows(lab, "현우 # the balancer looks odd");
     assert_hides(lab, "ㅋㅋ");
     CHAT(lab, form, "현우", "tell lb-1 show stat", "minsu", "restart lb-1", "minsu", "2", "jiyeon",
          "set lb-1 to=api-2", "jiyeon", "2", "현우", "0");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     assert_shows(lab, "Predictions: minsu → 2");
     assert_shows(lab, "Paste votes such as \"Ann: 0\", then press Enter to run the command.");
     assert_hides(lab, "jiyeon 2"); /* That prediction is about the next change. */
@@ -103,15 +103,15 @@ static void repair(struct lab *lab, enum form form)
     assert_int_equal(changes(lab), 0);
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(changes(lab), 1);
-    live(lab, 62);
+    pass_seconds(lab, 62);
     assert_shows(lab, "correctly: jiyeon, 현우");
     CHAT(lab, form, "minsu", "resolve");
     assert_int_equal(oncall_stage(night(lab)), ONCALL_WORKING);
     press(lab, KEY_CODE_ENTER);
-    live(lab, 10);
+    pass_seconds(lab, 10);
 }
 
-static void look_back(struct lab *lab, enum form form)
+static void play_retrospective(struct lab *lab, enum form form)
 {
     assert_shows(lab, "현우: What helped?");
     CHAT(lab, form, "minsu",
@@ -122,7 +122,7 @@ static void look_back(struct lab *lab, enum form form)
          "one server was gone");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "Meanwhile: which of these");
-    live(lab, 10);
+    pass_seconds(lab, 10);
     type(lab, "]]");
     assert_shows(lab, "First note that named the cause: minsu");
     assert_page_has(lab, "First evidence of the cause: ");
@@ -136,19 +136,19 @@ static void look_back(struct lab *lab, enum form form)
     type(lab, "R");
     CHAT(lab, form, "minsu", "about 300", "jiyeon", "20");
     press(lab, KEY_CODE_ENTER);
-    live(lab, 1);
+    pass_seconds(lab, 1);
     assert_int_equal(on_call_of(&lab->model)->guess_count, 2);
     assert_int_equal(on_call_of(&lab->model)->guesses[0].failed, 300);
     assert_shows(lab, "jiyeon: reads the alert aloud"); /* The roles have rotated by one. */
 }
 
-static void a_night_from_each_chat(void **state)
+static void an_incident_can_be_played_from_each_chat_format(void **state)
 {
     (void)state;
     for (int form = KAKAO; form <= DISCORD; form++) {
-        struct lab *lab = ringing();
+        struct lab *lab = open_paged_incident();
         repair(lab, (enum form)form);
-        look_back(lab, (enum form)form);
+        play_retrospective(lab, (enum form)form);
         close_lab(lab);
     }
 }
@@ -156,10 +156,10 @@ static void a_night_from_each_chat(void **state)
 static void two_pasted_commands_both_run(void **state)
 {
     (void)state;
-    struct lab *lab = ringing();
+    struct lab *lab = open_paged_incident();
     press(lab, KEY_CODE_ENTER);
     CHAT(lab, NO_NAMES, "", "show api-2", "", "tell redis-1 PING", "", "start api-1");
-    live(lab, 12);
+    pass_seconds(lab, 12);
     assert_non_null(strstr(night_said(night(lab), 0), "host-2"));
     assert_shows(lab, "PONG");
     assert_hides(lab, "reads the alert");
@@ -169,11 +169,11 @@ static void two_pasted_commands_both_run(void **state)
     close_lab(lab);
 }
 
-static void the_questions_of_a_note_take_the_chat(void **state)
+static void the_questions_of_a_note_accept_a_pasted_chat(void **state)
 {
     (void)state;
     for (int form = KAKAO; form <= NO_NAMES; form++) {
-        struct lab *lab = ringing();
+        struct lab *lab = open_paged_incident();
         press(lab, KEY_CODE_ENTER);
         type(lab, "#");
         press(lab, KEY_CODE_ENTER);
@@ -190,7 +190,7 @@ static void the_questions_of_a_note_take_the_chat(void **state)
     }
 }
 
-static void the_names_of_the_meeting_go_on_call(void **state)
+static void the_meetings_participants_carry_over_to_on_call(void **state)
 {
     (void)state;
     struct where place = place_make();
@@ -200,7 +200,7 @@ static void the_names_of_the_meeting_go_on_call(void **state)
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     kill_lab(lab);
-    lab = ringing_in(start_with_progress(&place, LANGUAGE_EN));
+    lab = start_incident_in(start_with_progress(&place, LANGUAGE_EN));
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "민수: reads the alert aloud");
     CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
@@ -217,20 +217,20 @@ static void the_names_of_the_meeting_go_on_call(void **state)
 static void a_chat_waits_out_a_pause(void **state)
 {
     (void)state;
-    struct lab *lab = ringing();
+    struct lab *lab = open_paged_incident();
     press(lab, KEY_CODE_ENTER);
     type(lab, " ");
     CHAT(lab, DISCORD, "minsu", "it may be a server", "jiyeon", "tell redis-1 PING");
     assert_int_equal(oncall_stage(night(lab)), ONCALL_PAUSED);
     assert_shows(lab, "it may be a server");
-    assert_int_equal(oncall_heard_waiting(night(lab)), 1);
+    assert_int_equal(oncall_chat_queued_count(night(lab)), 1);
     type(lab, " ");
-    live(lab, 6);
+    pass_seconds(lab, 6);
     assert_shows(lab, "PONG");
     close_lab(lab);
 }
 
-static void talk_is_no_command(void **state)
+static void conversation_is_not_treated_as_a_command(void **state)
 {
     static const char *const notes[] = {"start with the balancer", "wait what is that",
                                         "over there it is red",    "restart api-1?",
@@ -240,21 +240,21 @@ static void talk_is_no_command(void **state)
     (void)state;
     struct oncall *oncall = night_open();
     for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
-        assert_int_equal(oncall_line_is(oncall, "minsu", notes[i]), ONCALL_LINE_NOTE);
+        assert_int_equal(oncall_classify_line(oncall, "minsu", notes[i]), ONCALL_LINE_NOTE);
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-        assert_int_equal(oncall_line_is(oncall, "minsu", commands[i]), ONCALL_LINE_COMMAND);
+        assert_int_equal(oncall_classify_line(oncall, "minsu", commands[i]), ONCALL_LINE_COMMAND);
     oncall_close(oncall);
 }
 
-static void no_bet_is_asked_about_normal_graphs(void **state)
+static void no_prediction_is_requested_for_normal_graphs(void **state)
 {
     (void)state;
     struct oncall *oncall = night_open();
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     night_type(oncall, "start api-1");
     assert_true(oncall_bet_graphs(oncall) & 2);
     night_type(oncall, "");
-    oncall_pass(oncall, 30 * SECOND_NS, 0);
+    oncall_advance(oncall, 30 * SECOND_NS, 0);
     night_type(oncall, "stop api-2");
     assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND);
     oncall_close(oncall);
@@ -272,8 +272,8 @@ static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
     struct oncall *oncall = oncall_open(incident, &(struct oncall_options){0}, &error);
     assert_non_null(oncall);
     for (int i = 0; i < 600 && oncall_stage(oncall) != ONCALL_RINGING; i++)
-        oncall_pass(oncall, SECOND_NS, 0);
-    oncall_answer(oncall);
+        oncall_advance(oncall, SECOND_NS, 0);
+    oncall_acknowledge(oncall);
     night_type(oncall, "stop worker");
     assert_int_equal(oncall_bet_graphs(oncall), 1);
     night_type(oncall, "");
@@ -286,13 +286,13 @@ static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
     oncall_close(oncall);
 }
 
-static void the_retrospective_shares_the_night(void **state)
+static void the_retrospective_can_share_the_incident(void **state)
 {
     char folder[4096], name[ONCALL_FILE_BYTES], words[8192] = "";
     struct error error;
     (void)state;
     struct oncall *oncall = night_open();
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     night_type(oncall, "set lb-1 to=api-2");
     night_type(oncall, "");
     night_type(oncall, "over");
@@ -310,15 +310,15 @@ static void the_retrospective_shares_the_night(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_night_from_each_chat),
+        cmocka_unit_test(an_incident_can_be_played_from_each_chat_format),
         cmocka_unit_test(two_pasted_commands_both_run),
-        cmocka_unit_test(the_questions_of_a_note_take_the_chat),
-        cmocka_unit_test(the_names_of_the_meeting_go_on_call),
+        cmocka_unit_test(the_questions_of_a_note_accept_a_pasted_chat),
+        cmocka_unit_test(the_meetings_participants_carry_over_to_on_call),
         cmocka_unit_test(a_chat_waits_out_a_pause),
-        cmocka_unit_test(talk_is_no_command),
-        cmocka_unit_test(no_bet_is_asked_about_normal_graphs),
+        cmocka_unit_test(conversation_is_not_treated_as_a_command),
+        cmocka_unit_test(no_prediction_is_requested_for_normal_graphs),
         cmocka_unit_test(an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend),
-        cmocka_unit_test(the_retrospective_shares_the_night),
+        cmocka_unit_test(the_retrospective_can_share_the_incident),
     };
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

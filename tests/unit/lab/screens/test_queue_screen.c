@@ -31,7 +31,7 @@ static struct queue_left left_by(const struct lab *lab, const char *worker)
 
 /* rabbit.consumer-dies.1: the dead worker's ten messages are requeued at once, behind those that
  * the other worker has. */
-static void what_a_dead_worker_had_comes_again(void **state)
+static void a_dead_workers_messages_are_redelivered(void **state)
 {
     (void)state;
     struct lab *lab = open_queue(LANGUAGE_KO, two_workers, "run 20.5s");
@@ -67,7 +67,7 @@ static void enter_follows_the_message_at_the_cursor(void **state)
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
     const struct world *world = model_world(&lab->model);
     inspect(lab, "mq", INSPECT_QUEUE);
-    assert_int_equal(queue_line_read(world, component_find(world, "mq"), 1, rows, 3), 3);
+    assert_int_equal(queue_read_ready_messages(world, component_find(world, "mq"), 1, rows, 3), 3);
     press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_ENTER);
@@ -78,7 +78,8 @@ static void enter_follows_the_message_at_the_cursor(void **state)
     press(lab, KEY_CODE_DOWN);
     assert_string_equal(lab->model.selected, "mail-1");
     assert_shows(lab, "▌ mail-1");
-    assert_int_equal(queue_hands_read(world, component_find(world, "mail-1"), rows, 3), 10);
+    assert_int_equal(queue_read_worker_messages(world, component_find(world, "mail-1"), rows, 3),
+                     10);
     assert_true(rows[0].works && !rows[1].works);
     press(lab, KEY_CODE_ENTER);
     snprintf(words, sizeof words, "Write %s ", GROUPED(rows[0].write));
@@ -94,7 +95,7 @@ static void enter_follows_the_message_at_the_cursor(void **state)
 }
 
 /* A host without power sends nothing, so the broker waits for two heartbeats. */
-static void a_queue_does_not_notice_silence(void **state)
+static void a_broker_notices_a_power_cut_only_by_heartbeats(void **state)
 {
     (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
@@ -111,7 +112,7 @@ static void a_queue_does_not_notice_silence(void **state)
 }
 
 /* The messages were acknowledged on delivery, so they exist only in the worker's memory. */
-static void a_worker_takes_along_what_it_acked(void **state)
+static void acknowledged_messages_are_lost_with_their_worker(void **state)
 {
     (void)state;
     static const char script[] = START "add rabbitmq mq on mq-1\n" ORDERS
@@ -130,7 +131,7 @@ static void a_worker_takes_along_what_it_acked(void **state)
 }
 
 /* Every broker of a quorum queue has the queue, and the leader is shown. */
-static void a_quorum_queue_is_shown_where_it_is_led(void **state)
+static void a_quorum_queue_is_shown_on_its_leader(void **state)
 {
     (void)state;
     static const char script[] =
@@ -195,7 +196,7 @@ static void a_queue_may_be_removed(void **state)
 
 /* A broker that only forwards messages to servers has no queue, so its settings are shown
  * instead. */
-static void a_bus_has_no_such_screen(void **state)
+static void a_bus_has_no_queue_screen(void **state)
 {
     (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, START "add rabbitmq mq on mq-1\n", "run 1s");
@@ -207,14 +208,14 @@ static void a_bus_has_no_such_screen(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_a_dead_worker_had_comes_again),
+        cmocka_unit_test(a_dead_workers_messages_are_redelivered),
         cmocka_unit_test(enter_follows_the_message_at_the_cursor),
-        cmocka_unit_test(a_queue_does_not_notice_silence),
-        cmocka_unit_test(a_worker_takes_along_what_it_acked),
-        cmocka_unit_test(a_quorum_queue_is_shown_where_it_is_led),
+        cmocka_unit_test(a_broker_notices_a_power_cut_only_by_heartbeats),
+        cmocka_unit_test(acknowledged_messages_are_lost_with_their_worker),
+        cmocka_unit_test(a_quorum_queue_is_shown_on_its_leader),
         cmocka_unit_test(a_guess_hides_its_messages),
         cmocka_unit_test(a_queue_may_be_removed),
-        cmocka_unit_test(a_bus_has_no_such_screen),
+        cmocka_unit_test(a_bus_has_no_queue_screen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

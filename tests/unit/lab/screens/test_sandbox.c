@@ -112,7 +112,7 @@ static void a_click_selects_a_component_and_the_next_one_inspects_it(void **stat
     close_lab(lab);
 }
 
-static void events_tell_when_requests_fail_and_recover(void **state)
+static void events_report_when_requests_fail_and_recover(void **state)
 {
     (void)state;
     struct lab *lab = open_script(SHOP "at 2s kill web\nat 4s start web\n");
@@ -233,7 +233,7 @@ static void a_lesson_keeps_its_suggestions_and_is_returned_to(void **state)
 }
 
 /* The caption suggests a command, and stops once that command has been run. */
-static void its_advice_helps(void **state)
+static void the_suggested_command_helps(void **state)
 {
     (void)state;
     struct lab *lab = open_script(SHOP REPLICA);
@@ -327,14 +327,14 @@ int main(void)
         cmocka_unit_test(an_empty_sandbox_says_what_to_press),
         cmocka_unit_test(each_fault_key_has_its_command_and_its_recovery),
         cmocka_unit_test(a_click_selects_a_component_and_the_next_one_inspects_it),
-        cmocka_unit_test(events_tell_when_requests_fail_and_recover),
+        cmocka_unit_test(events_report_when_requests_fail_and_recover),
         cmocka_unit_test(a_saturated_resource_leads_the_list_and_is_an_event),
         cmocka_unit_test(watched_metrics_are_visible_at_every_size),
         cmocka_unit_test(the_event_log_rewinds_and_switches_branches),
         cmocka_unit_test(the_right_arrow_skips_ahead_and_keeps_playing),
         cmocka_unit_test(a_copied_link_replays_the_run),
         cmocka_unit_test(a_lesson_keeps_its_suggestions_and_is_returned_to),
-        cmocka_unit_test(its_advice_helps),
+        cmocka_unit_test(the_suggested_command_helps),
         cmocka_unit_test(a_replica_is_promoted_by_hand),
         cmocka_unit_test(a_locked_database_is_explained),
         cmocka_unit_test(nothing_is_cut_at_any_size),

@@ -57,7 +57,7 @@ static void a_small_screen_shows_the_first_watched_metric(void **state)
                                            {"waiting-room", "shop: wasted"},
                                            {"write-skew", "b: returned write-skew"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        char path[PLACE_BYTES];
+        char path[CONTENT_PATH_BYTES];
         struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
         snprintf(path, sizeof path, OUTAGE_SOURCE_DIR "/worlds/%s.lab", cases[i][0]);
         assert_true(model_open_file(&lab->model, path));

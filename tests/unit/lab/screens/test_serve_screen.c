@@ -22,7 +22,7 @@ static void enter(struct lab *lab, struct external_app_input input)
 }
 
 /* Sends a request from the app and waits for its response, if there is one. */
-static void says(struct lab *lab, const char *first, ...)
+static void app_sends(struct lab *lab, const char *first, ...)
 {
     char packed[400], *to = packed;
     va_list list;
@@ -33,7 +33,7 @@ static void says(struct lab *lab, const char *first, ...)
         wire += (uint32_t)strlen(word) + 9;
     }
     va_end(list);
-    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_SAYS,
+    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_SENDS,
                                            .number = 1,
                                            .words = packed,
                                            .bytes = (uint32_t)(to - packed),
@@ -64,10 +64,10 @@ static void the_first_fault_waits_for_a_guess(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "CLIENT", "SETNAME", "shop", NULL);
-    says(lab, "SET", "order:1", "tea", NULL);
-    says(lab, "SET", "order:2", "coffee", NULL);
-    says(lab, "RPUSH", "cart:8", "tea", "milk", NULL);
+    app_sends(lab, "CLIENT", "SETNAME", "shop", NULL);
+    app_sends(lab, "SET", "order:1", "tea", NULL);
+    app_sends(lab, "SET", "order:2", "coffee", NULL);
+    app_sends(lab, "RPUSH", "cart:8", "tea", "milk", NULL);
     assert_shows(lab, "shop");
     assert_shows(lab, "1 connection");
     assert_shows(lab, "● ● ● ·");
@@ -90,7 +90,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     assert_shows(lab, "memory wiped");
     assert_shows(lab, "3 writes");
     assert_hides(lab, "3 keys");
-    says(lab, "GET", "order:1", NULL);
+    app_sends(lab, "GET", "order:1", NULL);
     run(lab, "run 2s");
     assert_shows(lab, "waiting for 2");
     type(lab, "r");
@@ -100,7 +100,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     assert_shows(lab, "coffee");
     assert_shows(lab, "Too low");
     assert_shows(lab, "You guessed 0. Keys lost: 3 of 3.");
-    says(lab, "SET", "order:3", "cake", NULL);
+    app_sends(lab, "SET", "order:3", "cake", NULL);
     assert_shows(lab, "Keys lost: 3 of 3.");
     press(lab, KEY_CODE_ESCAPE);
     assert_hides(lab, "× lost");
@@ -114,7 +114,7 @@ static void the_picture_waits_for_the_guess_too(void **state)
     struct lab *lab = open_served(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
-    says(lab, "MSET", "a", "1", "b", "2", NULL);
+    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
     assert_shows(lab, "2 keys");
     assert_hides(lab, "would lose");
     serving_of(&lab->model)->guessed = true;
@@ -127,9 +127,9 @@ static void a_deleted_key_comes_back(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "MSET", "cart", "tea", "session:ann", "x7", NULL);
-    says(lab, "SAVE", NULL);
-    says(lab, "DEL", "session:ann", NULL);
+    app_sends(lab, "MSET", "cart", "tea", "session:ann", "x7", NULL);
+    app_sends(lab, "SAVE", NULL);
+    app_sends(lab, "DEL", "session:ann", NULL);
     type(lab, "p");
     assert_shows(lab, "acknowledged 1 key. How many");
     type(lab, "1");
@@ -146,25 +146,25 @@ static void a_deleted_key_comes_back(void **state)
 }
 
 /* Keys that the app flushes itself are not lost. */
-static void a_flush_by_the_app_takes_no_key(void **state)
+static void a_flush_by_the_app_loses_no_key(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "MSET", "a", "1", "b", "2", NULL);
-    says(lab, "FLUSHALL", NULL);
-    says(lab, "SET", "c", "3", NULL);
+    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
+    app_sends(lab, "FLUSHALL", NULL);
+    app_sends(lab, "SET", "c", "3", NULL);
     type(lab, "z");
     assert_shows(lab, "acknowledged 1 key. How many");
     close_lab(lab);
 }
 
 /* A key that is not on disk yet has not been lost. */
-static void a_pause_takes_no_key(void **state)
+static void a_pause_loses_no_key(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "MSET", "a", "1", "b", "2", NULL);
-    says(lab, "SET", "c", "3", NULL);
+    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
+    app_sends(lab, "SET", "c", "3", NULL);
     type(lab, "z0");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "FROZEN");
@@ -179,10 +179,10 @@ static void a_pause_takes_no_key(void **state)
     close_lab(lab);
 }
 
-static void cut_and_back(struct lab *lab)
+static void cut_and_restore_power(struct lab *lab)
 {
     type(lab, "p");
-    if (lab->model.asking == FIELD_PULL) {
+    if (lab->model.asking == FIELD_FAULT_GUESS) {
         type(lab, "1");
         press(lab, KEY_CODE_ENTER);
     }
@@ -197,9 +197,9 @@ static void each_fault_has_its_own_losses(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "SET", "order:1", "ann", NULL);
-    cut_and_back(lab);
-    says(lab, "MSET", "order:1", "bob", "order:2", "eve", NULL);
+    app_sends(lab, "SET", "order:1", "ann", NULL);
+    cut_and_restore_power(lab);
+    app_sends(lab, "MSET", "order:1", "bob", "order:2", "eve", NULL);
     assert_shows(lab, "ann");
     assert_shows(lab, "× lost, rewritten");
     assert_shows(lab, "excludes 2 keys that your app wrote after the fault");
@@ -228,7 +228,7 @@ static void a_fault_before_the_first_write_has_no_result(void **state)
     run(lab, "run 1s");
     uint32_t store = component_find(model_world(&lab->model), "cache");
     enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
-    says(lab, "MSET", "a", "1", "b", "2", NULL);
+    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
     assert_shows(lab, "2 keys");
     assert_hides(lab, "keys intact");
     assert_hides(lab, "Keys lost");
@@ -242,8 +242,8 @@ static void only_other_settings_are_offered(void **state)
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     run(lab, "set cache appendonly=yes");
-    says(lab, "SET", "a", "1", NULL);
-    cut_and_back(lab);
+    app_sends(lab, "SET", "a", "1", NULL);
+    cut_and_restore_power(lab);
     assert_hides(lab, "with AOF  ");
     assert_shows(lab, "Rerun with AOF + appendfsync always");
     run(lab, "set cache appendfsync=always");
@@ -252,21 +252,21 @@ static void only_other_settings_are_offered(void **state)
     close_lab(lab);
 }
 
-static void what_the_app_lacks_is_named(void **state)
+static void unsupported_commands_are_named(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
-    says(lab, "AUTH", "secret", NULL);
+    app_sends(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
+    app_sends(lab, "AUTH", "secret", NULL);
     assert_shows(lab, "0 errors");
     assert_shows(lab, "This Redis has no password");
-    says(lab, "NOSUCH", NULL);
+    app_sends(lab, "NOSUCH", NULL);
     assert_hides(lab, "not simulated");
-    says(lab, "function", "load", "x", NULL);
-    says(lab, "ACL", "WHOAMI", NULL);
-    says(lab, "FUNCTION", "LOAD", "y", NULL);
+    app_sends(lab, "function", "load", "x", NULL);
+    app_sends(lab, "ACL", "WHOAMI", NULL);
+    app_sends(lab, "FUNCTION", "LOAD", "y", NULL);
     /* This time it is not sent at connect. */
-    says(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
+    app_sends(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
     assert_shows(lab, "not simulated: FUNCTION LOAD, ACL");
     assert_shows(lab, "5 errors");
     run(lab, "fill-disk redis-1");
@@ -274,30 +274,30 @@ static void what_the_app_lacks_is_named(void **state)
     close_lab(lab);
 }
 
-static void deaf_connections_are_counted(void **state)
+static void half_open_connections_are_counted(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "SUBSCRIBE", "chat", NULL);
+    app_sends(lab, "SUBSCRIBE", "chat", NULL);
     serving_of(&lab->model)->deaf =
-        (struct serve_deaf){.listen = 4, .timed = 3, .unseen = 1, .timer_ns = 27500 * MS_NS};
+        (struct serve_half_open){.listen = 4, .timed = 3, .unseen = 1, .timer_ns = 27500 * MS_NS};
     assert_shows(lab, "4 idle connections have been half-open");
     assert_shows(lab, "28 s");
     assert_shows(lab, "container");
     close_lab(lab);
 }
 
-static void a_worker_that_waits_for_jobs_lacks_no_answer(void **state)
+static void a_blocking_pop_is_not_reported_as_a_missing_response(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "BLPOP", "jobs", "5", NULL);
+    app_sends(lab, "BLPOP", "jobs", "5", NULL);
     run(lab, "run 3s");
     assert_hides(lab, "no response");
     run(lab, "run 3s");
     assert_shows(lab, "(nil)");
     run(lab, "pause cache");
-    says(lab, "GET", "a", NULL);
+    app_sends(lab, "GET", "a", NULL);
     run(lab, "run 2s");
     assert_shows(lab, "waiting for 2");
     close_lab(lab);
@@ -307,9 +307,9 @@ static void enter_reruns_with_the_aof(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "SET", "a", "1", NULL);
+    app_sends(lab, "SET", "a", "1", NULL);
     run(lab, "run 3s");
-    cut_and_back(lab);
+    cut_and_restore_power(lab);
     assert_shows(lab, "Keys lost: 1 of 1.");
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
@@ -319,12 +319,12 @@ static void enter_reruns_with_the_aof(void **state)
 }
 
 /* Some control characters are style marks inside the widgets, and would swallow the next byte. */
-static void an_apps_text_stays_text(void **state)
+static void control_characters_from_an_app_are_not_interpreted(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "SET", "k\016H%s", "\001tea", NULL);
-    says(lab, "GET", "k\016H%s", NULL);
+    app_sends(lab, "SET", "k\016H%s", "\001tea", NULL);
+    app_sends(lab, "GET", "k\016H%s", NULL);
     assert_shows(lab, "H%s");
     assert_shows(lab, "tea");
     type(lab, "P");
@@ -349,7 +349,7 @@ static void every_state_fits_every_size(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    says(lab, "SET", "order:1", "tea", NULL);
+    app_sends(lab, "SET", "order:1", "tea", NULL);
     assert_nothing_is_cut(lab);
     type(lab, "p0");
     assert_nothing_is_cut(lab);
@@ -368,17 +368,17 @@ int main(void)
         cmocka_unit_test(the_first_fault_waits_for_a_guess),
         cmocka_unit_test(the_picture_waits_for_the_guess_too),
         cmocka_unit_test(enter_reruns_with_the_aof),
-        cmocka_unit_test(an_apps_text_stays_text),
+        cmocka_unit_test(control_characters_from_an_app_are_not_interpreted),
         cmocka_unit_test(every_state_fits_every_size),
         cmocka_unit_test(a_deleted_key_comes_back),
-        cmocka_unit_test(a_flush_by_the_app_takes_no_key),
-        cmocka_unit_test(a_pause_takes_no_key),
+        cmocka_unit_test(a_flush_by_the_app_loses_no_key),
+        cmocka_unit_test(a_pause_loses_no_key),
         cmocka_unit_test(each_fault_has_its_own_losses),
         cmocka_unit_test(a_fault_before_the_first_write_has_no_result),
         cmocka_unit_test(only_other_settings_are_offered),
-        cmocka_unit_test(what_the_app_lacks_is_named),
-        cmocka_unit_test(a_worker_that_waits_for_jobs_lacks_no_answer),
-        cmocka_unit_test(deaf_connections_are_counted),
+        cmocka_unit_test(unsupported_commands_are_named),
+        cmocka_unit_test(a_blocking_pop_is_not_reported_as_a_missing_response),
+        cmocka_unit_test(half_open_connections_are_counted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -22,7 +22,7 @@ static struct lab *open_link(const char *link)
     return lab;
 }
 
-static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
+static void a_result_line_is_found_in_any_chat_and_checked_against_the_run(void **state)
 {
     struct result_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
     char own[200] = "", chat[300], why[400] = "";
@@ -34,13 +34,13 @@ static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
     assert_non_null(result_line_next(&at, &line));
     assert_string_equal(line.name, "민 수");
     assert_string_equal(line.cells[0], "4만");
-    assert_true(result_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
-    assert_false(result_line_fits(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
+    assert_true(result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_matches(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "seed 7 instead of 8"));
-    assert_false(result_line_fits(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_matches(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "for 01-plug, not for 03-log"));
     strcpy(line.version, "0.0.1");
-    assert_false(result_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "version 0.0.1"));
     strstr(chat, "4만")[0] = '5';
     at = chat;
@@ -131,7 +131,7 @@ static void a_link_says_what_is_wrong_with_it(void **state)
     close_lab(lab);
 }
 
-static void pasted_nights_stand_beside_the_known_ways(void **state)
+static void pasted_results_are_listed_beside_the_known_responses(void **state)
 {
     static char page[65536];
     char own[600] = "", other[600] = "", why[400] = "";
@@ -141,7 +141,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
     (void)state;
     oncall_settle(oncall);
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     oncall_type(oncall, "over");
     on_call_follow(&lab->model);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
@@ -160,7 +160,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     strcpy(line.cells[0], "+0:40 kill web-1");
     strcpy(line.cells[2], "failed 1,234");
     result_line_add(&TEXT(other), &line, LANGUAGE_KO);
-    assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
+    assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_add(oncall, &night));
     for (size_t form = 0; form < FORMS - 1; form++) { /* The last format needs known names. */
         paste_three(lab, form, "ㅋㅋ", other, "s");
         assert_shows(lab, "1 used");
@@ -180,10 +180,10 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_line_is_found_in_any_chat_and_held_against_the_run),
+        cmocka_unit_test(a_result_line_is_found_in_any_chat_and_checked_against_the_run),
         cmocka_unit_test(a_guest_answers_the_question_of_the_meeting),
         cmocka_unit_test(a_line_for_a_replaced_question_is_skipped),
         cmocka_unit_test(a_link_says_what_is_wrong_with_it),
-        cmocka_unit_test(pasted_nights_stand_beside_the_known_ways)};
+        cmocka_unit_test(pasted_results_are_listed_beside_the_known_responses)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

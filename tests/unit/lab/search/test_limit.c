@@ -24,7 +24,7 @@
 static struct limit_search *search;
 static char words[4096];
 
-static const struct limit_result *opened(const char *script, struct limit_options options)
+static const struct limit_result *open_search(const char *script, struct limit_options options)
 {
     struct limit_trouble trouble;
     limit_close(search);
@@ -38,7 +38,7 @@ static const struct limit_result *found(const char *script, struct limit_options
 {
     struct text text = TEXT(words);
     options.no_way_back = true;
-    const struct limit_result *result = opened(script, options);
+    const struct limit_result *result = open_search(script, options);
     while (limit_work(search, 2000))
         continue;
     assert_int_equal(result->stage, LIMIT_DONE);
@@ -47,18 +47,18 @@ static const struct limit_result *found(const char *script, struct limit_options
     return result;
 }
 
-static void says(const char *said, const char *part)
+static void assert_contains(const char *said, const char *part)
 {
     if (!strstr(said, part))
         fail_msg("`%s` is not in `%s`", part, said);
 }
 
-static void slices_and_cores_find_the_same(void **state)
+static void slices_and_threads_find_the_same_limit(void **state)
 {
     static struct limit_result sliced;
     const struct limit_options options = {.walls = 2, .seeds = 3};
     (void)state;
-    opened(WEB, options);
+    open_search(WEB, options);
     while (limit_work(search, 7))
         continue;
     sliced = *limit_result(search);
@@ -66,7 +66,7 @@ static void slices_and_cores_find_the_same(void **state)
     assert_int_equal(sliced.breaks_at, sliced.highest + 1);
     assert_true(sliced.walls[0].limit > sliced.limit && sliced.went_back);
     for (unsigned jobs = 1; jobs <= 5; jobs += 4) {
-        const struct limit_result *result = opened(WEB, options);
+        const struct limit_result *result = open_search(WEB, options);
         assert_true(limit_work_all(search, jobs, NULL, NULL));
         assert_int_equal(result->limit, sliced.limit);
         assert_int_equal(result->held.p99_ns, sliced.held.p99_ns);
@@ -78,7 +78,7 @@ static void slices_and_cores_find_the_same(void **state)
     }
 }
 
-static void only_what_builds_the_world_counts(void **state)
+static void only_the_commands_that_build_the_world_are_used(void **state)
 {
     const struct limit_options plain = {0};
     (void)state;
@@ -90,7 +90,7 @@ static void only_what_builds_the_world_counts(void **state)
 
 /* If the file's own load ran in the world that the steps are copied from, each step would start
  * behind a queue. */
-static void too_much_in_the_file_leaves_no_queue(void **state)
+static void an_overload_in_the_file_leaves_no_queue(void **state)
 {
     (void)state;
     uint64_t usual = found(WEB, (struct limit_options){0})->limit;
@@ -125,7 +125,7 @@ static void a_cache_is_as_warm_as_in_service(void **state)
 
 /* Some of the file's own 60 requests/s are rejected, but no step below that load sees those
  * failures. */
-static void failures_of_the_own_load_stay_out(void **state)
+static void failures_at_the_files_load_are_excluded(void **state)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
                                  "add client users on b to=web op=http rate=60/s arrival=constant "
@@ -138,7 +138,7 @@ static void failures_of_the_own_load_stay_out(void **state)
 }
 
 /* A step measures 20 s. These metrics exclude the preceding 20 s at the file's own load. */
-static void own_goals_see_only_the_step(void **state)
+static void custom_goals_see_only_the_step(void **state)
 {
     static const char script[] = "machine a\nmachine b\nadd server web on a\n"
                                  "add client users on b to=web op=http rate=25/s arrival=constant "
@@ -155,7 +155,7 @@ static void own_goals_see_only_the_step(void **state)
 }
 
 /* A custom goal that equals the default one is evaluated only when the step's time is over. */
-static void a_step_ends_early_only_if_it_would_break(void **state)
+static void a_step_ends_early_only_if_it_would_fail(void **state)
 {
     static const char script[] =
         "machine a\nmachine b\nadd server web on a maxThreads=1 external=5ms\n"
@@ -175,7 +175,7 @@ static void a_step_ends_early_only_if_it_would_break(void **state)
     assert_int_equal(early.held.asked, whole->held.asked);
 }
 
-static void own_goals_replace_the_usual_ones(void **state)
+static void custom_goals_replace_the_default_ones(void **state)
 {
     (void)state;
     uint64_t usual = found(WEB, (struct limit_options){0})->limit;
@@ -189,17 +189,17 @@ static void own_goals_replace_the_usual_ones(void **state)
                      patient);
 }
 
-static void people_who_stay_outside_end_it(void **state)
+static void users_who_cannot_connect_set_the_limit(void **state)
 {
     (void)state;
     const struct limit_result *result = found(CHAT, (struct limit_options){0});
     assert_in_range(result->limit, 49, 50);
     assert_int_equal(result->broke.broken[0].kind, GOAL_LEFT_OUT);
     assert_int_equal(result->broke.broken[0].found, 50);
-    says(words, " users.");
+    assert_contains(words, " users.");
 }
 
-static void a_growing_queue_ends_it(void **state)
+static void a_growing_queue_sets_the_limit(void **state)
 {
     (void)state;
     const struct limit_result *result =
@@ -258,7 +258,7 @@ static void messages_in_front_of_a_broker_count_as_backlog(void **state)
 static void a_backlog_drains_after_an_overload(void **state)
 {
     (void)state;
-    const struct limit_result *result = opened(KAFKA("work=20ms"), (struct limit_options){0});
+    const struct limit_result *result = open_search(KAFKA("work=20ms"), (struct limit_options){0});
     assert_true(limit_work_all(search, 1, NULL, NULL));
     assert_true(result->went_back && result->cured);
 }
@@ -267,9 +267,9 @@ static void the_rounded_limit_never_exceeds_the_load_that_passed(void **state)
 {
     (void)state;
     for (uint64_t limit = 1; limit < 30000; limit++)
-        assert_in_range(limit_about(limit), limit * 99 / 100, limit);
-    assert_int_equal(limit_about(6689), 6680);
-    assert_int_equal(limit_about(169), 169);
+        assert_in_range(limit_round_down(limit), limit * 99 / 100, limit);
+    assert_int_equal(limit_round_down(6689), 6680);
+    assert_int_equal(limit_round_down(169), 169);
 }
 
 /* The users that a step adds all send at once, but the result must not depend on how many users
@@ -285,15 +285,15 @@ static void a_closed_loop_is_counted_after_its_first_round(void **state)
         found(script, (struct limit_options){.sets = LIST("users.connections=30")})->limit, 54, 59);
 }
 
-static void a_lost_write_ends_it(void **state)
+static void a_lost_write_sets_the_limit(void **state)
 {
     (void)state;
     const struct limit_result *result =
         found("machine a\nmachine b\nadd store cache on a\n"
               "add client shop on b to=cache rate=2/s retry=unlimited\n",
               (struct limit_options){.withs = LIST("at 10s kill cache", "at 10.01s start cache")});
-    assert_int_equal(result->outcome, LIMIT_NEVER_HOLDS);
-    says(words, "acknowledged writes are lost");
+    assert_int_equal(result->outcome, LIMIT_NEVER_PASSES);
+    assert_contains(words, "acknowledged writes are lost");
 }
 
 static void there_may_be_no_limit(void **state)
@@ -301,14 +301,14 @@ static void there_may_be_no_limit(void **state)
     (void)state;
     assert_int_equal(
         found(WEB, (struct limit_options){.sets = LIST("web.external=300ms")})->outcome,
-        LIMIT_NEVER_HOLDS);
-    says(words, "misses its goal even at 1 request/s: ");
+        LIMIT_NEVER_PASSES);
+    assert_contains(words, "misses its goal even at 1 request/s: ");
     assert_int_equal(found(WEB, (struct limit_options){.raise = "users.tcp_keepcnt"})->outcome,
-                     LIMIT_NEVER_BREAKS);
-    says(words, "No limit was found up to users.tcp_keepcnt=127.");
+                     LIMIT_NEVER_FAILS);
+    assert_contains(words, "No limit was found up to users.tcp_keepcnt=127.");
 }
 
-static void what_is_wrong_is_refused_at_once(void **state)
+static void an_invalid_search_is_rejected_at_once(void **state)
 {
     const struct {
         const char *script;
@@ -326,31 +326,31 @@ static void what_is_wrong_is_refused_at_once(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_null(limit_open(rows[i].script, strlen(rows[i].script), &rows[i].options, &trouble));
-        says(trouble.words, rows[i].said);
+        assert_contains(trouble.words, rows[i].said);
     }
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(slices_and_cores_find_the_same),
-        cmocka_unit_test(only_what_builds_the_world_counts),
-        cmocka_unit_test(too_much_in_the_file_leaves_no_queue),
+        cmocka_unit_test(slices_and_threads_find_the_same_limit),
+        cmocka_unit_test(only_the_commands_that_build_the_world_are_used),
+        cmocka_unit_test(an_overload_in_the_file_leaves_no_queue),
         cmocka_unit_test(a_cache_is_as_warm_as_in_service),
-        cmocka_unit_test(failures_of_the_own_load_stay_out),
-        cmocka_unit_test(own_goals_see_only_the_step),
-        cmocka_unit_test(a_step_ends_early_only_if_it_would_break),
-        cmocka_unit_test(own_goals_replace_the_usual_ones),
-        cmocka_unit_test(people_who_stay_outside_end_it),
-        cmocka_unit_test(a_growing_queue_ends_it),
+        cmocka_unit_test(failures_at_the_files_load_are_excluded),
+        cmocka_unit_test(custom_goals_see_only_the_step),
+        cmocka_unit_test(a_step_ends_early_only_if_it_would_fail),
+        cmocka_unit_test(custom_goals_replace_the_default_ones),
+        cmocka_unit_test(users_who_cannot_connect_set_the_limit),
+        cmocka_unit_test(a_growing_queue_sets_the_limit),
         cmocka_unit_test(a_limit_stays_just_below_the_capacity_of_a_worker),
         cmocka_unit_test(messages_in_front_of_a_broker_count_as_backlog),
         cmocka_unit_test(a_backlog_drains_after_an_overload),
         cmocka_unit_test(the_rounded_limit_never_exceeds_the_load_that_passed),
         cmocka_unit_test(a_closed_loop_is_counted_after_its_first_round),
-        cmocka_unit_test(a_lost_write_ends_it),
+        cmocka_unit_test(a_lost_write_sets_the_limit),
         cmocka_unit_test(there_may_be_no_limit),
-        cmocka_unit_test(what_is_wrong_is_refused_at_once)};
+        cmocka_unit_test(an_invalid_search_is_rejected_at_once)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     limit_close(search);
     return failed;

@@ -14,10 +14,10 @@
 
 static struct limit_search *search;
 
-static const struct limit_result *found(const char *script, uint32_t walls, bool goes_back)
+static const struct limit_result *found(const char *script, uint32_t walls, bool checks_recovery)
 {
     const struct limit_options options = {
-        .file = "test.lab", .walls = walls, .seeds = 1, .no_way_back = !goes_back};
+        .file = "test.lab", .walls = walls, .seeds = 1, .no_way_back = !checks_recovery};
     struct limit_trouble trouble;
     search = limit_open(script, strlen(script), &options, &trouble);
     if (search == NULL)
@@ -37,7 +37,7 @@ static int search_close(void **unused)
 }
 
 /* Checks a bottleneck. `moved` lists the raised settings, such as "web.maxThreads=6 ...". */
-static void wall_is(const struct limit_wall *wall, const char *moved, const char *words)
+static void assert_bottleneck(const struct limit_wall *wall, const char *moved, const char *words)
 {
     char said[512];
     struct text text = TEXT(said);
@@ -55,7 +55,7 @@ static void wall_is(const struct limit_wall *wall, const char *moved, const char
 #define MACHINES "machine u\nmachine m1\nmachine m2\nmachine m3\n"
 #define USERS    "add client users on u op=http arrival=constant "
 
-static void threads_and_then_the_cores(void **unused)
+static void threads_are_the_first_bottleneck_and_cores_the_next(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -63,14 +63,15 @@ static void threads_and_then_the_cores(void **unused)
                        "to=web rate=40/s\n",
               2, false);
     assert_in_range(result->limit, 44, 47);
-    wall_is(&result->walls[0], "web.maxThreads=6", "the thread pool of web (maxThreads=3)");
+    assert_bottleneck(&result->walls[0], "web.maxThreads=6",
+                      "the thread pool of web (maxThreads=3)");
     assert_string_equal(result->walls[0].words[LANGUAGE_KO], "web의 스레드 풀(maxThreads=3)");
     assert_in_range(result->walls[0].limit, 75, 81);
     assert_non_null(
         strstr(result->walls[1].words[LANGUAGE_EN], "CPU on m1 (cores=2; hosting web)"));
 }
 
-static void twins_move_together_and_their_full_threads_are_not_blamed(void **unused)
+static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -79,8 +80,8 @@ static void twins_move_together_and_their_full_threads_are_not_blamed(void **unu
                        "add balancer lb on m3 to=w1,w2\n" USERS "to=lb rate=80/s\n",
               1, false);
     assert_in_range(result->limit, 95, 101);
-    wall_is(&result->walls[0], "m1.cores=4 m2.cores=4",
-            "CPU on m1 and m2 (cores=2; hosting w1 and w2)");
+    assert_bottleneck(&result->walls[0], "m1.cores=4 m2.cores=4",
+                      "CPU on m1 and m2 (cores=2; hosting w1 and w2)");
 }
 
 static void a_lock_is_named_and_so_is_the_path_that_was_measured(void **unused)
@@ -92,30 +93,30 @@ static void a_lock_is_named_and_so_is_the_path_that_was_measured(void **unused)
                        "to=web route=buy rate=40/s connections=500\n",
               1, false);
     assert_in_range(result->limit, 47, 51);
-    wall_is(&result->walls[0], "", "lock contention in the route buy");
+    assert_bottleneck(&result->walls[0], "", "lock contention in the route buy");
     assert_int_equal(result->outcomes.count, 1);
     assert_string_equal(result->outcomes.list[0].name, "sold-out");
     assert_true(result->outcomes.list[0].runs > 200);
 }
 
-static void an_idle_twin_is_not_blamed(void **unused)
+static void an_idle_peer_is_not_blamed(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(
         MACHINES "add server idle on m1 service=40ms\nadd server web on m2 service=40ms\n" USERS
                  "to=web rate=40/s\n",
         1, false);
-    wall_is(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
+    assert_bottleneck(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
 }
 
-static void a_lightly_loaded_twin_is_not_blamed(void **unused)
+static void a_lightly_loaded_peer_is_not_blamed(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
         found(MACHINES "add server w1 on m1 service=40ms\nadd server w2 on m2 service=40ms\n"
                        "add balancer lb on m3 to=w1,w2 weights=1,9\n" USERS "to=lb rate=40/s\n",
               1, false);
-    wall_is(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting w2)");
+    assert_bottleneck(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting w2)");
 }
 
 /* One thread completes 100 messages a second, whenever it commits their offsets. */
@@ -130,17 +131,18 @@ static void auto_commit_is_no_growing_backlog(void **unused)
     assert_true(result->cured);
 }
 
-static void two_walls_at_one_place_are_both_named(void **unused)
+static void two_bottlenecks_at_the_same_load_are_both_named(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(
         MACHINES "add server web on m1 service=40ms maxThreads=2\n" USERS "to=web rate=40/s\n", 1,
         false);
-    wall_is(&result->walls[0], "web.maxThreads=4 m1.cores=4",
-            "the thread pool of web (maxThreads=2), and CPU on m1 (cores=2; hosting web)");
+    assert_bottleneck(
+        &result->walls[0], "web.maxThreads=4 m1.cores=4",
+        "the thread pool of web (maxThreads=2), and CPU on m1 (cores=2; hosting web)");
 }
 
-static void a_pool_and_the_connections_of_its_database(void **unused)
+static void a_pool_is_named_before_the_connection_limit_of_its_database(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -149,14 +151,15 @@ static void a_pool_and_the_connections_of_its_database(void **unused)
                        "to=web rate=50/s\n",
               2, false);
     assert_in_range(result->limit, 55, 60);
-    wall_is(&result->walls[0], "web.maximumPoolSize=6",
-            "the connection pool of web (maximumPoolSize=3)");
-    wall_is(&result->walls[1], "db.max_connections=36 web.maximumPoolSize=12",
-            "the connection limit of db (max_connections=9), and the connection pool of web "
-            "(maximumPoolSize=6)");
+    assert_bottleneck(&result->walls[0], "web.maximumPoolSize=6",
+                      "the connection pool of web (maximumPoolSize=3)");
+    assert_bottleneck(
+        &result->walls[1], "db.max_connections=36 web.maximumPoolSize=12",
+        "the connection limit of db (max_connections=9), and the connection pool of web "
+        "(maximumPoolSize=6)");
 }
 
-static void a_card(void **unused)
+static void a_network_card_can_be_the_bottleneck(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -164,24 +167,24 @@ static void a_card(void **unused)
                        "to=web rate=40/s\n",
               1, false);
     assert_in_range(result->limit, 44, 50);
-    wall_is(&result->walls[0], "m1.bandwidth=8Mbit",
-            "network bandwidth on m1 (bandwidth=4Mbit; hosting web)");
+    assert_bottleneck(&result->walls[0], "m1.bandwidth=8Mbit",
+                      "network bandwidth on m1 (bandwidth=4Mbit; hosting web)");
 }
 
 /* No metric shows the link as saturated, so it is found by trying every setting that can be
  * raised. */
-static void a_link(void **unused)
+static void a_network_link_can_be_the_bottleneck(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
         found(MACHINES "network bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
                        "to=web rate=40/s\n",
               1, false);
-    wall_is(&result->walls[0], "network.bandwidth=8Mbit",
-            "the network between the hosts (bandwidth=4Mbit)");
+    assert_bottleneck(&result->walls[0], "network.bandwidth=8Mbit",
+                      "the network between the hosts (bandwidth=4Mbit)");
 }
 
-static void the_ports_of_a_balancer(void **unused)
+static void the_ports_of_a_balancer_can_be_the_bottleneck(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(
@@ -189,11 +192,11 @@ static void the_ports_of_a_balancer(void **unused)
                  "add balancer lb on m3 to=web\nadd client crowd on u to=lb op=ws connections=50\n",
         1, false);
     assert_in_range(result->limit, 96, 100);
-    wall_is(&result->walls[0], "m3.ip_local_port_range=1024 65535",
-            "ephemeral ports on m3 (ip_local_port_range=\"5000 5099\"; hosting lb)");
+    assert_bottleneck(&result->walls[0], "m3.ip_local_port_range=1024 65535",
+                      "ephemeral ports on m3 (ip_local_port_range=\"5000 5099\"; hosting lb)");
 }
 
-static void a_disk(void **unused)
+static void a_disk_can_be_the_bottleneck(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -202,8 +205,8 @@ static void a_disk(void **unused)
                        "add client users on u to=cache value=4KB arrival=constant rate=40/s\n",
               1, false);
     assert_in_range(result->limit, 30, 50);
-    wall_is(&result->walls[0], "m1.disk-bandwidth=800KB",
-            "disk throughput on m1 (disk-bandwidth=200KB; hosting cache)");
+    assert_bottleneck(&result->walls[0], "m1.disk-bandwidth=800KB",
+                      "disk throughput on m1 (disk-bandwidth=200KB; hosting cache)");
 }
 
 static void a_hot_row_has_no_setting(void **unused)
@@ -216,7 +219,7 @@ static void a_hot_row_has_no_setting(void **unused)
               2, false);
     assert_in_range(result->limit, 40, 48);
     assert_int_equal(result->wall_count, 1);
-    wall_is(&result->walls[0], "", "row lock contention in db");
+    assert_bottleneck(&result->walls[0], "", "row lock contention in db");
 }
 
 static void a_hot_row_waits_for_each_fsync(void **unused)
@@ -227,16 +230,17 @@ static void a_hot_row_waits_for_each_fsync(void **unused)
                        "add server web on m1 calls=db calls_op=update calls_keys=1\n" USERS
                        "to=web rate=40/s\n",
               1, false);
-    wall_is(&result->walls[0], "m2.fsync=5ms",
-            "row lock contention in db, and fsync latency on m2 (fsync=20ms; hosting db)");
+    assert_bottleneck(
+        &result->walls[0], "m2.fsync=5ms",
+        "row lock contention in db, and fsync latency on m2 (fsync=20ms; hosting db)");
 }
 
-static const char *way_back(const struct limit_result *result)
+static const char *describe_recovery(const struct limit_result *result)
 {
     static char said[512];
     struct text text = TEXT(said);
     text_clear(&text);
-    limit_back_add(&text, result, LANGUAGE_EN);
+    limit_recovery_append(&text, result, LANGUAGE_EN);
     return said;
 }
 
@@ -244,45 +248,48 @@ static const char *way_back(const struct limit_result *result)
     MACHINES "add server web on m1 stack=tomcat service=20ms\n" USERS "to=web rate=80/s "          \
              "timeout=1s"
 
-static void without_retries_going_back_cures_it(void **unused)
+static void without_retries_the_system_recovers_when_the_load_drops(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(SHOP " connections=50\n", 1, true);
     assert_true(result->cured);
     assert_in_range(result->recovers_at, result->limit * 79 / 100, result->limit * 81 / 100 + 1);
-    assert_null(strstr(way_back(result), "keeps failing"));
+    assert_null(strstr(describe_recovery(result), "keeps failing"));
 }
 
-static void retries_keep_it_down(void **unused)
+static void retries_prevent_recovery(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
     assert_false(result->cured);
     assert_in_range(result->recovers_at, 9, 21);
-    assert_non_null(strstr(way_back(result), "keeps failing"));
+    assert_non_null(strstr(describe_recovery(result), "keeps failing"));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(threads_and_then_the_cores, search_close),
-        cmocka_unit_test_teardown(twins_move_together_and_their_full_threads_are_not_blamed,
+        cmocka_unit_test_teardown(threads_are_the_first_bottleneck_and_cores_the_next,
+                                  search_close),
+        cmocka_unit_test_teardown(peers_are_raised_together_and_their_busy_threads_are_not_blamed,
                                   search_close),
         cmocka_unit_test_teardown(a_lock_is_named_and_so_is_the_path_that_was_measured,
                                   search_close),
-        cmocka_unit_test_teardown(an_idle_twin_is_not_blamed, search_close),
-        cmocka_unit_test_teardown(a_lightly_loaded_twin_is_not_blamed, search_close),
+        cmocka_unit_test_teardown(an_idle_peer_is_not_blamed, search_close),
+        cmocka_unit_test_teardown(a_lightly_loaded_peer_is_not_blamed, search_close),
         cmocka_unit_test_teardown(auto_commit_is_no_growing_backlog, search_close),
-        cmocka_unit_test_teardown(two_walls_at_one_place_are_both_named, search_close),
-        cmocka_unit_test_teardown(a_pool_and_the_connections_of_its_database, search_close),
-        cmocka_unit_test_teardown(a_card, search_close),
-        cmocka_unit_test_teardown(a_link, search_close),
-        cmocka_unit_test_teardown(the_ports_of_a_balancer, search_close),
-        cmocka_unit_test_teardown(a_disk, search_close),
+        cmocka_unit_test_teardown(two_bottlenecks_at_the_same_load_are_both_named, search_close),
+        cmocka_unit_test_teardown(a_pool_is_named_before_the_connection_limit_of_its_database,
+                                  search_close),
+        cmocka_unit_test_teardown(a_network_card_can_be_the_bottleneck, search_close),
+        cmocka_unit_test_teardown(a_network_link_can_be_the_bottleneck, search_close),
+        cmocka_unit_test_teardown(the_ports_of_a_balancer_can_be_the_bottleneck, search_close),
+        cmocka_unit_test_teardown(a_disk_can_be_the_bottleneck, search_close),
         cmocka_unit_test_teardown(a_hot_row_has_no_setting, search_close),
         cmocka_unit_test_teardown(a_hot_row_waits_for_each_fsync, search_close),
-        cmocka_unit_test_teardown(without_retries_going_back_cures_it, search_close),
-        cmocka_unit_test_teardown(retries_keep_it_down, search_close),
+        cmocka_unit_test_teardown(without_retries_the_system_recovers_when_the_load_drops,
+                                  search_close),
+        cmocka_unit_test_teardown(retries_prevent_recovery, search_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

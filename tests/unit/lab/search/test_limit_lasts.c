@@ -23,7 +23,7 @@ static const struct limit_result *run_search(const char *script, uint32_t seeds)
     if (!search)
         fail_msg("%s", trouble.words);
     /* A later stage would search again without the rate limiters that keep these systems small. */
-    while (limit_result(search)->stage <= LIMIT_SEEDING)
+    while (limit_result(search)->stage <= LIMIT_VERIFYING)
         limit_work(search, 1000);
     limit_answer_add(&TEXT_CLEARED(answer), limit_result(search), LANGUAGE_EN);
     return limit_result(search);
@@ -142,7 +142,7 @@ static void a_count_that_passes_by_coincidence_is_no_limit(void **state)
                    "add client users on m to=lb op=http rate=max think=100ms connections=2\n",
                    1);
     assert_true(result->highest >= 2);
-    assert_int_equal(result->outcome, LIMIT_NEVER_HOLDS);
+    assert_int_equal(result->outcome, LIMIT_NEVER_PASSES);
 }
 
 static void a_limit_of_websockets_says_that_connecting_was_not_measured(void **state)

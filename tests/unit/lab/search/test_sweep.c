@@ -25,7 +25,7 @@ static int sh(const char *words)
     return shell_run(line, output, sizeof output);
 }
 
-static void assert_said(const char *words)
+static void assert_output_has(const char *words)
 {
     if (!strstr(output, words))
         fail_msg("no `%s` in: %s", words, output);
@@ -65,7 +65,7 @@ static void each_setting_has_a_run_of_its_own(void **state)
 
 /* A file with that line after a `run`, the command that repeats the run and a shared run all
  * agree. */
-static void a_setting_with_a_time_acts_at_that_time(void **state)
+static void a_timed_setting_applies_at_its_time(void **state)
 {
     (void)state;
     assert_int_equal(
@@ -83,9 +83,9 @@ static void a_setting_with_a_time_acts_at_that_time(void **state)
     assert_string_equal(output, "4\n");
     assert_int_equal(sh("$O sweep w.lab --seeds 1 --vary '@400ms=,kill cache' --csv | $O merge -"),
                      0);
-    assert_said("outage run w.lab --seed 1 --set '@400ms=kill cache'\n");
+    assert_output_has("outage run w.lab --seed 1 --set '@400ms=kill cache'\n");
     assert_int_equal(sh("$O sweep w.lab --seeds 1 --vary '@5s=,kill cache' 2>&1"), 2);
-    assert_said("`@5s=kill cache` has no effect because the run ends at 1s");
+    assert_output_has("`@5s=kill cache` has no effect because the run ends at 1s");
     assert_int_equal(sh("grep -v ^run w.lab > open.lab;"
                         "$O run open.lab --set '@70s=kill cache' --csv | tail -1 | cut -d, -f1"),
                      0);
@@ -103,7 +103,7 @@ static void the_worst_run_has_the_lowest_hit_rate(void **state)
            " --metric web.cache_hit_rate\"; $H > hits && $H --csv | $O merge - | cmp - hits &&"
            "grep 'worst run' hits"),
         0);
-    assert_said("--set web.cache_ttl=100ms\n");
+    assert_output_has("--set web.cache_ttl=100ms\n");
 }
 
 /* More `replicas` are a benefit to a database but a cost to an autoscaler. */
@@ -117,10 +117,10 @@ static void a_merge_keeps_the_sense_of_an_ambiguous_name(void **state)
            "eval $R > standby && eval $R --csv | $O merge - | cmp - standby &&"
            "grep 'worst run' standby"),
         0);
-    assert_said("kill copy");
+    assert_output_has("kill copy");
 }
 
-static void parts_are_joined_in_any_order(void **state)
+static void shards_can_be_merged_in_any_order(void **state)
 {
     (void)state;
     assert_int_equal(sh("for i in 1 2 3; do $S --csv --shard $i/3 > part$i; done;"
@@ -131,30 +131,30 @@ static void parts_are_joined_in_any_order(void **state)
     assert_int_equal(sh("$S > table; $O merge part2 part1 part3 | cmp - table"), 0);
     assert_int_equal(sh("$S --json > json; $O merge --json - < all | cmp - json"), 0);
     assert_int_equal(sh("cat table"), 0);
-    assert_said("\n  worst run: outage run w.lab --seed ");
+    assert_output_has("\n  worst run: outage run w.lab --seed ");
     assert_int_equal(
         sh("$O merge --svg all.svg < all - >/dev/null && grep -c '<svg\\|</svg>' all.svg"), 0);
     assert_string_equal(output, "2\n");
 }
 
-static void what_is_no_line_is_said_with_its_place(void **state)
+static void an_invalid_line_is_reported_with_its_position(void **state)
 {
     (void)state;
     assert_int_equal(sh("head -c -9 one > torn; $O merge part1 torn 2>&1"), 2);
-    assert_said("torn:9:1: this is not a complete row");
+    assert_output_has("torn:9:1: this is not a complete row");
     assert_int_equal(sh("$O merge w.lab 2>&1"), 2);
-    assert_said("w.lab:1:1: this is not a complete row");
+    assert_output_has("w.lab:1:1: this is not a complete row");
     assert_int_equal(sh("sed '2s/,1,1,everysec,[0-9]*/,1,1,everysec,777/' one > other;"
                         "$O merge one other 2>&1"),
                      2);
-    assert_said("twice with different results");
-    assert_said("outage run w.lab --seed 1 --set cache.appendfsync=everysec\n");
+    assert_output_has("twice with different results");
+    assert_output_has("outage run w.lab --seed 1 --set cache.appendfsync=everysec\n");
     assert_int_equal(sh("$O sweep w.lab --seeds 1 --csv | $O merge one - 2>&1"), 2);
-    assert_said("-:2:1: this row's columns differ");
+    assert_output_has("-:2:1: this row's columns differ");
 }
 
 /* Every error is reported before anything runs, in one line or with the usage. */
-static void wrong_words_are_said_first(void **state)
+static void invalid_arguments_are_reported_before_any_run(void **state)
 {
     static const char *const rows[][2] = {
         {"--vary cache.apendfsync=no", "did you mean `appendfsync`?"},
@@ -181,7 +181,7 @@ static void wrong_words_are_said_first(void **state)
         char line[256];
         snprintf(line, sizeof line, "$O sweep w.lab %s 2>&1", rows[i][0]);
         assert_int_equal(sh(line), 2);
-        assert_said(rows[i][1]);
+        assert_output_has(rows[i][1]);
         assert_null(strstr(output, "file,variant"));
     }
 }
@@ -195,15 +195,15 @@ static void a_run_that_ends_early_names_itself(void **state)
                         "echo 'set orders rate=5/s'; } > f.lab;"
                         "$O sweep f.lab --seeds 4 --csv 2>&1 >lines"),
                      2);
-    assert_said("f.lab:7:5: unknown name `orders`");
-    assert_said("\n  outage run f.lab --seed 4\n");
+    assert_output_has("f.lab:7:5: unknown name `orders`");
+    assert_output_has("\n  outage run f.lab --seed 4\n");
     assert_int_equal(sh("grep -c 'f.lab,,,1,4,,,,0,f.lab:7:5: unknown' lines"), 0);
     assert_int_equal(
         sh("{ cat w.lab; echo 'expect orders.latency_p99 < 2500us'; } > e.lab;"
            "$O sweep e.lab --vary 'cache.appendfsync=\"everysec\",always' --seeds 1,2"),
         1);
-    assert_said("An expect failed in 2 of 4 runs. To reproduce the first failure:\n"
-                "  outage run e.lab --seed 1 --set cache.appendfsync=always\n");
+    assert_output_has("An expect failed in 2 of 4 runs. To reproduce the first failure:\n"
+                      "  outage run e.lab --seed 1 --set cache.appendfsync=always\n");
 }
 
 /* The values are chosen so that their ranks can be counted by hand. */
@@ -220,9 +220,9 @@ static void statistics_are_values_that_a_run_had(void **state)
         run->group = sweep_group(&results, 1, labels);
         run->seed = 40 - i;
         run->values[0] = run->values[1] = (int64_t)(i * 7 % 40) + 1; /* 1 to 40, each once */
-        sweep_keep(&results, run);
+        sweep_add_run(&results, run);
     }
-    assert_null(sweep_order(&results));
+    assert_null(sweep_sort_runs(&results));
     struct sweep_statistics found = sweep_statistics(results.groups[0], &results.columns, 0);
     assert_int_equal(found.runs, 40);
     assert_int_equal(found.low, 2);
@@ -259,12 +259,12 @@ int main(void)
         cmocka_unit_test(the_lines_are_the_same_on_any_number_of_threads),
         cmocka_unit_test(a_line_is_the_run_that_it_names),
         cmocka_unit_test(each_setting_has_a_run_of_its_own),
-        cmocka_unit_test(a_setting_with_a_time_acts_at_that_time),
+        cmocka_unit_test(a_timed_setting_applies_at_its_time),
         cmocka_unit_test(the_worst_run_has_the_lowest_hit_rate),
         cmocka_unit_test(a_merge_keeps_the_sense_of_an_ambiguous_name),
-        cmocka_unit_test(parts_are_joined_in_any_order),
-        cmocka_unit_test(what_is_no_line_is_said_with_its_place),
-        cmocka_unit_test(wrong_words_are_said_first),
+        cmocka_unit_test(shards_can_be_merged_in_any_order),
+        cmocka_unit_test(an_invalid_line_is_reported_with_its_position),
+        cmocka_unit_test(invalid_arguments_are_reported_before_any_run),
         cmocka_unit_test(a_run_that_ends_early_names_itself),
         cmocka_unit_test(statistics_are_values_that_a_run_had),
     };

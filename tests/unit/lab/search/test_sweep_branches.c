@@ -90,15 +90,15 @@ static void plan_make(struct sweep_plan *plan, struct sweep_columns *columns)
     text_add(&text, below(8) ? "run 3s\nexpect users.failed == 0\n" : "");
     if (!below(5) || !strstr(script, "run "))
         plan->until_ns = (3 + below(3)) * SECOND_NS;
-    plan->script = sweep_words(script, text.used);
+    plan->script = sweep_copy_string(script, text.used);
     plan->bytes = text.used;
     for (unsigned i = 1 + below(3); i > 0; i--) {
         const char *form = ONE_OF(varied), *time = strstr(form, "%u");
         snprintf(words, sizeof words, "%.*s%u%s", time ? (int)(time - form) : 0, form, below(4),
                  time ? time + 2 : "");
-        sweep_setting_take(plan, time ? words : form, true, &error); /* A duplicate is rejected. */
+        sweep_parse_setting(plan, time ? words : form, true, &error); /* A duplicate is rejected. */
     }
-    assert_true(sweep_seeds_take(plan, below(3) ? "7" : "1..2", &error));
+    assert_true(sweep_parse_seeds(plan, below(3) ? "7" : "1..2", &error));
     uint64_t shards = below(4) ? 1 : 2 + below(2);
     assert_true(sweep_plan_count(plan, 1 + below(shards), shards, &error));
 }
@@ -160,12 +160,12 @@ static void sweep_compare(struct sweep_plan *plan, struct tally *tally)
 {
     tally->plan = plan;
     tally->next = plan->first;
-    assert_true(sweep_crew(plan, compare, tally));
+    assert_true(sweep_run_all(plan, compare, tally));
     assert_int_equal(tally->next, plan->end);
     sweep_plan_close(plan);
 }
 
-static void a_run_from_a_copy_is_the_run_alone(void **state)
+static void a_run_from_a_copy_equals_a_separate_run(void **state)
 {
     struct tally tally = {0};
     struct sweep_plan plan;
@@ -191,15 +191,15 @@ static uint64_t copied_in(const char *end, const char *first, const char *second
     struct sweep_plan plan = {
         .file = "w.lab", .until_ns = TIME_NEVER, .jobs = jobs, .columns = &columns};
     plan.bytes = (size_t)snprintf(script, sizeof script, "%s%s", world, end);
-    plan.script = sweep_words(script, plan.bytes);
-    assert_true(sweep_setting_take(&plan, first, true, &error) &&
-                sweep_setting_take(&plan, second, true, &error) &&
-                sweep_seeds_take(&plan, "1..3", &error) && sweep_plan_count(&plan, 1, 1, &error));
+    plan.script = sweep_copy_string(script, plan.bytes);
+    assert_true(sweep_parse_setting(&plan, first, true, &error) &&
+                sweep_parse_setting(&plan, second, true, &error) &&
+                sweep_parse_seeds(&plan, "1..3", &error) && sweep_plan_count(&plan, 1, 1, &error));
     sweep_compare(&plan, &tally);
     return tally.copied;
 }
 
-static void each_beginning_is_simulated_once(void **state)
+static void each_common_prefix_is_simulated_once(void **state)
 {
     static const char faults[] = "@2s=,kill cache,kill web";
     (void)state;
@@ -214,8 +214,8 @@ static void each_beginning_is_simulated_once(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_run_from_a_copy_is_the_run_alone),
-        cmocka_unit_test(each_beginning_is_simulated_once),
+        cmocka_unit_test(a_run_from_a_copy_equals_a_separate_run),
+        cmocka_unit_test(each_common_prefix_is_simulated_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

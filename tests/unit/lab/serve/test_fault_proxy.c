@@ -28,7 +28,7 @@ static void only_this_computer_is_a_target(void **state)
     for (size_t i = 0; i < sizeof here / sizeof *here; i++)
         assert_int_equal(read_one(here[i]), TARGET_OK);
     for (size_t i = 0; i < sizeof elsewhere / sizeof *elsewhere; i++)
-        assert_int_equal(read_one(elsewhere[i]), TARGET_ELSEWHERE);
+        assert_int_equal(read_one(elsewhere[i]), TARGET_NOT_LOCAL);
     assert_int_equal(read_one("127.0.0.1:5432"), TARGET_BAD_FORM);
     assert_int_equal(read_one("db=localhost"), TARGET_BAD_FORM);
     assert_int_equal(read_one("d b=localhost:1"), TARGET_BAD_NAME);
@@ -36,14 +36,14 @@ static void only_this_computer_is_a_target(void **state)
     assert_int_equal(read_one("db=localhost:65536"), TARGET_BAD_PORT);
     struct targets two = {0};
     assert_int_equal(targets_add(&two, "a=localhost:7001"), TARGET_OK);
-    assert_int_equal(targets_add(&two, "a=localhost:7005"), TARGET_TWICE);
+    assert_int_equal(targets_add(&two, "a=localhost:7005"), TARGET_DUPLICATE_NAME);
     assert_int_equal(targets_add(&two, "b=localhost:7005"), TARGET_OK);
     assert_int_equal(targets_check_ports(&two, 7000), TARGET_OWN_PORT);
     assert_int_equal(targets_check_ports(&two, 7002), TARGET_OK);
     assert_int_equal(targets_check_ports(&two, 65535), TARGET_NO_PORTS);
 }
 
-static void an_answer_follows_a_half_close(void **state)
+static void a_response_arrives_after_a_half_close(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
@@ -62,7 +62,7 @@ static void an_answer_follows_a_half_close(void **state)
     close(ends.app);
 }
 
-static void a_cut_holds_bytes_and_closes_until_tcp_would_send_again(void **state)
+static void a_partition_holds_data_and_closes_until_tcp_would_retransmit(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
@@ -76,7 +76,7 @@ static void a_cut_holds_bytes_and_closes_until_tcp_would_send_again(void **state
     close(ends.app);
     TURN_UNTIL(rig, look_at(rig)->counts.gave_up == 1);
     assert_quiet(rig, ends.server);
-    through_set(rig->through, 0, LINE_WELL);
+    through_set(rig->through, 0, LINE_HEALTHY);
     time_goes(rig, 2199); /* Retransmissions are at 0.2, 0.6, 1.4, 3.0 and 6.2 s. */
     assert_quiet(rig, ends.server);
     assert_int_equal(look_at(rig)->links, 1);
@@ -97,7 +97,7 @@ static void a_frozen_server_accepts_and_answers_later(void **state)
     put(rig, app, "ask");
     time_goes(rig, 60000);
     assert_quiet(rig, rig->server);
-    through_set(rig->through, 0, LINE_WELL);
+    through_set(rig->through, 0, LINE_HEALTHY);
     int server = server_accept(rig);
     assert_gets(rig, server, "ask");
     put(rig, server, "answer");
@@ -106,7 +106,7 @@ static void a_frozen_server_accepts_and_answers_later(void **state)
     ends_close((struct ends){app, server});
 }
 
-static void slow_answers_keep_their_order(void **state)
+static void slow_responses_keep_their_order(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
@@ -120,23 +120,23 @@ static void slow_answers_keep_their_order(void **state)
     time_goes(rig, 1);
     assert_gets(rig, ends.app, "one");
     assert_quiet(rig, ends.app);
-    through_set(rig->through, 0, LINE_WELL);
+    through_set(rig->through, 0, LINE_HEALTHY);
     put(rig, ends.server, "three");
     assert_gets(rig, ends.app, "twothree");
     ends_close(ends);
 }
 
-static void a_lost_answer_ends_in_a_reset_and_spares_the_idle(void **state)
+static void a_dropped_response_ends_in_a_reset_but_spares_idle_connections(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig), idle = ends_open(rig);
-    through_set(rig->through, 0, LINE_LOSES);
+    through_set(rig->through, 0, LINE_DROPS_RESPONSES);
     put(rig, ends.app, "COMMIT");
     assert_gets(rig, ends.server, "COMMIT");
     put(rig, ends.server, "done");
     TURN_UNTIL(rig, look_at(rig)->counts.lost == 1);
     assert_quiet(rig, ends.app);
-    through_set(rig->through, 0, LINE_WELL);
+    through_set(rig->through, 0, LINE_HEALTHY);
     assert_fails(rig, ends.app, ECONNRESET);
     put(rig, idle.app, "ask");
     assert_gets(rig, idle.server, "ask");
@@ -153,7 +153,7 @@ static void a_kill_resets_and_refuses(void **state)
     assert_fails(rig, ends.server, ECONNRESET);
     int late = app_open(rig);
     assert_fails(rig, late, ECONNREFUSED);
-    assert_true(through_set(rig->through, 0, LINE_WELL));
+    assert_true(through_set(rig->through, 0, LINE_HEALTHY));
     ends_close(ends_open(rig));
     ends_close(ends);
     close(late);
@@ -179,7 +179,7 @@ static void a_flood_is_held_back_and_comes_back_unchanged(void **state)
         sent += (size_t)bytes;
     assert_in_range(look_at(rig)->held, 1, THROUGH_FLOW_BYTES);
     assert_true(sent > THROUGH_FLOW_BYTES);
-    through_set(rig->through, 0, LINE_WELL);
+    through_set(rig->through, 0, LINE_HEALTHY);
     while (got < sent) {
         through_turn(rig->through);
         ssize_t bytes = recv(ends.server, in, PART, MSG_PEEK);
@@ -193,7 +193,7 @@ static void a_flood_is_held_back_and_comes_back_unchanged(void **state)
     ends_close(ends);
 }
 
-static void thousands_wait_and_the_longest_comes_first(void **state)
+static void thousands_of_waiting_connections_are_sorted_by_wait_time(void **state)
 {
     struct rig *rig = *state;
     static struct ends all[2000];
@@ -220,7 +220,7 @@ static void thousands_wait_and_the_longest_comes_first(void **state)
     }
 }
 
-static void without_descriptors_it_resets_and_goes_on(void **state)
+static void without_descriptors_the_proxy_resets_connections_and_continues(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
@@ -240,7 +240,7 @@ static void without_descriptors_it_resets_and_goes_on(void **state)
     close(app);
 }
 
-static void a_server_that_is_down_is_told_once(void **state)
+static void a_server_that_is_down_is_reported_once(void **state)
 {
     static struct rig rig;
     (void)state;
@@ -257,7 +257,7 @@ static void a_server_that_is_down_is_told_once(void **state)
     rig_close(&rig);
 }
 
-static void a_port_in_use_is_named_or_passed_over(void **state)
+static void a_port_in_use_is_reported_or_skipped(void **state)
 {
     struct rig *rig = *state;
     struct targets targets = {{*through_target(rig->through, 0)}, 1};
@@ -268,7 +268,7 @@ static void a_port_in_use_is_named_or_passed_over(void **state)
     assert_int_equal(failed, rig->port);
     options.port = 0;
     struct through *second = through_open(&targets, &options, &failed);
-    through_look(second, 0, &rig->look);
+    through_snapshot(second, 0, &rig->look);
     assert_true(rig->look.port > rig->port);
     through_close(second);
 }
@@ -278,13 +278,13 @@ static void assert_answers(struct rig *rig, const char *typed, const char *part)
     char line[64], answer[2048] = "";
     FILE *to = fmemopen(answer, sizeof answer, "w");
     snprintf(line, sizeof line, "%s", typed);
-    assert_true(through_typed(rig->through, line, LANGUAGE_EN, to));
+    assert_true(through_run_command(rig->through, line, LANGUAGE_EN, to));
     fclose(to);
     if (!strstr(answer, part))
         fail_msg("`%s` answers: %s", typed, answer);
 }
 
-static void words_set_faults_and_wrong_ones_change_nothing(void **state)
+static void commands_set_faults_and_invalid_ones_change_nothing(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
@@ -298,7 +298,7 @@ static void words_set_faults_and_wrong_ones_change_nothing(void **state)
     put(rig, ends.app, "secret");
     time_goes(rig, 2500);
     assert_answers(rig, "status", "waiting 2.5 s, sent 6 B, received 0 B");
-    assert_false(through_typed(rig->through, (char[]){"quit"}, LANGUAGE_EN, stdout));
+    assert_false(through_run_command(rig->through, (char[]){"quit"}, LANGUAGE_EN, stdout));
     ends_close(ends);
 }
 
@@ -322,17 +322,17 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_this_computer_is_a_target),
-        WITH_RIG(an_answer_follows_a_half_close),
-        WITH_RIG(a_cut_holds_bytes_and_closes_until_tcp_would_send_again),
+        WITH_RIG(a_response_arrives_after_a_half_close),
+        WITH_RIG(a_partition_holds_data_and_closes_until_tcp_would_retransmit),
         WITH_RIG(a_frozen_server_accepts_and_answers_later),
-        WITH_RIG(slow_answers_keep_their_order),
-        WITH_RIG(a_lost_answer_ends_in_a_reset_and_spares_the_idle),
+        WITH_RIG(slow_responses_keep_their_order),
+        WITH_RIG(a_dropped_response_ends_in_a_reset_but_spares_idle_connections),
         WITH_RIG(a_kill_resets_and_refuses),
         WITH_RIG(a_flood_is_held_back_and_comes_back_unchanged),
-        WITH_RIG(thousands_wait_and_the_longest_comes_first),
-        WITH_RIG(without_descriptors_it_resets_and_goes_on),
-        cmocka_unit_test(a_server_that_is_down_is_told_once),
-        WITH_RIG(a_port_in_use_is_named_or_passed_over),
-        WITH_RIG(words_set_faults_and_wrong_ones_change_nothing)};
+        WITH_RIG(thousands_of_waiting_connections_are_sorted_by_wait_time),
+        WITH_RIG(without_descriptors_the_proxy_resets_connections_and_continues),
+        cmocka_unit_test(a_server_that_is_down_is_reported_once),
+        WITH_RIG(a_port_in_use_is_reported_or_skipped),
+        WITH_RIG(commands_set_faults_and_invalid_ones_change_nothing)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -37,7 +37,7 @@ static void found_add(struct text *text, const struct resp_parser *split,
 }
 
 /* Parses the input with a first chunk of `cut` bytes, followed by chunks of `step` bytes. */
-static void split_all(struct text *text, struct string said, size_t cut, size_t step)
+static void parse_in_chunks(struct text *text, struct string said, size_t cut, size_t step)
 {
     struct resp_parser split = {0};
     enum resp_parser_found found = RESP_PARSER_MORE;
@@ -91,17 +91,17 @@ static const struct {
     {SAID("POST / HTTP/1.1\r\nflushall\r\n"), "foreign\n"},
 };
 
-static void test_cut_at_every_byte(void **state)
+static void test_input_can_be_split_at_any_byte(void **state)
 {
     (void)state;
     char words[1000];
     struct text text = TEXT(words);
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
         struct string said = requests[i].said;
-        split_all(&text, said, 0, 1);
+        parse_in_chunks(&text, said, 0, 1);
         assert_string_equal(words, requests[i].found);
         for (size_t cut = 1; cut <= said.bytes; cut++) {
-            split_all(&text, said, cut, said.bytes);
+            parse_in_chunks(&text, said, cut, said.bytes);
             assert_string_equal(words, requests[i].found);
         }
     }
@@ -121,16 +121,16 @@ static struct string large_set(uint32_t bytes)
 
 /* The oversized request's error must be returned in order, and the next request must still be
  * parsed. */
-static void test_long_request(void **state)
+static void test_an_oversized_request_gets_its_error_in_order(void **state)
 {
     (void)state;
     static char words[REQUEST_BYTES_MAX + 100];
     struct text text = TEXT(words);
     struct string fits = large_set(REQUEST_BYTES_MAX - 20), longer = large_set(REQUEST_BYTES_MAX);
-    split_all(&text, fits, 0, 1000);
+    parse_in_chunks(&text, fits, 0, 1000);
     assert_memory_equal(words, "|SET|a|xxx", 10);
     assert_string_equal(words + text.used - 8, "x\n|PING\n");
-    split_all(&text, longer, 0, 1000);
+    parse_in_chunks(&text, longer, 0, 1000);
     assert_string_equal(words, "|SET of more than 1 MiB\n|PING\n");
     free((char *)fits.at);
     free((char *)longer.at);
@@ -138,7 +138,7 @@ static void test_long_request(void **state)
 
 /* An unterminated line, and arguments that are announced but never sent, must not exhaust
  * memory. */
-static void test_promises(void **state)
+static void test_announced_sizes_do_not_allocate_memory(void **state)
 {
     (void)state;
     static char line[70000];
@@ -159,7 +159,7 @@ static void test_promises(void **state)
 
 #define MS UINT64_C(1000000)
 
-static void test_side_by_side(void **state)
+static void test_simulated_time_follows_the_wall_clock(void **state)
 {
     (void)state;
     struct pace pace;
@@ -171,18 +171,18 @@ static void test_side_by_side(void **state)
 }
 
 /* A program that was suspended for a minute continues where it was. */
-static void test_stopped(void **state)
+static void test_a_suspended_program_does_not_skip_time(void **state)
 {
     (void)state;
     struct pace pace;
     pace_begin(&pace, 1000 * MS, 0);
     assert_int_equal(pace_due(&pace, 1100 * MS), 100 * MS);
-    assert_int_equal(pace_due(&pace, 61100 * MS), 100 * MS + PACE_MOST_NS);
-    assert_int_equal(pace_due(&pace, 61150 * MS), 150 * MS + PACE_MOST_NS);
+    assert_int_equal(pace_due(&pace, 61100 * MS), 100 * MS + PACE_MAX_GAP_NS);
+    assert_int_equal(pace_due(&pace, 61150 * MS), 150 * MS + PACE_MAX_GAP_NS);
 }
 
 /* The computer can simulate only 40 ms in every 100 ms. */
-static void test_too_slow(void **state)
+static void test_a_slow_computer_falls_behind(void **state)
 {
     (void)state;
     struct pace pace;
@@ -201,9 +201,12 @@ static void test_too_slow(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_cut_at_every_byte), cmocka_unit_test(test_long_request),
-        cmocka_unit_test(test_promises),          cmocka_unit_test(test_side_by_side),
-        cmocka_unit_test(test_stopped),           cmocka_unit_test(test_too_slow),
+        cmocka_unit_test(test_input_can_be_split_at_any_byte),
+        cmocka_unit_test(test_an_oversized_request_gets_its_error_in_order),
+        cmocka_unit_test(test_announced_sizes_do_not_allocate_memory),
+        cmocka_unit_test(test_simulated_time_follows_the_wall_clock),
+        cmocka_unit_test(test_a_suspended_program_does_not_skip_time),
+        cmocka_unit_test(test_a_slow_computer_falls_behind),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 #include "sim/net/external_ports.h"
 
 /* Runs for a while, and compares everything received since the connection's last request. */
-static void hears_all(struct world *world, uint32_t number, const char *expected)
+static void assert_received(struct world *world, uint32_t number, const char *expected)
 {
     run_more_ms(world, 5);
     if (strcmp(guest_heard[number].at, expected) != 0)
@@ -17,7 +17,7 @@ static void hears_all(struct world *world, uint32_t number, const char *expected
 
 #define SUBSCRIBED "*3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n"
 
-static void a_message_reaches_who_listens(void **unused)
+static void a_message_reaches_its_subscribers(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -26,11 +26,11 @@ static void a_message_reaches_who_listens(void **unused)
          "*3\r\n$10\r\npsubscribe\r\n$2\r\nn*\r\n:1\r\n"
          "*3\r\n$10\r\npsubscribe\r\n$1\r\nx\r\n:2\r\n");
     gets(world, 3, "PUBLISH news hello", ":2\r\n");
-    hears_all(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
+    assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     answers(world, "PUBLISH news told", "(integer) 2"); /* `tell` can publish too. */
-    hears_all(world, 1,
-              SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n"
-                         "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$4\r\ntold\r\n");
+    assert_received(world, 1,
+                    SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n"
+                               "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$4\r\ntold\r\n");
     answers(world, "PUBSUB NUMSUB news x", "1) \"news\"\n2) (integer) 1\n3) \"x\"\n4) (integer) 0");
     answers(world, "PUBSUB NUMPAT", "(integer) 2");
     answers(world, "PUBSUB CHANNELS", "1) \"news\"");
@@ -50,7 +50,7 @@ static void a_message_reaches_who_listens(void **unused)
 }
 
 /* RESP3 distinguishes pushed messages from replies, so all commands remain available. */
-static void version_3_pushes_messages(void **unused)
+static void resp3_pushes_messages(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -58,11 +58,11 @@ static void version_3_pushes_messages(void **unused)
     gets(world, 1, "SUBSCRIBE news", ">3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n");
     gets(world, 1, "GET a", "_\r\n");
     sends(world, 1, "PUBLISH news me");
-    hears_all(world, 1, ">3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nme\r\n:1\r\n");
+    assert_received(world, 1, ">3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nme\r\n:1\r\n");
     plain_close(world);
 }
 
-static void replicas_hear_what_their_master_does(void **unused)
+static void replicas_receive_their_masters_messages(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= repl-diskless-sync-delay=0");
@@ -72,12 +72,12 @@ static void replicas_hear_what_their_master_does(void **unused)
     guest_connects(world, 1, "copy");
     gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
     gets(world, 2, "PUBLISH news hello", ":0\r\n");
-    hears_all(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
+    assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     plain_check(world);
     plain_close(world);
 }
 
-static void all_nodes_of_a_cluster_hear_a_message(void **unused)
+static void all_nodes_of_a_cluster_receive_a_message(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(1, "");
@@ -89,13 +89,13 @@ static void all_nodes_of_a_cluster_hear_a_message(void **unused)
     guest_connects(world, 2, "n1");
     gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
     gets(world, 2, "PUBLISH news hello", ":0\r\n");
-    hears_all(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
+    assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     plain_check(world);
     plain_close(world);
 }
 
 /* An app subscribes and publishes to the rooms of a chat that runs on simulated servers. */
-static void an_app_hears_the_rooms_of_a_chat(void **unused)
+static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -115,7 +115,7 @@ static void an_app_hears_the_rooms_of_a_chat(void **unused)
     plain_close(world);
 }
 
-static void who_does_not_read_is_cut_off(void **unused)
+static void a_subscriber_that_does_not_read_is_disconnected(void **unused)
 {
     (void)unused;
     static char letters[100001];
@@ -124,8 +124,8 @@ static void who_does_not_read_is_cut_off(void **unused)
     const struct string words[] = {string_of("PUBLISH"), string_of("news"), string_of(letters)};
     ask(world, "CONFIG SET client-output-buffer-limit \"pubsub 1mb 0 0\"");
     gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    assert_true(
-        world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_RESTS, .number = 1}));
+    assert_true(world_input(
+        world, &(struct external_app_input){.kind = EXTERNAL_APP_STOPS_READING, .number = 1}));
     for (unsigned i = 0; i < 200 && !logged(world, "output buffer limits"); i++) {
         sends_words(world, 2, words, 3);
         hears(world, 2, 1000);
@@ -155,7 +155,7 @@ static void one_message_above_the_limit_drops_its_subscriber(void **unused)
 }
 
 /* Apps subscribe to key expiry to learn that a session has ended. */
-static void keys_say_what_happens_to_them(void **unused)
+static void keyspace_notifications_are_published(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -230,7 +230,7 @@ static void monitor_shows_commands_and_no_passwords(void **unused)
 
 /* --- Sentinel --------------------------------------------------------------------------------- */
 
-static void an_app_finds_the_new_master_by_a_sentinel(void **unused)
+static void an_app_finds_the_new_master_through_sentinel(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= repl-diskless-sync-delay=0");
@@ -265,16 +265,16 @@ static void an_app_finds_the_new_master_by_a_sentinel(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_message_reaches_who_listens),
-        cmocka_unit_test(version_3_pushes_messages),
-        cmocka_unit_test(replicas_hear_what_their_master_does),
-        cmocka_unit_test(all_nodes_of_a_cluster_hear_a_message),
-        cmocka_unit_test(an_app_hears_the_rooms_of_a_chat),
-        cmocka_unit_test(who_does_not_read_is_cut_off),
+        cmocka_unit_test(a_message_reaches_its_subscribers),
+        cmocka_unit_test(resp3_pushes_messages),
+        cmocka_unit_test(replicas_receive_their_masters_messages),
+        cmocka_unit_test(all_nodes_of_a_cluster_receive_a_message),
+        cmocka_unit_test(an_app_can_subscribe_to_the_rooms_of_a_chat),
+        cmocka_unit_test(a_subscriber_that_does_not_read_is_disconnected),
         cmocka_unit_test(one_message_above_the_limit_drops_its_subscriber),
-        cmocka_unit_test(keys_say_what_happens_to_them),
+        cmocka_unit_test(keyspace_notifications_are_published),
         cmocka_unit_test(monitor_shows_commands_and_no_passwords),
-        cmocka_unit_test(an_app_finds_the_new_master_by_a_sentinel),
+        cmocka_unit_test(an_app_finds_the_new_master_through_sentinel),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,7 @@
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
-static void put(struct input_log *tape, struct dice *dice, uint32_t most)
+static void append_random_input(struct input_log *tape, struct dice *dice, uint32_t max_bytes)
 {
     static char words[200000];
     struct input_log_input input = {
@@ -19,12 +19,12 @@ static void put(struct input_log *tape, struct dice *dice, uint32_t most)
     input.input.kind = draw(dice, EXTERNAL_APP_LEAVES + 1);
     input.input.number = draw(dice, 2000);
     input.input.to = input.input.kind == EXTERNAL_APP_OPENS ? draw(dice, 900) : 0;
-    if (input.input.kind == EXTERNAL_APP_SAYS) {
-        input.input.bytes = draw(dice, most);
+    if (input.input.kind == EXTERNAL_APP_SENDS) {
+        input.input.bytes = draw(dice, max_bytes);
         memset(words, (int)(input.input.bytes % 251), input.input.bytes + 1);
         input.input.words = words;
     }
-    assert_true(input_log_put(tape, &input));
+    assert_true(input_log_append(tape, &input));
 }
 
 /* Returns a checksum of the first `count` inputs of a log. */
@@ -44,23 +44,23 @@ static uint64_t sum(const struct input_log *tape, uint64_t count)
     return all;
 }
 
-static void tapes_share_what_they_have_in_common(void **unused)
+static void logs_share_their_common_prefix(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= 6; seed++) {
         struct dice dice = {seed};
-        struct input_log_memory memory = {0, INPUT_LOG_BYTES_MOST};
+        struct input_log_memory memory = {0, INPUT_LOG_BYTES_MAX};
         struct input_log first = {.memory = &memory}, second = first, third = first;
-        uint32_t most = seed % 2 ? 200 : 150000; /* Some inputs are larger than a chunk. */
+        uint32_t max_bytes = seed % 2 ? 200 : 150000; /* Some inputs are larger than a chunk. */
         for (uint32_t i = 0; i < (seed % 2 ? 3000u : 30u); i++)
-            put(&first, &dice, most);
+            append_random_input(&first, &dice, max_bytes);
         uint64_t common = draw(&dice, (uint32_t)first.count + 1), bytes = memory.bytes;
         uint64_t of_common = sum(&first, common), of_first = sum(&first, first.count);
         assert_true(input_log_share(&second, &first, common));
         assert_int_equal(memory.bytes, bytes);
-        put(&second, &dice, most);
-        put(&first, &dice, most);
-        put(&second, &dice, most);
+        append_random_input(&second, &dice, max_bytes);
+        append_random_input(&first, &dice, max_bytes);
+        append_random_input(&second, &dice, max_bytes);
         assert_int_equal(sum(&first, first.count - 1), of_first);
         assert_int_equal(sum(&second, common), of_common);
         uint64_t of_second = sum(&second, second.count), count = second.count;
@@ -68,8 +68,8 @@ static void tapes_share_what_they_have_in_common(void **unused)
         assert_true(input_log_join(&third, &first));
         assert_int_equal(sum(&third, count), of_second);
         assert_int_equal(third.count, count + first.count);
-        input_log_cut(&first, common);
-        put(&first, &dice, most);
+        input_log_truncate(&first, common);
+        append_random_input(&first, &dice, max_bytes);
         assert_int_equal(sum(&first, common), of_common);
         assert_int_equal(sum(&third, count), of_second);
         for (uint64_t i = 0; i < 20; i++) {
@@ -90,7 +90,7 @@ static void tapes_share_what_they_have_in_common(void **unused)
 
 /* --- Replaying a run -------------------------------------------------------------------------- */
 
-static void going_back_plays_it_again(void **unused)
+static void a_rewind_replays_the_apps_input(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
@@ -118,7 +118,7 @@ static void going_back_plays_it_again(void **unused)
     session_close(session);
 }
 
-static void a_new_connection_goes_another_way(void **unused)
+static void a_new_connection_after_a_rewind_starts_a_branch(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
@@ -150,7 +150,7 @@ static void a_new_connection_goes_another_way(void **unused)
     session_close(session);
 }
 
-static void twins_hear_the_same(void **unused)
+static void all_variants_receive_the_same_input(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
@@ -177,7 +177,7 @@ static void twins_hear_the_same(void **unused)
     session_close(session);
 }
 
-static void a_full_tape_ends_what_an_app_may_say(void **unused)
+static void a_full_log_rejects_further_input(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 200000);
@@ -203,7 +203,7 @@ static void a_full_tape_ends_what_an_app_may_say(void **unused)
     session_close(session);
 }
 
-static void passwords_are_kept_nowhere(void **unused)
+static void passwords_are_never_recorded(void **unused)
 {
     (void)unused;
     static const char *const lines[][2] = {
@@ -287,12 +287,12 @@ static void any_run_can_be_repeated(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(tapes_share_what_they_have_in_common),
-        cmocka_unit_test(going_back_plays_it_again),
-        cmocka_unit_test(a_new_connection_goes_another_way),
-        cmocka_unit_test(twins_hear_the_same),
-        cmocka_unit_test(a_full_tape_ends_what_an_app_may_say),
-        cmocka_unit_test(passwords_are_kept_nowhere),
+        cmocka_unit_test(logs_share_their_common_prefix),
+        cmocka_unit_test(a_rewind_replays_the_apps_input),
+        cmocka_unit_test(a_new_connection_after_a_rewind_starts_a_branch),
+        cmocka_unit_test(all_variants_receive_the_same_input),
+        cmocka_unit_test(a_full_log_rejects_further_input),
+        cmocka_unit_test(passwords_are_never_recorded),
         cmocka_unit_test(any_run_can_be_repeated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -84,7 +84,7 @@ static void test_each_world_and_lesson_fits_and_repeats(void **state)
     }
 }
 
-static void test_actions_and_twins_travel(void **state)
+static void test_a_link_preserves_actions_and_variants(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -99,7 +99,7 @@ static void test_actions_and_twins_travel(void **state)
     close_lab(lab);
 }
 
-static void test_the_link_on_the_screen_is_whole(void **state)
+static void test_the_link_on_the_screen_is_not_truncated(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_KO);
     char seen[4096] = "", line[400];
@@ -180,14 +180,14 @@ static void test_bad_links_are_refused(void **state)
         {HEAD WORLD "act 1s 0 b: at 2s share a.lab\n", "writes a file"},
         {HEAD WORLD "serve\n", "serve"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
-    char *huge = calloc(1, LINK_RUN_MOST + 2);
+    char *huge = calloc(1, LINK_RUN_MAX_BYTES + 2);
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_false(open_lines(lab, rows[i][0]));
         assert_int_equal(lab->model.screen, PLACE_HOME);
         assert_shows(lab, rows[i][1]);
     }
-    assert_false(open_lines(lab, memset(huge, '\n', LINK_RUN_MOST + 1)));
+    assert_false(open_lines(lab, memset(huge, '\n', LINK_RUN_MAX_BYTES + 1)));
     assert_shows(lab, "more than 2 MB");
     assert_false(go_to(lab, "#run=y00sKkkt"));
     assert_shows(lab, "truncated");
@@ -224,7 +224,7 @@ static void test_run_prints_a_link_that_plain_opens(void **state)
     assert_int_equal(unlink("a.lab"), 0);
 }
 
-static void test_addresses(void **state)
+static void test_urls_open_only_known_content(void **state)
 {
     static const char *const same[] = {"#connections", "#9", "#09-connections", "#%43onnections",
                                        "https://example.org/?a=b#connections&utm=x%26lang=ko"};
@@ -280,15 +280,15 @@ int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, enter, leave)
     const struct CMUnitTest tests[] = {TEST(test_each_world_and_lesson_fits_and_repeats),
-                                       TEST(test_actions_and_twins_travel),
-                                       TEST(test_the_link_on_the_screen_is_whole),
+                                       TEST(test_a_link_preserves_actions_and_variants),
+                                       TEST(test_the_link_on_the_screen_is_not_truncated),
                                        TEST(test_a_command_for_a_terminal_has_no_comments),
                                        TEST(test_without_a_page_share_needs_a_file),
                                        TEST(test_a_long_run_becomes_a_file),
                                        TEST(test_bad_links_are_refused),
                                        TEST(test_a_session_of_a_link_writes_only_what_is_typed),
                                        TEST(test_run_prints_a_link_that_plain_opens),
-                                       TEST(test_addresses),
+                                       TEST(test_urls_open_only_known_content),
                                        TEST(test_in_a_page_files_are_downloads)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

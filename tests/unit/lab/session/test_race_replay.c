@@ -50,7 +50,7 @@ static void assert_has(const char *text, const char *words)
         fail_msg("`%s` is not in:\n%s", words, text);
 }
 
-static void lost_update(void **state)
+static void a_lost_update_is_explained(void **state)
 {
     (void)state;
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
@@ -77,7 +77,7 @@ static void lost_update(void **state)
     session_close(session);
 }
 
-static void read_before_lock(void **state)
+static void a_read_before_the_lock_is_explained(void **state)
 {
     (void)state;
     struct session *session = finish(
@@ -112,7 +112,7 @@ static void rows_carry_their_step_and_fault(void **state)
     session_close(session);
 }
 
-static void duplicate_behind_a_call(void **state)
+static void a_duplicate_behind_a_call_is_explained(void **state)
 {
     (void)state;
     struct session *session = finish(
@@ -129,7 +129,7 @@ static void duplicate_behind_a_call(void **state)
     session_close(session);
 }
 
-static void duplicate_in_shorthand(void **state)
+static void a_duplicate_in_generated_steps_is_explained(void **state)
 {
     (void)state;
     struct session *session = finish(SHOP "set shop calls=db calls_op=insert external=2s\n" CLIENT(
@@ -140,7 +140,7 @@ static void duplicate_in_shorthand(void **state)
     session_close(session);
 }
 
-static void expired_lease(void **state)
+static void an_expired_lease_is_explained(void **state)
 {
     (void)state;
     struct session *session =
@@ -157,7 +157,7 @@ static void expired_lease(void **state)
     session_close(session);
 }
 
-static void stale_cache(void **state)
+static void a_stale_cache_is_explained(void **state)
 {
     (void)state;
     struct session *session =
@@ -175,7 +175,7 @@ static void stale_cache(void **state)
     session_close(session);
 }
 
-static void event_without_row(void **state)
+static void an_event_without_a_row_is_explained(void **state)
 {
     (void)state;
     struct session *session = finish(
@@ -193,7 +193,7 @@ static void event_without_row(void **state)
     session_close(session);
 }
 
-static void row_without_event_of_a_later_route(void **state)
+static void a_row_without_an_event_is_found_in_a_later_route(void **state)
 {
     (void)state;
     struct session *session = finish(
@@ -230,7 +230,7 @@ static void kept_pairs_are_bounded(void **state)
 }
 
 /* The second and third attempts repeat effects that have moved from the list to the hash table. */
-static void duplicates_in_a_long_loop(void **state)
+static void duplicates_in_a_long_loop_are_detected(void **state)
 {
     (void)state;
     struct session *session = finish(
@@ -362,20 +362,21 @@ static void curl_follows_a_route(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(lost_update),
-                                       cmocka_unit_test(read_before_lock),
-                                       cmocka_unit_test(rows_carry_their_step_and_fault),
-                                       cmocka_unit_test(duplicate_behind_a_call),
-                                       cmocka_unit_test(duplicate_in_shorthand),
-                                       cmocka_unit_test(expired_lease),
-                                       cmocka_unit_test(stale_cache),
-                                       cmocka_unit_test(event_without_row),
-                                       cmocka_unit_test(row_without_event_of_a_later_route),
-                                       cmocka_unit_test(kept_pairs_are_bounded),
-                                       cmocka_unit_test(duplicates_in_a_long_loop),
-                                       cmocka_unit_test(gap_deadlock_has_advice_that_works),
-                                       cmocka_unit_test(a_bad_mix_is_refused_at_its_column),
-                                       cmocka_unit_test(curl_reads_the_clock_and_the_key_series),
-                                       cmocka_unit_test(curl_follows_a_route)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lost_update_is_explained),
+        cmocka_unit_test(a_read_before_the_lock_is_explained),
+        cmocka_unit_test(rows_carry_their_step_and_fault),
+        cmocka_unit_test(a_duplicate_behind_a_call_is_explained),
+        cmocka_unit_test(a_duplicate_in_generated_steps_is_explained),
+        cmocka_unit_test(an_expired_lease_is_explained),
+        cmocka_unit_test(a_stale_cache_is_explained),
+        cmocka_unit_test(an_event_without_a_row_is_explained),
+        cmocka_unit_test(a_row_without_an_event_is_found_in_a_later_route),
+        cmocka_unit_test(kept_pairs_are_bounded),
+        cmocka_unit_test(duplicates_in_a_long_loop_are_detected),
+        cmocka_unit_test(gap_deadlock_has_advice_that_works),
+        cmocka_unit_test(a_bad_mix_is_refused_at_its_column),
+        cmocka_unit_test(curl_reads_the_clock_and_the_key_series),
+        cmocka_unit_test(curl_follows_a_route)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,18 +5,18 @@
 #include "sim/reachability.h"
 #include "tests/unit/fixtures/session_fixture.h"
 
-static void reach_says(struct session *session, const char *name, enum reachability_end end,
-                       const char *expected)
+static void assert_reachability_message(struct session *session, const char *name,
+                                        enum reachability_end end, const char *expected)
 {
     const struct world *world = session_variant(session, 0)->world;
     uint32_t id = component_find(world, name);
     char words[200] = "";
     assert_int_equal(world_reach(world, id).end, end);
-    reachability_add(&TEXT(words), world, id, end);
+    reachability_append_error(&TEXT(words), world, id, end);
     assert_string_equal(words, expected);
 }
 
-static void a_part_out_of_reach_says_what_its_client_program_says(void **unused)
+static void an_unreachable_component_gives_its_client_programs_error(void **unused)
 {
     static const struct {
         const char *before;
@@ -39,14 +39,14 @@ static void a_part_out_of_reach_says_what_its_client_program_says(void **unused)
         line(session, "run 100ms");
         line(session, rows[i].before);
         line(session, "run 100ms");
-        reach_says(session, "cache", rows[i].end, rows[i].says);
+        assert_reachability_message(session, "cache", rows[i].end, rows[i].says);
     }
-    reach_says(session, "redis-1", REACHABILITY_NO_ROUTE,
-               "ssh: connect to host redis-1 port 22: No route to host\n");
+    assert_reachability_message(session, "redis-1", REACHABILITY_NO_ROUTE,
+                                "ssh: connect to host redis-1 port 22: No route to host\n");
     session_close(session);
 }
 
-static void tell_to_a_stopped_part_says_how_to_start_it(void **unused)
+static void tell_to_a_stopped_component_says_how_to_start_it(void **unused)
 {
     (void)unused;
     struct session *session = opened(WORLD "kill cache\n");
@@ -75,8 +75,8 @@ static void show_says_where_the_file_differs_from_the_process(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_part_out_of_reach_says_what_its_client_program_says),
-        cmocka_unit_test(tell_to_a_stopped_part_says_how_to_start_it),
+        cmocka_unit_test(an_unreachable_component_gives_its_client_programs_error),
+        cmocka_unit_test(tell_to_a_stopped_component_says_how_to_start_it),
         cmocka_unit_test(show_says_where_the_file_differs_from_the_process),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -33,7 +33,7 @@ static void assert_repeats(struct session *session)
 
 /* --- Sharing ---------------------------------------------------------------------------------- */
 
-static void a_shared_run_holds_what_was_said(void **unused)
+static void a_shared_run_contains_the_apps_input(void **unused)
 {
     (void)unused;
     static struct shared shared;
@@ -75,7 +75,8 @@ static void requests_of_any_length_are_written(void **unused)
     }
     for (unsigned i = 0; i < 100; i++)
         at = string_pack(at, string_of("x"));
-    struct external_app_input input = {.kind = EXTERNAL_APP_SAYS, .number = 1, .wire_bytes = 50000};
+    struct external_app_input input = {
+        .kind = EXTERNAL_APP_SENDS, .number = 1, .wire_bytes = 50000};
     input.words = words;
     input.bytes = (uint32_t)(at - words);
     assert_true(does(session, EXTERNAL_APP_OPENS, 1));
@@ -85,7 +86,7 @@ static void requests_of_any_length_are_written(void **unused)
     session_close(session);
 }
 
-static void broken_lines_are_named(void **unused)
+static void invalid_lines_are_reported(void **unused)
 {
     (void)unused;
     static const struct {
@@ -122,7 +123,7 @@ static void broken_lines_are_named(void **unused)
     }
 }
 
-static void letters_stand_for_data(void **unused)
+static void placeholders_replace_the_data(void **unused)
 {
     (void)unused;
     static char text[65536];
@@ -197,7 +198,7 @@ static void any_run_can_be_shared(void **unused)
 
 /* --- The `again` command ---------------------------------------------------------------------- */
 
-static void another_setting_keeps_what_was_lost(void **unused)
+static void a_rerun_with_another_setting_saves_the_lost_keys(void **unused)
 {
     (void)unused;
     struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
@@ -246,7 +247,7 @@ static void another_setting_keeps_what_was_lost(void **unused)
 
 /* The app continues after the fault and rewrites its first key, but the reported loss stays the
  * same. */
-static void what_comes_after_the_fault_hides_no_loss(void **unused)
+static void writes_after_the_fault_hide_no_loss(void **unused)
 {
     (void)unused;
     struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
@@ -279,7 +280,7 @@ static void what_comes_after_the_fault_hides_no_loss(void **unused)
 
 /* Like redis-cli and PHP, the app opens a connection for each request and closes it after the
  * response. */
-static void short_connections_wait_for_slower_answers(void **unused)
+static void short_connections_wait_for_slower_responses(void **unused)
 {
     (void)unused;
     struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
@@ -313,7 +314,7 @@ static void short_connections_wait_for_slower_answers(void **unused)
 }
 
 /* This key would clear a terminal's screen. */
-static void a_key_stays_text(void **unused)
+static void control_characters_in_a_key_are_escaped(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
@@ -354,15 +355,15 @@ static void an_app_stays_connected(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_shared_run_holds_what_was_said),
+        cmocka_unit_test(a_shared_run_contains_the_apps_input),
         cmocka_unit_test(requests_of_any_length_are_written),
-        cmocka_unit_test(broken_lines_are_named),
-        cmocka_unit_test(letters_stand_for_data),
+        cmocka_unit_test(invalid_lines_are_reported),
+        cmocka_unit_test(placeholders_replace_the_data),
         cmocka_unit_test(any_run_can_be_shared),
-        cmocka_unit_test(another_setting_keeps_what_was_lost),
-        cmocka_unit_test(what_comes_after_the_fault_hides_no_loss),
-        cmocka_unit_test(short_connections_wait_for_slower_answers),
-        cmocka_unit_test(a_key_stays_text),
+        cmocka_unit_test(a_rerun_with_another_setting_saves_the_lost_keys),
+        cmocka_unit_test(writes_after_the_fault_hide_no_loss),
+        cmocka_unit_test(short_connections_wait_for_slower_responses),
+        cmocka_unit_test(control_characters_in_a_key_are_escaped),
         cmocka_unit_test(an_app_stays_connected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

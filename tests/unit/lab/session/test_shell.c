@@ -7,14 +7,14 @@
 #include "lab/course/incident/play/group.h"
 #include "lab/session/shell.h"
 
-static struct oncall *working(void)
+static struct oncall *open_acknowledged_incident(void)
 {
     struct oncall *oncall = night_open();
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     return oncall;
 }
 
-static void hears(struct oncall *oncall, const char *line, const char *part)
+static void assert_output_has(struct oncall *oncall, const char *line, const char *part)
 {
     const char *answer = night_type(oncall, line);
     if (!strstr(answer, part))
@@ -98,7 +98,7 @@ static void lines_become_commands(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         const char *wanted = rows[i][1];
-        enum shell_end end = *wanted == '='   ? SHELL_SAYS
+        enum shell_end end = *wanted == '='   ? SHELL_PRINTS
                              : *wanted == '!' ? SHELL_REFUSES
                                               : SHELL_RUNS;
         shell_read(&shell, session_variant(session, 0)->world, rows[i][0], LANGUAGE_EN);
@@ -148,42 +148,44 @@ static void pipes_filter_as_the_real_programs(void **state)
     session_close(session);
 }
 
-static void print_asks_the_monitor(void **state)
+static void print_queries_the_monitor(void **state)
 {
-    struct oncall *oncall = working();
+    struct oncall *oncall = open_acknowledged_incident();
     (void)state;
-    hears(oncall, "print errors-high", "errors-high  firing for ");
-    hears(oncall, "print users.throughput < 20", "{name=\"users\"}                  0\n");
-    hears(oncall, "print \"users.throughput > 20\"", "Current value: 0\n");
-    hears(oncall, "print up{name=\"api-1\"}", "{name=\"api-1\"}                  0\n");
-    hears(oncall, "print 'count(up == 0) * 3'", "{}                              3\n");
-    hears(oncall, "print up | grep -c host-", "3\n");
-    hears(oncall, "print rate(users.faild[1m])", "failed");
-    hears(oncall, "print sum(acked_lost)", "retrospective");
-    hears(oncall, "print max_over_time(redis-1.at_risk[1m])", "retrospective");
+    assert_output_has(oncall, "print errors-high", "errors-high  firing for ");
+    assert_output_has(oncall, "print users.throughput < 20",
+                      "{name=\"users\"}                  0\n");
+    assert_output_has(oncall, "print \"users.throughput > 20\"", "Current value: 0\n");
+    assert_output_has(oncall, "print up{name=\"api-1\"}", "{name=\"api-1\"}                  0\n");
+    assert_output_has(oncall, "print 'count(up == 0) * 3'", "{}                              3\n");
+    assert_output_has(oncall, "print up | grep -c host-", "3\n");
+    assert_output_has(oncall, "print rate(users.faild[1m])", "failed");
+    assert_output_has(oncall, "print sum(acked_lost)", "retrospective");
+    assert_output_has(oncall, "print max_over_time(redis-1.at_risk[1m])", "retrospective");
     oncall_close(oncall);
 }
 
 static void ssh_stays_until_exit(void **state)
 {
-    struct oncall *oncall = working();
+    struct oncall *oncall = open_acknowledged_incident();
     (void)state;
-    hears(oncall, "top", "This command runs on a host");
-    hears(oncall, "ssh api-2", "host-2  machine");
+    assert_output_has(oncall, "top", "This command runs on a host");
+    assert_output_has(oncall, "ssh api-2", "host-2  machine");
     assert_string_equal(oncall_host(oncall), "host-2");
-    hears(oncall, "top | grep -c redis-server", "1\n");
-    hears(oncall, "redis-cli INFO replication | grep role", "role:master");
-    hears(oncall, "exit", "Connection to host-2 closed.");
+    assert_output_has(oncall, "top | grep -c redis-server", "1\n");
+    assert_output_has(oncall, "redis-cli INFO replication | grep role", "role:master");
+    assert_output_has(oncall, "exit", "Connection to host-2 closed.");
     night_type(oncall, "isolate host-2");
     night_type(oncall, "0");
     uint64_t before_ns = oncall_now(oncall);
-    hears(oncall, "ssh host-2", "ssh: connect to host host-2 port 22: Connection timed out");
+    assert_output_has(oncall, "ssh host-2",
+                      "ssh: connect to host host-2 port 22: Connection timed out");
     assert_true(oncall_now(oncall) - before_ns >= 127 * SECOND_NS);
     assert_string_equal(oncall_host(oncall), "");
     oncall_close(oncall);
 }
 
-static void a_change_stays_a_change(void **state)
+static void a_shell_command_that_changes_something_counts_as_a_change(void **state)
 {
     static const struct {
         const char *line;
@@ -195,7 +197,7 @@ static void a_change_stays_a_change(void **state)
                 {"ssh host-2 kill -STOP api-2", false}, /* pausing is not allowed on call */
                 {"tell host-1 sudo systemctl start api-1", true},
                 {"docker kill api-2", true}};
-    struct oncall *oncall = working();
+    struct oncall *oncall = open_acknowledged_incident();
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t typed = oncall_said_count(oncall);
@@ -205,17 +207,17 @@ static void a_change_stays_a_change(void **state)
         if (oncall_said(oncall, typed).changes != rows[i].changes)
             fail_msg("`%s`: %s", rows[i].line, night_said(oncall, typed));
     }
-    hears(oncall, "ssh host-1 top", "api-1");
+    assert_output_has(oncall, "ssh host-1 top", "api-1");
     oncall_close(oncall);
 }
 
 static void a_chain_runs_one_by_one(void **state)
 {
-    struct oncall *oncall = working();
+    struct oncall *oncall = open_acknowledged_incident();
     (void)state;
-    hears(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
-    hears(oncall, "ssh host-2 'cd /var/log && ls'", "redis\n");
-    hears(oncall, "ssh host-2 pwd", "/root");
+    assert_output_has(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
+    assert_output_has(oncall, "ssh host-2 'cd /var/log && ls'", "redis\n");
+    assert_output_has(oncall, "ssh host-2 pwd", "/root");
     assert_null(strstr(night_type(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
     uint32_t typed = oncall_said_count(oncall), changes = 0;
     night_type(oncall, "ssh host-2 uptime; systemctl restart redis-1; logs redis-1");
@@ -225,10 +227,11 @@ static void a_chain_runs_one_by_one(void **state)
         changes += oncall_said(oncall, i).changes;
     assert_int_equal(changes, 1);
     night_type(oncall, "wait 20s"); /* A restart takes this long in this incident. */
-    hears(oncall, "logs redis-1", "Received SIGTERM");
-    hears(oncall, "redis-cli -h redis-1 ping", "PONG");
+    assert_output_has(oncall, "logs redis-1", "Received SIGTERM");
+    assert_output_has(oncall, "redis-cli -h redis-1 ping", "PONG");
     night_type(oncall, "systemctl stop api-2 && systemctl stop lb-1");
-    hears(oncall, "systemctl is-active lb-1", "inactive"); /* typed at the prediction prompt */
+    assert_output_has(oncall, "systemctl is-active lb-1",
+                      "inactive"); /* typed at the prediction prompt */
     oncall_close(oncall);
 }
 
@@ -237,15 +240,16 @@ static void a_pasted_change_in_a_chain_waits(void **state)
     static const char *const commands[] = {
         "docker logs api-1", "kubectl logs api-1", "nc -zv api-1 80",   "top",
         "free -m",           "pkill redis",        "rabbitmqctl status"};
-    struct oncall *oncall = working();
+    struct oncall *oncall = open_acknowledged_incident();
     (void)state;
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
-        assert_int_equal(oncall_line_is(oncall, "Mina", commands[i]), ONCALL_LINE_COMMAND);
-    assert_int_equal(oncall_line_is(oncall, "Mina", "free memory is fine"), ONCALL_LINE_NOTE);
-    assert_int_equal(oncall_line_is(oncall, "Mina", "find the slow one first"), ONCALL_LINE_NOTE);
-    assert_int_equal(oncall_line_is(oncall, "Mina", "watch -n1 free"), ONCALL_LINE_COMMAND);
-    oncall_hear(oncall, "Mina", "ssh host-2 uptime && systemctl stop redis-1");
-    oncall_heard_go_on(oncall);
+        assert_int_equal(oncall_classify_line(oncall, "Mina", commands[i]), ONCALL_LINE_COMMAND);
+    assert_int_equal(oncall_classify_line(oncall, "Mina", "free memory is fine"), ONCALL_LINE_NOTE);
+    assert_int_equal(oncall_classify_line(oncall, "Mina", "find the slow one first"),
+                     ONCALL_LINE_NOTE);
+    assert_int_equal(oncall_classify_line(oncall, "Mina", "watch -n1 free"), ONCALL_LINE_COMMAND);
+    oncall_chat_enqueue(oncall, "Mina", "ssh host-2 uptime && systemctl stop redis-1");
+    oncall_chat_run_queued(oncall);
     oncall_settle(oncall);
     assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
     oncall_close(oncall);
@@ -253,7 +257,7 @@ static void a_pasted_change_in_a_chain_waits(void **state)
 
 /* Each row has a command typed by a user who did not know the cause, and part of the expected
  * output. */
-static void three_nights_answer_a_new_user(void **state)
+static void three_incidents_respond_to_a_new_users_commands(void **state)
 {
     static const char *const rows[][2] = {
         {OUTAGE_SOURCE_DIR "/on-call/04-slow-checkout", NULL},
@@ -361,45 +365,47 @@ static void three_nights_answer_a_new_user(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i][1]) {
-            hears(oncall, rows[i][0], rows[i][1]);
+            assert_output_has(oncall, rows[i][0], rows[i][1]);
             continue;
         }
         oncall_close(oncall);
         oncall = night_open_at(rows[i][0]);
-        oncall_answer(oncall);
+        oncall_acknowledge(oncall);
     }
     oncall_close(oncall);
 }
 
-static void a_stopped_process_goes_on(void **state)
+static void a_stopped_process_can_be_resumed(void **state)
 {
     struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     (void)state;
-    oncall_answer(oncall);
+    oncall_acknowledge(oncall);
     assert_null(strstr(night_type(oncall, "ssh worker"), "configuration file"));
-    hears(oncall, "ps -eo stat,cmd | grep worker", "T");
+    assert_output_has(oncall, "ps -eo stat,cmd | grep worker", "T");
     night_type(oncall, "kill -CONT $(pgrep worker)");
     assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
     night_type(oncall, "0");
-    hears(oncall, "history | grep -v history | tail -1", "    3  kill -CONT $(pgrep worker)\n");
+    assert_output_has(oncall, "history | grep -v history | tail -1",
+                      "    3  kill -CONT $(pgrep worker)\n");
     uint64_t before_ns = oncall_now(oncall);
     night_type(oncall, "sleep 5");
     assert_int_equal(oncall_now(oncall) - before_ns, 5 * SECOND_NS);
-    hears(oncall, "ps -eo stat,cmd | grep worker | grep -c T", "0\n");
-    hears(oncall, "pkill -CONT worker && echo runs", "runs");
+    assert_output_has(oncall, "ps -eo stat,cmd | grep worker | grep -c T", "0\n");
+    assert_output_has(oncall, "pkill -CONT worker && echo runs", "runs");
     oncall_close(oncall);
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(lines_become_commands),
-                                       cmocka_unit_test(pipes_filter_as_the_real_programs),
-                                       cmocka_unit_test(print_asks_the_monitor),
-                                       cmocka_unit_test(ssh_stays_until_exit),
-                                       cmocka_unit_test(a_change_stays_a_change),
-                                       cmocka_unit_test(a_chain_runs_one_by_one),
-                                       cmocka_unit_test(a_pasted_change_in_a_chain_waits),
-                                       cmocka_unit_test(a_stopped_process_goes_on),
-                                       cmocka_unit_test(three_nights_answer_a_new_user)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(lines_become_commands),
+        cmocka_unit_test(pipes_filter_as_the_real_programs),
+        cmocka_unit_test(print_queries_the_monitor),
+        cmocka_unit_test(ssh_stays_until_exit),
+        cmocka_unit_test(a_shell_command_that_changes_something_counts_as_a_change),
+        cmocka_unit_test(a_chain_runs_one_by_one),
+        cmocka_unit_test(a_pasted_change_in_a_chain_waits),
+        cmocka_unit_test(a_stopped_process_can_be_resumed),
+        cmocka_unit_test(three_incidents_respond_to_a_new_users_commands)};
     return cmocka_run_group_tests(tests, night_setup, night_teardown);
 }

@@ -146,7 +146,7 @@ static void the_timeline_maps_columns_to_times(void **state)
     assert_true(spot_is(canvas_spot_at(&canvas, 1, 45), (struct spot){SPOT_TIME, 45000}));
 }
 
-static void a_guess_stands_at_its_value_or_at_the_end(void **state)
+static void a_guess_is_drawn_at_its_value_or_at_the_end(void **state)
 {
     (void)state;
     const struct ui_marker guesses[] = {{.at = 20000, .label = "A"}, {.at = 900000, .label = "B"}};
@@ -297,7 +297,7 @@ static void at_any_size_widgets_stay_inside_and_cut_nothing(void **state)
         }
 }
 
-static void no_word_stands_alone_on_the_last_line(void **state)
+static void no_word_is_left_alone_on_the_last_line(void **state)
 {
     static const char text[] = "Keep the p99 latency under the goal";
     (void)state;
@@ -310,7 +310,7 @@ static void no_word_stands_alone_on_the_last_line(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_word_stands_alone_on_the_last_line),
+        cmocka_unit_test(no_word_is_left_alone_on_the_last_line),
         cmocka_unit_test(styles_nest_and_last_across_lines),
         cmocka_unit_test(an_ellipsis_never_splits_a_number),
         cmocka_unit_test(a_full_pool_has_no_free_dot),
@@ -320,7 +320,7 @@ int main(void)
         cmocka_unit_test(a_hidden_meter_reveals_nothing),
         cmocka_unit_test(a_button_is_clickable_and_gets_brackets_without_greys),
         cmocka_unit_test(the_timeline_maps_columns_to_times),
-        cmocka_unit_test(a_guess_stands_at_its_value_or_at_the_end),
+        cmocka_unit_test(a_guess_is_drawn_at_its_value_or_at_the_end),
         cmocka_unit_test(a_low_chart_ends_its_tallest_bar_at_the_top_gridline),
         cmocka_unit_test(at_any_size_widgets_stay_inside_and_cut_nothing),
     };

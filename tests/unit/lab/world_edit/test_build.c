@@ -50,7 +50,7 @@ static void a_second_server_takes_its_share(void **state)
     session_close(session);
 }
 
-static void callers_follow_the_sentinels_and_the_file_knows_no_failover(void **state)
+static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **state)
 {
     (void)state;
     struct session *session = opened("");
@@ -133,7 +133,7 @@ static uint32_t dice(uint64_t *seed, uint32_t sides)
     return (uint32_t)(*seed >> 33) % sides;
 }
 
-static uint32_t any_part(const struct world *world, uint64_t *seed)
+static uint32_t random_component(const struct world *world, uint64_t *seed)
 {
     uint32_t chosen = 0, seen = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
@@ -144,12 +144,12 @@ static uint32_t any_part(const struct world *world, uint64_t *seed)
     return chosen;
 }
 
-static void any_key(struct session *session, uint64_t *seed)
+static void press_random_key(struct session *session, uint64_t *seed)
 {
     const struct world *world = world_of(session);
     const struct edit *edits;
     char what[200] = "";
-    uint32_t id = any_part(world, seed), key = dice(seed, 10);
+    uint32_t id = random_component(world, seed), key = dice(seed, 10);
     const char *name = id ? name_of(world, id) : "";
     if (key < 5) {
         plan_add(&plan, world, dice(seed, ADDITIONS), name);
@@ -190,7 +190,7 @@ static void play(const char *script, uint64_t seed, unsigned keys)
         type(session, keep);
     }
     for (unsigned i = 0; i < keys; i++) {
-        any_key(session, &seed);
+        press_random_key(session, &seed);
         if (dice(&seed, 2))
             type(session, "run 30ms");
     }
@@ -201,7 +201,7 @@ static void play(const char *script, uint64_t seed, unsigned keys)
     session_close(session);
 }
 
-static void any_keys_leave_a_world_that_runs_and_can_be_kept(void **state)
+static void random_keys_leave_a_world_that_runs_and_can_be_saved(void **state)
 {
     const char *more = getenv("OUTAGE_SEEDS");
     (void)state;
@@ -209,7 +209,7 @@ static void any_keys_leave_a_world_that_runs_and_can_be_kept(void **state)
         play("", seed, 16);
 }
 
-static void so_it_is_in_each_world_of_the_sandbox(void **state)
+static void random_keys_work_in_each_world_of_the_sandbox(void **state)
 {
     uint32_t count;
     struct content *worlds = content_paths_list(SHELF_WORLDS, &count);
@@ -240,7 +240,7 @@ static void the_file_keeps_the_changes_of_its_variant(void **state)
     session_close(session);
 }
 
-static void so_it_is_in_a_world_with_routes(void **state)
+static void random_keys_work_in_a_world_with_routes(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++)
@@ -484,13 +484,13 @@ int main(void)
         cmocka_unit_test(a_plan_records_its_changes),
         cmocka_unit_test(a_second_server_takes_its_share),
         cmocka_unit_test(web_queue_worker_and_database_connect_in_any_order),
-        cmocka_unit_test(callers_follow_the_sentinels_and_the_file_knows_no_failover),
+        cmocka_unit_test(callers_follow_the_sentinels_and_the_file_omits_the_failover),
         cmocka_unit_test(the_replica_takes_the_place_of_a_master_that_is_removed),
         cmocka_unit_test(either_redis_can_be_removed_after_a_failover),
-        cmocka_unit_test(any_keys_leave_a_world_that_runs_and_can_be_kept),
-        cmocka_unit_test(so_it_is_in_each_world_of_the_sandbox),
+        cmocka_unit_test(random_keys_leave_a_world_that_runs_and_can_be_saved),
+        cmocka_unit_test(random_keys_work_in_each_world_of_the_sandbox),
         cmocka_unit_test(the_file_keeps_the_changes_of_its_variant),
-        cmocka_unit_test(so_it_is_in_a_world_with_routes),
+        cmocka_unit_test(random_keys_work_in_a_world_with_routes),
         cmocka_unit_test(each_value_has_a_label_and_can_be_set),
         cmocka_unit_test(the_file_keeps_what_was_typed_by_hand),
         cmocka_unit_test(a_client_gets_the_operation_of_its_target),

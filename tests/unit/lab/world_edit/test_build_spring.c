@@ -50,8 +50,8 @@ static void mitigate(struct session *session, const char *name)
     const struct cure *cure = cures;
     while (strcmp(cure->name[LANGUAGE_EN], name) != 0)
         cure++;
-    assert_true(cure_is_offered(cure, world_of(session)));
-    plan_cure(&plan, world_of(session), cure, "cache");
+    assert_true(mitigation_is_offered(cure, world_of(session)));
+    plan_standard_mitigation(&plan, world_of(session), cure, "cache");
     assert_null(plan.refusal);
     carry_out(session);
 }
@@ -180,7 +180,7 @@ static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
     for (unsigned is_fixed = 0; is_fixed < 2; is_fixed++) {
         struct session *session = empty_sandbox();
         add(session, ADD_WEB, "");
-        assert_false(cure_is_offered(cures, world_of(session)));
+        assert_false(mitigation_is_offered(cures, world_of(session)));
         add(session, ADD_CACHE, "web");
         add(session, ADD_SENTINELS, "cache");
         mitigate(session, "Redis timeout");

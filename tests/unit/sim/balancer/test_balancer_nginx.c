@@ -70,7 +70,7 @@ static void the_same_requests_are_refused_as_by_nginx(void **unused)
     plain_close(world);
 }
 
-static void each_person_has_a_limit_of_his_own(void **unused)
+static void each_user_has_a_separate_limit(void **unused)
 {
     (void)unused;
     struct world *world =
@@ -95,7 +95,7 @@ static void a_refusal_has_its_status_and_keeps_the_connection(void **unused)
     plain_close(world);
 }
 
-static void who_gives_up_frees_his_place(void **unused)
+static void a_client_that_gives_up_frees_its_slot(void **unused)
 {
     static const char *const clients[] = {"http=1.1", "http=2"};
     (void)unused;
@@ -121,7 +121,7 @@ static void who_gives_up_frees_his_place(void **unused)
     }
 }
 
-static void the_next_server_is_asked_as_the_words_say(void **unused)
+static void the_next_server_is_tried_as_configured(void **unused)
 {
     static const struct {
         const char *words, *fault, *method;
@@ -177,10 +177,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_same_requests_are_refused_as_by_nginx),
-        cmocka_unit_test(each_person_has_a_limit_of_his_own),
+        cmocka_unit_test(each_user_has_a_separate_limit),
         cmocka_unit_test(a_refusal_has_its_status_and_keeps_the_connection),
-        cmocka_unit_test(who_gives_up_frees_his_place),
-        cmocka_unit_test(the_next_server_is_asked_as_the_words_say),
+        cmocka_unit_test(a_client_that_gives_up_frees_its_slot),
+        cmocka_unit_test(the_next_server_is_tried_as_configured),
         cmocka_unit_test(idle_connections_make_room_for_new_ones),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -7,14 +7,14 @@
 
 #define OK "+OK\r\n"
 
-static void has(const char *said, const char *part)
+static void assert_contains(const char *said, const char *part)
 {
     if (strstr(said, part) == NULL)
         fail_msg("%s\nhas not %s", said, part);
 }
 
 /* Returns what a connection has received since the last call, without the RESP framing. */
-static const char *news(struct world *world, uint32_t number)
+static const char *received_text(struct world *world, uint32_t number)
 {
     static char words[4096];
     struct text text = TEXT(words);
@@ -32,7 +32,7 @@ static const char *news(struct world *world, uint32_t number)
 }
 
 /* Opens a world in which connections 1 and 2 have selected database 3. */
-static struct world *in_three(const char *parameters)
+static struct world *open_with_database_three(const char *parameters)
 {
     script_engine_set(&lua_script_engine);
     struct world *world = guest_world(parameters);
@@ -54,42 +54,42 @@ static void replica_joins(struct world *world)
 static void a_key_that_moves_has_one_event_at_each_end(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save= notify-keyspace-events=KA");
+    struct world *world = open_with_database_three("save= notify-keyspace-events=KA");
     says(world, 1, "XADD a 1-1 f v");
     says(world, 1, "EXPIRE a 100");
     says(world, 1, "SET b old");
     says(world, 2, "PSUBSCRIBE __key*");
-    news(world, 2);
+    received_text(world, 2);
     gets(world, 1, "RENAME a b", OK);
-    assert_string_equal(news(world, 2), "pmessage __key* __keyspace@3__:a rename_from "
-                                        "pmessage __key* __keyspace@3__:b rename_to");
+    assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@3__:a rename_from "
+                                                 "pmessage __key* __keyspace@3__:b rename_to");
     gets(world, 1, "COPY b c DB 4", ":1\r\n");
-    assert_string_equal(news(world, 2), "pmessage __key* __keyspace@4__:c copy_to");
+    assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@4__:c copy_to");
     gets(world, 1, "MOVE b 12", ":1\r\n");
-    assert_string_equal(news(world, 2), "pmessage __key* __keyspace@3__:b move_from "
-                                        "pmessage __key* __keyspace@12__:b move_to");
+    assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@3__:b move_from "
+                                                 "pmessage __key* __keyspace@12__:b move_to");
     plain_close(world);
 }
 
 static void a_script_selects_for_itself_and_monitor_shows_it(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save=");
-    has(says(world, 1, "CLIENT INFO"), " db=3 ");
+    struct world *world = open_with_database_three("save=");
+    assert_contains(says(world, 1, "CLIENT INFO"), " db=3 ");
     gets(world, 2, "MONITOR", OK);
     gets(world, 1, "EVAL \"redis.call('select', 7) return redis.call('incr', 'n')\" 0", ":1\r\n");
     gets(world, 1, "EXISTS n", ":0\r\n");
-    const char *heard = news(world, 2);
-    has(heard, "[7 lua] \"incr\"");
-    has(strstr(heard, "[7 lua]"), "[3 ");
+    const char *heard = received_text(world, 2);
+    assert_contains(heard, "[7 lua] \"incr\"");
+    assert_contains(strstr(heard, "[7 lua]"), "[3 ");
     answers(world, "-n 7 GET n", "\"1\"");
     plain_close(world);
 }
 
-static void watches_and_waits_keep_to_their_database(void **unused)
+static void watches_and_blocking_commands_are_per_database(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save=");
+    struct world *world = open_with_database_three("save=");
     gets(world, 1, "WATCH w", OK);
     says(world, 3, "SET w other");
     says(world, 1, "MULTI");
@@ -102,21 +102,21 @@ static void watches_and_waits_keep_to_their_database(void **unused)
 
     sends(world, 2, "BLPOP l 0");
     says(world, 3, "RPUSH l x");
-    assert_string_equal(news(world, 2), "");
+    assert_string_equal(received_text(world, 2), "");
     says(world, 3, "MOVE l 3");
-    assert_string_equal(news(world, 2), "l x");
+    assert_string_equal(received_text(world, 2), "l x");
     sends(world, 2, "XREAD BLOCK 0 STREAMS s 0");
     says(world, 3, "XADD s 1-1 f v");
-    assert_string_equal(news(world, 2), "");
+    assert_string_equal(received_text(world, 2), "");
     says(world, 3, "COPY s s DB 3");
-    assert_string_equal(news(world, 2), "s 1-1 f v");
+    assert_string_equal(received_text(world, 2), "s 1-1 f v");
     plain_close(world);
 }
 
-static void a_group_is_no_change_to_watch_or_track(void **unused)
+static void a_consumer_group_does_not_trigger_watch_or_tracking(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save=");
+    struct world *world = open_with_database_three("save=");
     says(world, 1, "XADD s 1-1 f v");
     says(world, 2, "HELLO 3");
     says(world, 2, "CLIENT TRACKING ON");
@@ -125,11 +125,11 @@ static void a_group_is_no_change_to_watch_or_track(void **unused)
     says(world, 1, "XGROUP CREATE s g 0");
     says(world, 1, "XREADGROUP GROUP g c STREAMS s >");
     gets(world, 1, "XACK s g 1-1", ":1\r\n");
-    assert_string_equal(news(world, 2), "+OK");
+    assert_string_equal(received_text(world, 2), "+OK");
     says(world, 2, "MULTI");
     gets(world, 2, "EXEC", "*0\r\n");
     says(world, 1, "XDEL s 1-1");
-    assert_string_equal(news(world, 2), "invalidate s");
+    assert_string_equal(received_text(world, 2), "invalidate s");
     plain_close(world);
 }
 
@@ -137,23 +137,23 @@ static void a_flush_ends_the_wait_of_a_group(void **unused)
 {
     (void)unused;
     static const char *const flushes[] = {"FLUSHALL", "-n 3 FLUSHDB"};
-    struct world *world = in_three("save=");
+    struct world *world = open_with_database_three("save=");
     sends(world, 3, "XREAD BLOCK 0 STREAMS s 0");
     for (unsigned i = 0; i < 2; i++) {
         gets(world, 1, "XGROUP CREATE s g 0 MKSTREAM", OK);
         sends(world, 2, "XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
-        assert_string_equal(news(world, 2), "");
+        assert_string_equal(received_text(world, 2), "");
         answers(world, flushes[i], "OK");
-        has(news(world, 2), "-UNBLOCKED");
+        assert_contains(received_text(world, 2), "-UNBLOCKED");
     }
-    assert_string_equal(news(world, 3), "");
+    assert_string_equal(received_text(world, 3), "");
     plain_close(world);
 }
 
 static void an_evicted_stream_ends_waits_and_invalidates_at_a_replica(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save= maxmemory-policy=allkeys-lru");
+    struct world *world = open_with_database_three("save= maxmemory-policy=allkeys-lru");
     replica_joins(world);
     says(world, 1, "XGROUP CREATE s g 0 MKSTREAM");
     guest_connects(world, 8, "cache");
@@ -163,25 +163,25 @@ static void an_evicted_stream_ends_waits_and_invalidates_at_a_replica(void **unu
         says(world, reader, "SELECT 3");
         says(world, reader, "CLIENT TRACKING ON");
         gets(world, reader, "EXISTS s", ":1\r\n");
-        news(world, reader);
+        received_text(world, reader);
     }
     says(world, 1, "CONFIG SET maxmemory 1");
     gets(world, 1, "EXISTS s", ":0\r\n");
-    has(news(world, 2), "-UNBLOCKED");
-    assert_string_equal(news(world, 8), "invalidate s");
-    assert_string_equal(news(world, 9), "invalidate s");
+    assert_contains(received_text(world, 2), "-UNBLOCKED");
+    assert_string_equal(received_text(world, 8), "invalidate s");
+    assert_string_equal(received_text(world, 9), "invalidate s");
     plain_close(world);
 }
 
 static void simulated_clients_invalidate(void **unused)
 {
     (void)unused;
-    struct world *world = in_three("save=");
+    struct world *world = open_with_database_three("save=");
     says(world, 1, "HELLO 3");
     gets(world, 1, "CLIENT TRACKING ON BCAST", OK);
     plain_say(world, "add client orders on laptop to=cache op=set rate=100/s arrival=constant");
     run_more_ms(world, 100);
-    has(news(world, 1), "invalidate ");
+    assert_contains(received_text(world, 1), "invalidate ");
     plain_close(world);
 }
 
@@ -189,26 +189,26 @@ static void a_script_is_refused_as_its_write_would_be(void **unused)
 {
     (void)unused;
     static const char writes[] = "EVAL \"return redis.call('set', 'a', 1)\" 0";
-    struct world *world = in_three("min-replicas-to-write=1");
-    has(says(world, 1, writes), "-NOREPLICAS");
+    struct world *world = open_with_database_three("min-replicas-to-write=1");
+    assert_contains(says(world, 1, writes), "-NOREPLICAS");
     gets(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":0\r\n");
     says(world, 1, "CONFIG SET min-replicas-to-write 0");
     gets(world, 1, writes, OK);
     plain_say(world, "fill-disk redis-1");
     says(world, 1, "BGSAVE");
     run_more_ms(world, 2000);
-    has(says(world, 1, writes), "-MISCONF");
+    assert_contains(says(world, 1, writes), "-MISCONF");
     gets(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":1\r\n");
     plain_close(world);
 }
 
-static void all_is_there(struct world *world, uint32_t number, const char *store)
+static void assert_all_types_present(struct world *world, uint32_t number, const char *store)
 {
     guest_connects(world, number, store);
     gets(world, number, "DBSIZE", ":0\r\n");
     gets(world, number, "SELECT 3", OK);
     gets(world, number, "XLEN s", ":2\r\n");
-    has(says(world, number, "XPENDING s g"), ":1\r\n$3\r\n1-1\r\n");
+    assert_contains(says(world, number, "XPENDING s g"), ":1\r\n$3\r\n1-1\r\n");
     gets(world, number, "BITCOUNT bits", ":2\r\n");
     gets(world, number, "PFCOUNT seen", ":3\r\n");
     gets(world, number, "GEODIST places p q km", "$8\r\n208.6010\r\n");
@@ -223,7 +223,7 @@ static void every_type_outlives_a_rewrite_a_kill_a_power_cut_and_a_failover(void
         "EVAL \"redis.call('xadd', 's', ARGV[1], 'f', 'v') redis.call('setbit', 'bits', ARGV[2], 1)"
         " redis.call('select', 7) return redis.call('incr', 'n')\" 0";
     char line[256];
-    struct world *world = in_three("save= appendonly=yes appendfsync=always");
+    struct world *world = open_with_database_three("save= appendonly=yes appendfsync=always");
     replica_joins(world);
     snprintf(line, sizeof line, "%s 1-1 5", script);
     gets(world, 1, line, ":1\r\n");
@@ -233,22 +233,22 @@ static void every_type_outlives_a_rewrite_a_kill_a_power_cut_and_a_failover(void
     says(world, 1, "BGREWRITEAOF");
     says(world, 1, "XREADGROUP GROUP g c STREAMS s >");
     run_more_ms(world, 2000);
-    has(ask(world, "INFO persistence"), "aof_rewrites:1");
+    assert_contains(ask(world, "INFO persistence"), "aof_rewrites:1");
     snprintf(line, sizeof line, "%s 2-1 900", script);
     gets(world, 1, line, ":2\r\n");
     says(world, 1, "PFADD seen c");
     says(world, 1, "GEOADD places 15 37 q");
-    all_is_there(world, 3, "copy");
+    assert_all_types_present(world, 3, "copy");
     plain_say(world, "kill cache");
     plain_say(world, "start cache");
     run_more_ms(world, 10000);
-    all_is_there(world, 4, "cache");
+    assert_all_types_present(world, 4, "cache");
     plain_say(world, "power-cut redis-1");
     plain_say(world, "tell copy REPLICAOF NO ONE");
-    all_is_there(world, 5, "copy");
+    assert_all_types_present(world, 5, "copy");
     plain_say(world, "power-on redis-1");
     run_more_ms(world, 120000);
-    all_is_there(world, 6, "cache");
+    assert_all_types_present(world, 6, "cache");
     plain_close(world);
 }
 
@@ -257,8 +257,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_that_moves_has_one_event_at_each_end),
         cmocka_unit_test(a_script_selects_for_itself_and_monitor_shows_it),
-        cmocka_unit_test(watches_and_waits_keep_to_their_database),
-        cmocka_unit_test(a_group_is_no_change_to_watch_or_track),
+        cmocka_unit_test(watches_and_blocking_commands_are_per_database),
+        cmocka_unit_test(a_consumer_group_does_not_trigger_watch_or_tracking),
         cmocka_unit_test(a_flush_ends_the_wait_of_a_group),
         cmocka_unit_test(an_evicted_stream_ends_waits_and_invalidates_at_a_replica),
         cmocka_unit_test(simulated_clients_invalidate),

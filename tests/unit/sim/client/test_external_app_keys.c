@@ -13,9 +13,9 @@
 static const char *keys_of(struct world *world)
 {
     static const char letters[] = {
-        [EXTERNAL_APP_KEY_SAFE] = '+',    [EXTERNAL_APP_KEY_AT_RISK] = '?',
-        [EXTERNAL_APP_KEY_OLD] = '~',     [EXTERNAL_APP_KEY_GONE] = 'x',
-        [EXTERNAL_APP_KEY_WAS] = '<',     [EXTERNAL_APP_KEY_BACK] = '!',
+        [EXTERNAL_APP_KEY_SAFE] = '+',     [EXTERNAL_APP_KEY_AT_RISK] = '?',
+        [EXTERNAL_APP_KEY_OLD] = '~',      [EXTERNAL_APP_KEY_LOST] = 'x',
+        [EXTERNAL_APP_KEY_REVERTED] = '<', [EXTERNAL_APP_KEY_RESURRECTED] = '!',
         [EXTERNAL_APP_KEY_UNDELETE] = '.'};
     static char said[2000];
     struct external_app_key keys[KEYS];
@@ -42,7 +42,7 @@ static void assert_keys(struct world *world, const char *when, const char *expec
 
 /* Returns the key's fate in the last fault: + unchanged, x lost, < reverted to an older value,
  * or ! deleted but present again. */
-static char found(struct world *world, const char *name)
+static char fate_of_key(struct world *world, const char *name)
 {
     static struct external_app_key writes[2000];
     uint32_t app = component_find(world, "app");
@@ -76,7 +76,7 @@ static void power_off_and_on(struct world *world)
 
 /* --- Keys that the app removes on purpose ----------------------------------------------------- */
 
-static void what_an_app_removes_is_not_lost(void **unused)
+static void keys_that_the_app_removes_are_not_lost(void **unused)
 {
     (void)unused;
     static const struct {
@@ -131,7 +131,7 @@ static void a_flush_in_a_transaction_is_no_loss(void **unused)
 }
 
 /* The app did not flush its keys itself, so it still relies on them. */
-static void a_flush_by_a_person_is_a_loss(void **unused)
+static void a_flush_by_an_operator_is_a_loss(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=\"\"");
@@ -139,7 +139,7 @@ static void a_flush_by_a_person_is_a_loss(void **unused)
     answers(world, "FLUSHALL", "OK");
     run_more_ms(world, 100);
     assert_keys(world, "after FLUSHALL", "bx ax");
-    assert_int_equal(found(world, "a"), 'x');
+    assert_int_equal(fate_of_key(world, "a"), 'x');
     same(world, "app.acked_lost", 2);
     says(world, 1, "SET c 3 EX 1000");
     answers(world, "EXPIRE c 1", "(integer) 1");
@@ -150,7 +150,7 @@ static void a_flush_by_a_person_is_a_loss(void **unused)
 }
 
 /* The AOF and the replica get one FLUSHALL, however many keys there are. */
-static void a_flush_is_one_command_in_the_log(void **unused)
+static void a_flush_is_one_command_in_the_aof(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=\"\" appendonly=yes repl-diskless-sync-delay=0");
@@ -220,14 +220,14 @@ static const char *losses_of(struct world *world, uint64_t since_ns)
     for (uint32_t i = 0; i < counts.lost + counts.back; i++) {
         text_add(&text, i == 0 ? "" : ", ");
         store_key_name(&text, world, keys[i].key);
-        text_add(&text, keys[i].state == EXTERNAL_APP_KEY_GONE  ? " x"
-                        : keys[i].state == EXTERNAL_APP_KEY_WAS ? " <"
-                                                                : " !");
+        text_add(&text, keys[i].state == EXTERNAL_APP_KEY_LOST       ? " x"
+                        : keys[i].state == EXTERNAL_APP_KEY_REVERTED ? " <"
+                                                                     : " !");
     }
     return said;
 }
 
-static void a_loss_stays_when_the_app_writes_on(void **unused)
+static void a_loss_stays_reported_when_the_app_keeps_writing(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=\"\"");
@@ -255,7 +255,7 @@ static void a_loss_stays_when_the_app_writes_on(void **unused)
     plain_close(world);
 }
 
-static void a_loss_by_a_failover_stays(void **unused)
+static void a_loss_in_a_failover_stays_reported(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=\"\" repl-diskless-sync-delay=0");
@@ -278,13 +278,13 @@ static void a_loss_by_a_failover_stays(void **unused)
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
-static enum external_app_deaf deaf(struct world *world, uint32_t number)
+static enum external_app_half_open half_open_state(struct world *world, uint32_t number)
 {
     uint32_t to;
-    return external_app_deaf(world, component_find(world, "app"), number, &to);
+    return external_app_half_open(world, component_find(world, "app"), number, &to);
 }
 
-static void only_a_probe_tells_a_listener(void **unused)
+static void only_a_keepalive_probe_resets_a_half_open_subscriber(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=\"\"");
@@ -293,12 +293,12 @@ static void only_a_probe_tells_a_listener(void **unused)
     says(world, 3, "PSUBSCRIBE *");
     says(world, 3, "PUNSUBSCRIBE");
     run_more_ms(world, 500);
-    assert_int_equal(deaf(world, 1), DEAF_NOT);
+    assert_int_equal(half_open_state(world, 1), HALF_OPEN_NO);
     power_off_and_on(world);
     run_more_ms(world, 100000);
-    assert_int_equal(deaf(world, 1), DEAF_LISTENS);
-    assert_int_equal(deaf(world, 2), DEAF_WAITS);
-    assert_int_equal(deaf(world, 3), DEAF_IDLE);
+    assert_int_equal(half_open_state(world, 1), HALF_OPEN_SUBSCRIBED);
+    assert_int_equal(half_open_state(world, 2), HALF_OPEN_WAITING);
+    assert_int_equal(half_open_state(world, 3), HALF_OPEN_IDLE);
     assert_true(
         world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_PROBES, .number = 1}));
     run_more_ms(world, 10);
@@ -367,10 +367,10 @@ static void assert_list_is_true(struct world *world, const struct belief *belief
                             : strcmp(is, believed) == 0 ? "+?~"
                                                         : "<";
         fates[name] = signs[0];
-        if (strchr(signs, sign) == NULL || found(world, line + 4) != signs[0])
+        if (strchr(signs, sign) == NULL || fate_of_key(world, line + 4) != signs[0])
             fail_msg("seed %llu: n%u is %s, the app has %s, the list says `%s`, and `%c`",
                      (unsigned long long)seed, name, is, wanted ? believed : "none", list,
-                     found(world, line + 4));
+                     fate_of_key(world, line + 4));
     }
 }
 
@@ -403,7 +403,7 @@ static void the_list_is_right_after_any_fault(void **unused)
                 snprintf(line, sizeof line, "SET n%u %u", name, belief.values[name]);
                 says(world, 1, line);
                 line[6] = '\0'; /* New writes do not change the reported fate. */
-                assert_int_equal(found(world, line + 4), fates[name]);
+                assert_int_equal(fate_of_key(world, line + 4), fates[name]);
                 const char *told = strstr(losses, line + 4);
                 assert_int_equal(told == NULL ? ' ' : told[3],
                                  fates[name] == '+' ? ' ' : fates[name]);
@@ -418,15 +418,15 @@ static void the_list_is_right_after_any_fault(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_an_app_removes_is_not_lost),
+        cmocka_unit_test(keys_that_the_app_removes_are_not_lost),
         cmocka_unit_test(a_flush_in_a_transaction_is_no_loss),
-        cmocka_unit_test(a_flush_by_a_person_is_a_loss),
-        cmocka_unit_test(a_flush_is_one_command_in_the_log),
+        cmocka_unit_test(a_flush_by_an_operator_is_a_loss),
+        cmocka_unit_test(a_flush_is_one_command_in_the_aof),
         cmocka_unit_test(a_deleted_key_may_come_back),
         cmocka_unit_test(an_expired_key_may_come_back),
-        cmocka_unit_test(a_loss_stays_when_the_app_writes_on),
-        cmocka_unit_test(a_loss_by_a_failover_stays),
-        cmocka_unit_test(only_a_probe_tells_a_listener),
+        cmocka_unit_test(a_loss_stays_reported_when_the_app_keeps_writing),
+        cmocka_unit_test(a_loss_in_a_failover_stays_reported),
+        cmocka_unit_test(only_a_keepalive_probe_resets_a_half_open_subscriber),
         cmocka_unit_test(the_list_is_right_after_any_fault),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

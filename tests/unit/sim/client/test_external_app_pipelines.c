@@ -48,13 +48,13 @@ static uint64_t events_of(enum external_app_input_kind kind)
     return events;
 }
 
-static void ten_answers_take_one_segment(void **unused)
+static void ten_replies_take_one_segment(void **unused)
 {
     (void)unused;
     assert_true(events_of(EXTERNAL_APP_PIPES) + 9 <= events_of(EXTERNAL_APP_WRITES));
 }
 
-static void answers_before_a_wait_or_quit_are_not_held_back(void **unused)
+static void replies_before_a_blocking_command_or_quit_are_not_held_back(void **unused)
 {
     (void)unused;
     struct world *world = connected();
@@ -82,7 +82,7 @@ static void count_bytes(void *user, struct world *world, const struct external_a
     heard_bytes += output->bytes;
 }
 
-static void answers_larger_than_the_send_buffer_all_arrive(void **unused)
+static void replies_larger_than_the_send_buffer_all_arrive(void **unused)
 {
     (void)unused;
     const char *lines[201] = {NULL};
@@ -98,7 +98,7 @@ static void answers_larger_than_the_send_buffer_all_arrive(void **unused)
     plain_close(world);
 }
 
-static void the_list_has_each_answer_beside_its_request(void **unused)
+static void the_list_has_each_reply_beside_its_request(void **unused)
 {
     (void)unused;
     struct world *world = connected();
@@ -109,18 +109,18 @@ static void the_list_has_each_answer_beside_its_request(void **unused)
         sends(world, 2, "INCRBY b 2");
     }
     run_more_ms(world, 100);
-    struct external_app_said said;
-    for (uint32_t i = 0; external_app_said(world, app, i, &said); i++) {
+    struct external_app_logged_command said;
+    for (uint32_t i = 0; external_app_logged_command(world, app, i, &said); i++) {
         char answer[16];
         snprintf(answer, sizeof answer, "%u", (50 - i / 2) * (i % 2 == 0 ? 2 : 1));
         assert_string_equal(said.words, i % 2 == 0 ? "INCRBY b 2" : "INCR a");
         assert_string_equal(said.answer, answer);
     }
-    assert_true(external_app_said(world, app, 63, &said));
+    assert_true(external_app_logged_command(world, app, 63, &said));
     plain_close(world);
 }
 
-static void the_list_cuts_long_words_and_leaves_out_passwords(void **unused)
+static void the_list_truncates_long_arguments_and_omits_passwords(void **unused)
 {
     static const char *const rows[][2] = {{"HSET h a b c d", "HSET h a b"},
                                           {"AUTH default secret", "AUTH"},
@@ -129,17 +129,17 @@ static void the_list_cuts_long_words_and_leaves_out_passwords(void **unused)
                                            "SET k 0123456789012345678901234567890123456789"}};
     (void)unused;
     struct world *world = connected();
-    struct external_app_said said;
+    struct external_app_logged_command said;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         says(world, 1, rows[i][0]);
-        assert_true(external_app_said(world, external_app_find(world), 0, &said));
+        assert_true(external_app_logged_command(world, external_app_find(world), 0, &said));
         assert_string_equal(said.words, rows[i][1]);
     }
     static char line[20100] = "HSET h f ";
     memset(line + strlen(line), 'v', 20000);
     says(world, 1, line);
-    assert_true(external_app_said(world, external_app_find(world), 0, &said));
-    line[EXTERNAL_APP_SAID_BYTES - 1] = '\0';
+    assert_true(external_app_logged_command(world, external_app_find(world), 0, &said));
+    line[EXTERNAL_APP_COMMAND_BYTES - 1] = '\0';
     assert_string_equal(said.words, line);
     plain_close(world);
 }
@@ -195,11 +195,11 @@ static void the_next_app_follows_a_removed_one(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ten_answers_take_one_segment),
-        cmocka_unit_test(answers_before_a_wait_or_quit_are_not_held_back),
-        cmocka_unit_test(answers_larger_than_the_send_buffer_all_arrive),
-        cmocka_unit_test(the_list_has_each_answer_beside_its_request),
-        cmocka_unit_test(the_list_cuts_long_words_and_leaves_out_passwords),
+        cmocka_unit_test(ten_replies_take_one_segment),
+        cmocka_unit_test(replies_before_a_blocking_command_or_quit_are_not_held_back),
+        cmocka_unit_test(replies_larger_than_the_send_buffer_all_arrive),
+        cmocka_unit_test(the_list_has_each_reply_beside_its_request),
+        cmocka_unit_test(the_list_truncates_long_arguments_and_omits_passwords),
         cmocka_unit_test(each_write_of_a_pipeline_keeps_its_key_and_time),
         cmocka_unit_test(the_next_app_follows_a_removed_one),
     };

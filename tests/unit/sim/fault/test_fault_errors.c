@@ -54,7 +54,7 @@ static const struct {
     {"leak down 10MB/s", ERROR_NOT_UP, 1},
 };
 
-static void wrong_uses_are_errors_with_their_place(void **unused)
+static void invalid_uses_are_reported_with_their_position(void **unused)
 {
     (void)unused;
     struct world *world = small_world();
@@ -83,7 +83,7 @@ static void wrong_uses_are_errors_with_their_place(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(wrong_uses_are_errors_with_their_place),
+        cmocka_unit_test(invalid_uses_are_reported_with_their_position),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -30,7 +30,7 @@ static struct world *open_three(const char *topic, const char *client)
 }
 
 /* Asserts that the component's log has a line with this text. */
-static void logged(struct world *world, const char *part, const char *words)
+static void assert_logged(struct world *world, const char *part, const char *words)
 {
     char lines[16384];
     struct text text = TEXT(lines);
@@ -42,7 +42,7 @@ static void logged(struct world *world, const char *part, const char *words)
 
 /* The expected values come from another implementation, which agrees with the vectors in Kafka's
  * own tests. */
-static void a_key_has_its_partition(void **unused)
+static void a_key_maps_to_the_same_partition_as_in_kafka(void **unused)
 {
     static const struct {
         uint64_t key;
@@ -53,7 +53,7 @@ static void a_key_has_its_partition(void **unused)
         assert_int_equal(kafka_partition(rows[i].key, 12), rows[i].partition);
 }
 
-static void settings_are_one_for_all(void **unused)
+static void settings_apply_to_all_brokers(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=3 replication.factor=2", "rate=30/s");
@@ -111,11 +111,12 @@ static void large_records_are_refused(void **unused)
     same(world, "orders.acked", 0);
     same(world, "orders.refused", 101);
     same(world, "orders.unacked_kept", 0);
-    logged(world, "orders", "larger than 1048576, which is the value of the max.request.size");
+    assert_logged(world, "orders",
+                  "larger than 1048576, which is the value of the max.request.size");
     plain_say(world, "set orders max.request.size=3145728");
     plain_run_ms(world, 10000);
     same(world, "orders.acked", 0);
-    logged(world, "orders", "larger than the max message size the server will accept");
+    assert_logged(world, "orders", "larger than the max message size the server will accept");
     plain_say(world, "set k3 message.max.bytes=3MiB");
     plain_run_ms(world, 20000);
     assert_true(plain_metric(world, "orders.acked") > 195);
@@ -125,7 +126,7 @@ static void large_records_are_refused(void **unused)
     same(world, "small.out_of_order", 0);
     plain_say(world, "set orders max.request.size=1GiB value=40MB");
     plain_run_ms(world, 21000);
-    logged(world, "orders", "larger than the total memory buffer");
+    assert_logged(world, "orders", "larger than the total memory buffer");
     plain_check(world);
     plain_close(world);
 }
@@ -174,9 +175,11 @@ static void session_timeouts_have_limits(void **unused)
     plain_say(world, "add worker right on work-2 from=k1 group=mail session-timeout=6s");
     plain_run_ms(world, 20000);
     same(world, "right.partitions", 6);
-    logged(world, "never", "Heartbeat must be set lower than the session timeout");
-    logged(world, "short", "The session timeout is not within the range allowed by the broker");
-    logged(world, "long", "The session timeout is not within the range allowed by the broker");
+    assert_logged(world, "never", "Heartbeat must be set lower than the session timeout");
+    assert_logged(world, "short",
+                  "The session timeout is not within the range allowed by the broker");
+    assert_logged(world, "long",
+                  "The session timeout is not within the range allowed by the broker");
     plain_say(world, "set never session-timeout=30min");
     plain_say(world, "set short session-timeout=7s");
     plain_run_ms(world, 30000);
@@ -204,7 +207,8 @@ static void a_producer_needs_time_for_a_request(void **unused)
     same(world, "orders.acked", 0);
     same(world, "orders.refused", 401);
     same(world, "orders.connects", 0);
-    logged(world, "orders", "should be equal to or larger than linger.ms + request.timeout.ms");
+    assert_logged(world, "orders",
+                  "should be equal to or larger than linger.ms + request.timeout.ms");
     assert_true(plain_metric(world, "just.acked") > 300);
     same(world, "usual.refused", 0);
     plain_say(world, "set orders timeout=1min");
@@ -220,7 +224,7 @@ static void a_producer_needs_time_for_a_request(void **unused)
 
 /* Clients refresh their metadata when it is 5 minutes old, and a group consumes only the
  * partitions that its leader knows about. */
-static void new_partitions_are_known_late(void **unused)
+static void clients_discover_new_partitions_late(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=3 replication.factor=2", "rate=50/s");
@@ -241,7 +245,7 @@ static void new_partitions_are_known_late(void **unused)
 
 /* A client that loses a connection refreshes its metadata at once, and so learns about new
  * partitions too. */
-static void an_error_tells_of_new_partitions(void **unused)
+static void an_error_refreshes_the_partition_metadata(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=3 replication.factor=3", "rate=50/s");
@@ -275,7 +279,7 @@ static void a_partition_without_a_leader_holds_up_no_other(void **unused)
     plain_close(world);
 }
 
-static void each_group_reads_all(void **unused)
+static void each_group_reads_all_records(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=4 replication.factor=3", "rate=200/s count=4000");
@@ -316,7 +320,7 @@ static void a_group_outlives_its_coordinator(void **unused)
 }
 
 /* A killed consumer returns with a new member ID, and the group waits for the old one. */
-static void a_quick_restart_waits_for_its_former_self(void **unused)
+static void a_restarted_consumer_waits_for_its_old_member_id(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=4", "rate=100/s");
@@ -333,7 +337,7 @@ static void a_quick_restart_waits_for_its_former_self(void **unused)
 
 /* When all its log directories have failed, the broker exits and the others take over its
  * partitions. */
-static void a_full_disk_ends_the_broker(void **unused)
+static void a_full_disk_stops_the_broker(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=3 replication.factor=3", "rate=300/s");
@@ -366,7 +370,7 @@ static void a_broker_can_be_removed(void **unused)
 }
 
 /* The broker remembers the partitions that a consumer has requested, even when leaders change. */
-static void the_most_partitions_outlive_a_broker(void **unused)
+static void a_thousand_partitions_survive_a_broker_restart(void **unused)
 {
     (void)unused;
     struct world *world = open_three("partitions=1000 replication.factor=3", "rate=200/s keys=40");
@@ -427,8 +431,8 @@ static void the_error_report_lists_a_producers_exceptions(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_key_has_its_partition),
-        cmocka_unit_test(settings_are_one_for_all),
+        cmocka_unit_test(a_key_maps_to_the_same_partition_as_in_kafka),
+        cmocka_unit_test(settings_apply_to_all_brokers),
         cmocka_unit_test(kafka_topics_filters_partitions),
         cmocka_unit_test(the_error_report_lists_a_producers_exceptions),
         cmocka_unit_test(a_topic_needs_enough_brokers),
@@ -437,15 +441,15 @@ int main(void)
         cmocka_unit_test(refused_records_take_time),
         cmocka_unit_test(session_timeouts_have_limits),
         cmocka_unit_test(a_producer_needs_time_for_a_request),
-        cmocka_unit_test(new_partitions_are_known_late),
-        cmocka_unit_test(an_error_tells_of_new_partitions),
+        cmocka_unit_test(clients_discover_new_partitions_late),
+        cmocka_unit_test(an_error_refreshes_the_partition_metadata),
         cmocka_unit_test(a_partition_without_a_leader_holds_up_no_other),
-        cmocka_unit_test(each_group_reads_all),
+        cmocka_unit_test(each_group_reads_all_records),
         cmocka_unit_test(a_group_outlives_its_coordinator),
-        cmocka_unit_test(a_quick_restart_waits_for_its_former_self),
-        cmocka_unit_test(a_full_disk_ends_the_broker),
+        cmocka_unit_test(a_restarted_consumer_waits_for_its_old_member_id),
+        cmocka_unit_test(a_full_disk_stops_the_broker),
         cmocka_unit_test(a_broker_can_be_removed),
-        cmocka_unit_test(the_most_partitions_outlive_a_broker),
+        cmocka_unit_test(a_thousand_partitions_survive_a_broker_restart),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

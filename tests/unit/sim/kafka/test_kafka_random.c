@@ -103,7 +103,7 @@ static void break_something(struct world *world)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }
 
-static void tell(void *user, struct world *world, const struct record *record)
+static void print_trace_record(void *user, struct world *world, const struct record *record)
 {
     char words[200];
     struct text text = TEXT(words);
@@ -116,7 +116,7 @@ static void tell(void *user, struct world *world, const struct record *record)
 }
 
 /* Ends all faults, stops producing and lets the backlog drain. */
-static void mend(struct world *world)
+static void recover_from_faults(struct world *world)
 {
     static const char *const parts[] = {"k1", "k2", "k3", "w0", "w1", "c0", "c1"};
     static const char *const machines[] = {"kafka-1", "kafka-2", "kafka-3", "work-0", "work-1"};
@@ -148,7 +148,7 @@ static void mend(struct world *world)
 }
 
 /* Asserts that all replicas of a partition have the same records. */
-static void copies_agree(struct world *world, uint64_t seed)
+static void assert_replicas_agree(struct world *world, uint64_t seed)
 {
     uint32_t k1 = component_find(world, "k1");
     for (uint32_t place = 0; place < kafka_broker_of(world, k1)->replicas.count; place++) {
@@ -172,7 +172,7 @@ static void copies_agree(struct world *world, uint64_t seed)
 
 /* Asserts that the ledger's copy counts match the records in the partition logs. Any further
  * copies are in sockets. */
-static void copies_count(struct world *world, uint64_t seed)
+static void assert_ledger_copy_counts(struct world *world, uint64_t seed)
 {
     uint32_t(*counted)[2] = calloc(world->writes + 1, sizeof *counted), away;
     assert_non_null(counted);
@@ -243,7 +243,7 @@ static void no_record_is_unaccounted_for(void **unused)
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();
         if (watched != 0)
-            trace_listen(world, tell, NULL);
+            trace_listen(world, print_trace_record, NULL);
         build(world, seed);
         for (unsigned i = 0; i < FAULTS; i++) {
             /* Sometimes run long enough for records to time out. */
@@ -251,16 +251,16 @@ static void no_record_is_unaccounted_for(void **unused)
             plain_check(world);
             break_something(world);
             plain_check(world);
-            copies_count(world, seed);
+            assert_ledger_copy_counts(world, seed);
         }
         world_copy(copy, world);
-        mend(world);
-        mend(copy);
+        recover_from_faults(world);
+        recover_from_faults(copy);
         plain_check(world);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
-        copies_count(world, seed);
-        copies_agree(world, seed);
+        assert_ledger_copy_counts(world, seed);
+        assert_replicas_agree(world, seed);
         account(world, seed, sums);
         plain_close(world);
         plain_close(copy);

@@ -27,7 +27,7 @@ static void run_on_ms(struct world *world, uint64_t ms)
     plain_check(world);
 }
 
-static void again(struct world *world, const char *store)
+static void restart_store(struct world *world, const char *store)
 {
     char line[64];
     snprintf(line, sizeof line, "restart %s", store);
@@ -37,7 +37,7 @@ static void again(struct world *world, const char *store)
 
 /* --- Behind a balancer ------------------------------------------------------------------------ */
 
-static void a_balancer_leads_to_the_store(void **unused)
+static void writes_through_a_balancer_are_attributed_to_redis(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -49,13 +49,13 @@ static void a_balancer_leads_to_the_store(void **unused)
     same(world, "x.keys", 300);
     plain_say(world, "kill x");
     same(world, "c.unreachable", 300);
-    again(world, "x");
+    restart_store(world, "x");
     same(world, "c.unreachable", 0);
     same(world, "c.acked_lost", 300);
     plain_close(world);
 }
 
-static void two_stores_behind_a_balancer_keep_their_own(void **unused)
+static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -71,14 +71,14 @@ static void two_stores_behind_a_balancer_keep_their_own(void **unused)
     run_on_ms(world, 5000); /* The balancer now sends everything to x. */
     same(world, "c.acked_lost", 0);
     same(world, "c.unreachable", of_y);
-    again(world, "y");
+    restart_store(world, "y");
     same(world, "c.acked_lost", of_y);
     same(world, "world.acked_lost", of_y);
     plain_close(world);
 }
 
 /* The balancer also routes to a replica, which accepted none of the writes and accepts none now. */
-static void who_takes_writes_answers_for_them(void **unused)
+static void the_server_that_accepts_writes_is_responsible_for_them(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
@@ -103,7 +103,7 @@ static void who_takes_writes_answers_for_them(void **unused)
 
 /* --- A client that switches servers ----------------------------------------------------------- */
 
-static void a_client_goes_to_another_store_and_comes_back(void **unused)
+static void a_client_can_switch_servers_and_back_without_loss(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -117,14 +117,14 @@ static void a_client_goes_to_another_store_and_comes_back(void **unused)
     run_on_ms(world, 500);
     int64_t of_y = plain_metric(world, "y.keys");
     assert_true(of_y > 100);
-    again(world, "y"); /* The client no longer writes to y. */
+    restart_store(world, "y"); /* The client no longer writes to y. */
     same(world, "c.acked_lost", of_y);
     plain_close(world);
 }
 
 /* --- Replicas --------------------------------------------------------------------------------- */
 
-static void a_copy_that_takes_over_answers_for_all(void **unused)
+static void a_promoted_replica_becomes_responsible_for_all_writes(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
@@ -147,7 +147,7 @@ static void a_copy_that_takes_over_answers_for_all(void **unused)
     plain_close(world);
 }
 
-static void a_master_for_a_while_drops_what_it_took(void **unused)
+static void a_demoted_master_loses_the_writes_that_it_accepted(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
@@ -170,7 +170,7 @@ static void a_master_for_a_while_drops_what_it_took(void **unused)
     plain_close(world);
 }
 
-static void who_copies_another_joins_its_group(void **unused)
+static void a_new_replica_joins_its_masters_group(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -199,7 +199,7 @@ static void who_copies_another_joins_its_group(void **unused)
 
 /* Both servers had the same key before one replicated the other. A newer value supersedes the
  * writes that the sync discarded. */
-static void a_newer_value_makes_up_for_both_histories(void **unused)
+static void a_newer_value_supersedes_both_histories(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -241,7 +241,7 @@ static uint64_t bytes_of(unsigned stores, const char *keys)
     return bytes;
 }
 
-static void memory_grows_with_what_each_store_took(void **unused)
+static void memory_grows_with_the_writes_of_each_server(void **unused)
 {
     (void)unused;
     assert_true(bytes_of(20, "unique") < 10 * 2 * bytes_of(2, "unique"));
@@ -250,7 +250,7 @@ static void memory_grows_with_what_each_store_took(void **unused)
 
 /* --- Writes through an application server ----------------------------------------------------- */
 
-static void users_learn_what_their_server_lost(void **unused)
+static void writes_lost_behind_a_server_count_for_its_clients(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -265,7 +265,7 @@ static void users_learn_what_their_server_lost(void **unused)
     plain_say(world, "kill x");
     same(world, "users.unreachable", 100);
     same(world, "far.unreachable", 80);
-    again(world, "x");
+    restart_store(world, "x");
     same(world, "users.acked_lost", 100);
     same(world, "far.acked_lost", 80);
     same(world, "front.acked_lost", 0); /* It wrote nothing itself. */
@@ -276,7 +276,7 @@ static void users_learn_what_their_server_lost(void **unused)
 
 /* The server wrote the value, but its response did not arrive, so the write was never
  * acknowledged. */
-static void a_request_without_an_answer_lost_nothing(void **unused)
+static void a_request_without_a_response_loses_nothing(void **unused)
 {
     (void)unused;
     struct world *world = pair_world("");
@@ -285,7 +285,7 @@ static void a_request_without_an_answer_lost_nothing(void **unused)
     run_on_ms(world, 3000);
     same(world, "users.acked", 0);
     assert_true(plain_metric(world, "x.keys") > 0);
-    again(world, "x");
+    restart_store(world, "x");
     same(world, "users.acked_lost", 0);
     assert_true(plain_metric(world, "shop.acked_lost") > 0);
     plain_close(world);
@@ -328,17 +328,17 @@ static void a_new_client_has_no_old_writes(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_balancer_leads_to_the_store),
-        cmocka_unit_test(two_stores_behind_a_balancer_keep_their_own),
-        cmocka_unit_test(who_takes_writes_answers_for_them),
-        cmocka_unit_test(a_client_goes_to_another_store_and_comes_back),
-        cmocka_unit_test(a_copy_that_takes_over_answers_for_all),
-        cmocka_unit_test(a_master_for_a_while_drops_what_it_took),
-        cmocka_unit_test(who_copies_another_joins_its_group),
-        cmocka_unit_test(a_newer_value_makes_up_for_both_histories),
-        cmocka_unit_test(memory_grows_with_what_each_store_took),
-        cmocka_unit_test(users_learn_what_their_server_lost),
-        cmocka_unit_test(a_request_without_an_answer_lost_nothing),
+        cmocka_unit_test(writes_through_a_balancer_are_attributed_to_redis),
+        cmocka_unit_test(two_servers_behind_a_balancer_each_keep_their_own_writes),
+        cmocka_unit_test(the_server_that_accepts_writes_is_responsible_for_them),
+        cmocka_unit_test(a_client_can_switch_servers_and_back_without_loss),
+        cmocka_unit_test(a_promoted_replica_becomes_responsible_for_all_writes),
+        cmocka_unit_test(a_demoted_master_loses_the_writes_that_it_accepted),
+        cmocka_unit_test(a_new_replica_joins_its_masters_group),
+        cmocka_unit_test(a_newer_value_supersedes_both_histories),
+        cmocka_unit_test(memory_grows_with_the_writes_of_each_server),
+        cmocka_unit_test(writes_lost_behind_a_server_count_for_its_clients),
+        cmocka_unit_test(a_request_without_a_response_loses_nothing),
         cmocka_unit_test(a_newer_value_is_no_loss),
         cmocka_unit_test(a_new_client_has_no_old_writes),
     };

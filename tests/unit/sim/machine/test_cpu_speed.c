@@ -11,14 +11,14 @@ static int64_t number_after(const char *text, const char *words)
     return strtoll(at + strlen(words), NULL, 10);
 }
 
-static void say_speed(struct world *world, const char *machine, unsigned percent)
+static void set_cpu_speed(struct world *world, const char *machine, unsigned percent)
 {
     char line[80];
     snprintf(line, sizeof line, "set %s cpu-speed=%u%%", machine, percent);
     plain_say(world, line);
 }
 
-static void is_near(int64_t found, int64_t expected, int64_t percent)
+static void assert_near(int64_t found, int64_t expected, int64_t percent)
 {
     assert_in_range(found, expected - expected * percent / 100,
                     expected + expected * percent / 100);
@@ -35,7 +35,7 @@ static struct work_done second_of(const char *part, const char *users, unsigned 
     plain_say(world, "network latency=10us");
     plain_say(world, "machine host cores=1");
     plain_say(world, "machine app-1");
-    say_speed(world, "host", percent);
+    set_cpu_speed(world, "host", percent);
     plain_say(world, part);
     plain_say(world, users);
     plain_run_ms(world, 1000);
@@ -58,10 +58,10 @@ static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
         struct work_done light = second_of(rows[i][0], rows[i][1], 100);
         struct work_done full = second_of(rows[i][0], rows[i][2], 100);
         assert_true(light.cpu_ns > 0 && full.acked > 900);
-        is_near(second_of(rows[i][0], rows[i][1], 50).cpu_ns, light.cpu_ns * 2, 3);
-        is_near(second_of(rows[i][0], rows[i][1], 200).cpu_ns, light.cpu_ns / 2, 3);
-        is_near(second_of(rows[i][0], rows[i][2], 50).acked, full.acked / 2, 3);
-        is_near(second_of(rows[i][0], rows[i][2], 200).acked, full.acked * 2, 3);
+        assert_near(second_of(rows[i][0], rows[i][1], 50).cpu_ns, light.cpu_ns * 2, 3);
+        assert_near(second_of(rows[i][0], rows[i][1], 200).cpu_ns, light.cpu_ns / 2, 3);
+        assert_near(second_of(rows[i][0], rows[i][2], 50).acked, full.acked / 2, 3);
+        assert_near(second_of(rows[i][0], rows[i][2], 200).acked, full.acked * 2, 3);
     }
 }
 
@@ -75,10 +75,10 @@ static void the_cpu_metric_follows_a_change(void **state)
     plain_say(world, "add client users on app-1 to=web op=http rate=200/s");
     plain_run_ms(world, 2000);
     int64_t before = plain_metric(world, "web-1.cpu");
-    is_near(before, 20 * PERCENT_ONE, 20);
-    say_speed(world, "web-1", 40);
+    assert_near(before, 20 * PERCENT_ONE, 20);
+    set_cpu_speed(world, "web-1", 40);
     plain_run_ms(world, 4000);
-    is_near(plain_metric(world, "web-1.cpu"), before * 5 / 2, 20);
+    assert_near(plain_metric(world, "web-1.cpu"), before * 5 / 2, 20);
     plain_say(world, "power-cut web-1");
     plain_say(world, "power-on web-1");
     assert_int_equal(cpu_time_ns(world, component_find(world, "web"), 400), 1000);
@@ -89,11 +89,11 @@ static void commandstats_keep_the_time_of_each_speed(void **state)
 {
     (void)state;
     struct world *world = guest_world("save=\"\"");
-    say_speed(world, "redis-1", 50);
+    set_cpu_speed(world, "redis-1", 50);
     write_some(world, "first", "100", 100, "op=set");
     for (unsigned i = 0; i < 10; i++)
         gets(world, 1, "GET a", "$-1\r\n");
-    say_speed(world, "redis-1", 10);
+    set_cpu_speed(world, "redis-1", 10);
     run_more_ms(world, 200);
     write_some(world, "second", "100", 100, "op=set");
     for (unsigned i = 0; i < 10; i++)
@@ -111,7 +111,7 @@ static void slowlog_has_the_time_on_this_core(void **state)
     write_some(world, "first", "100", 5, "op=set");
     gets(world, 1, "GET a", "$-1\r\n");
     gets(world, 1, "SLOWLOG LEN", ":0\r\n");
-    say_speed(world, "redis-1", 5);
+    set_cpu_speed(world, "redis-1", 5);
     write_some(world, "second", "100", 5, "op=set");
     gets(world, 1, "GET a", "$-1\r\n");
     assert_non_null(strstr(says(world, 1, "SLOWLOG GET 1"), ":20\r\n*2\r\n$3\r\nGET\r\n"));
@@ -126,7 +126,7 @@ static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof speeds / sizeof *speeds; i++) {
         struct world *world = guest_world("save=\"\" enable-debug-command=yes");
-        say_speed(world, "redis-1", speeds[i]);
+        set_cpu_speed(world, "redis-1", speeds[i]);
         gets(world, 1, "PING", "+PONG\r\n");
         uint64_t begun_ns = world->now_ns;
         gets(world, 1, "DEBUG SLEEP 0.2", "+OK\r\n");
@@ -137,7 +137,7 @@ static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
         int64_t fork_us = plain_metric(world, "cache.latest_fork_usec");
         usual_us = i == 0 ? fork_us : usual_us;
         assert_true(fork_us > 0);
-        is_near(fork_us, usual_us * 100 / speeds[i], 2);
+        assert_near(fork_us, usual_us * 100 / speeds[i], 2);
         plain_close(world);
     }
 }

@@ -17,7 +17,7 @@ struct probe {
 
 static struct probe probe;
 
-static void heard(struct fixture *all, const struct answer *answer)
+static void on_disk_answer(struct fixture *all, const struct answer *answer)
 {
     if (answer->what == SYNCED) {
         probe.syncs = false;
@@ -48,7 +48,7 @@ static void probe_run(const char *fsync, const char *flush)
     const uint32_t component = tenant("probe");
     probe = (struct probe){
         .component = component, .file = file_of(component, "log", 60), .next_sync_ns = SECOND_NS};
-    fixture.then = heard;
+    fixture.then = on_disk_answer;
     for (uint64_t tick = 1; tick <= 3000; tick++) {
         run_until(tick * 10 * MS_NS);
         probe_write();
@@ -61,9 +61,9 @@ static void probe_run(const char *fsync, const char *flush)
     fixture.then = NULL;
 }
 
-static void once_for_each_fsync(uint64_t least, uint64_t most, uint64_t write_ns)
+static void assert_blocks_once_per_fsync(uint64_t min, uint64_t max, uint64_t write_ns)
 {
-    assert_in_range(probe.fsyncs, least, most);
+    assert_in_range(probe.fsyncs, min, max);
     assert_in_range(probe.blocked, probe.fsyncs, probe.fsyncs + 1);
     assert_in_range(probe.longest_ns, write_ns - 20 * MS_NS, write_ns + 20 * MS_NS);
 }
@@ -72,16 +72,16 @@ static void a_write_waits_once_for_each_fsync(void **state)
 {
     (void)state;
     probe_run("fsync=200ms", NULL);
-    once_for_each_fsync(29, 30, 50 * MS_NS);
+    assert_blocks_once_per_fsync(29, 30, 50 * MS_NS);
     fixture_close(state);
     probe_run("fsync=760ms", NULL);
-    once_for_each_fsync(29, 30, 190 * MS_NS);
+    assert_blocks_once_per_fsync(29, 30, 190 * MS_NS);
     fixture_close(state);
     probe_run("fsync=2s", NULL);
-    once_for_each_fsync(14, 15, 500 * MS_NS);
+    assert_blocks_once_per_fsync(14, 15, 500 * MS_NS);
     fixture_close(state);
     probe_run("fsync=4s", NULL);
-    once_for_each_fsync(7, 8, 1000 * MS_NS);
+    assert_blocks_once_per_fsync(7, 8, 1000 * MS_NS);
 }
 
 static void a_slow_flush_holds_up_no_write(void **state)

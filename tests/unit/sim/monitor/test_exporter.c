@@ -14,7 +14,7 @@ struct scraped {
 
 static struct scraped scrape(const char *store_parameters)
 {
-    struct exported values[EXPORTED_MOST];
+    struct exported values[EXPORTED_VALUES_MAX];
     struct world *world = store_world(store_parameters);
     plain_say(world, "machine ops");
     plain_say(world, "add monitor prom on ops");

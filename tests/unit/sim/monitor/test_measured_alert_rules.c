@@ -106,7 +106,7 @@ static void a_threshold_resolves_when_its_machine_dies(void **state)
 }
 
 /* "alarm.stale.4": with a scrape every 6 minutes, `for: 10m` never fires. */
-static void a_scrape_each_six_minutes_never_fires(void **state)
+static void an_alert_never_fires_with_a_scrape_every_six_minutes(void **state)
 {
     (void)state;
     bucket_fill("c0.up", 0, "0x10", 360 * SECOND_NS);
@@ -175,7 +175,7 @@ static void fires_after(const struct fired *fired, unsigned part, uint64_t measu
 
 /* "alarm.burn-rate.1", "alarm.burn-rate.2": error rates of 100, 50, 10, 2, 1 and 0.5%, and 100%
  * for 10 min. */
-static void a_budget_burns(void **state)
+static void burn_rate_alerts_fire_at_the_measured_times(void **state)
 {
     (void)state;
     static const uint64_t fast_s[] = {60, 105, 525, 2595, NEVER, NEVER, 60};
@@ -219,9 +219,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PARTS_TEST(for_counts_whole_evaluations),
         PARTS_TEST(a_threshold_resolves_when_its_machine_dies),
-        PARTS_TEST(a_scrape_each_six_minutes_never_fires),
+        PARTS_TEST(an_alert_never_fires_with_a_scrape_every_six_minutes),
         PARTS_TEST(an_outage_longer_than_its_share_of_the_window_is_seen),
-        PARTS_TEST(a_budget_burns),
+        PARTS_TEST(burn_rate_alerts_fire_at_the_measured_times),
         PARTS_TEST(a_young_system_pages_sooner),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -56,7 +56,7 @@ static const struct story stories[] = {
      340},
 };
 
-static void the_alertmanager_speaks_on_its_ticks(void **unused)
+static void alertmanager_notifies_on_its_ticks(void **unused)
 {
     (void)unused;
     for (unsigned i = 0; i < sizeof stories / sizeof stories[0]; i++) {
@@ -89,7 +89,7 @@ static void the_alertmanager_speaks_on_its_ticks(void **unused)
 
 /* The alert storm of "alarm.am.group.1": one message covers all alerts, and a late alert waits
  * for the next message. */
-static void a_storm_is_one_message(void **unused)
+static void an_alert_storm_produces_one_message(void **unused)
 {
     (void)unused;
     struct world *world = open_servers(8, QUICK);
@@ -112,7 +112,7 @@ static void a_storm_is_one_message(void **unused)
 /* Alertmanager also sends a message when one alert of a group resolves while others fire, and
  * its status is then firing (template.Data). Only a message in which all alerts are resolved is
  * not a page. */
-static void a_message_is_a_page_while_one_of_it_fires(void **unused)
+static void a_message_is_a_page_while_any_of_its_alerts_fires(void **unused)
 {
     (void)unused;
     struct world *world = open_some(13, 3, QUICK " repeat_interval=1h");
@@ -139,7 +139,7 @@ static void a_message_is_a_page_while_one_of_it_fires(void **unused)
 
 /* "alarm.am.repeat.1": if repeat_interval is an exact multiple of group_interval, a repeat comes
  * on either that tick or the next. */
-static void an_exact_repeat_falls_to_either_side(void **unused)
+static void an_exact_repeat_interval_falls_on_either_tick(void **unused)
 {
     (void)unused;
     struct world *world = open_some(9, 2, QUICK " repeat_interval=10s");
@@ -162,10 +162,10 @@ static void an_exact_repeat_falls_to_either_side(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_alertmanager_speaks_on_its_ticks),
-        cmocka_unit_test(a_storm_is_one_message),
-        cmocka_unit_test(a_message_is_a_page_while_one_of_it_fires),
-        cmocka_unit_test(an_exact_repeat_falls_to_either_side),
+        cmocka_unit_test(alertmanager_notifies_on_its_ticks),
+        cmocka_unit_test(an_alert_storm_produces_one_message),
+        cmocka_unit_test(a_message_is_a_page_while_any_of_its_alerts_fires),
+        cmocka_unit_test(an_exact_repeat_interval_falls_on_either_tick),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

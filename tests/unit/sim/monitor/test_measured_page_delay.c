@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/pages_fixture.h"
 
 /* "alarm.page-time.1": the delay is the sum of its stages, and a component that hangs adds 10 s. */
-static void page_time(const char *fault, double least_s, double most_s)
+static void page_time(const char *fault, double min_s, double max_s)
 {
     struct world *world = open_servers(1, "group_wait=10s");
     char line[80], metric[40];
@@ -17,17 +17,17 @@ static void page_time(const char *fault, double least_s, double most_s)
     plain_run_ms(world, 63000);
     begin(world);
     all(world, fault);
-    until(world, most_s + 1);
+    until(world, max_s + 1);
     for (unsigned i = 0; i < SERVERS; i++) {
         snprintf(metric, sizeof metric, "a%u.first_page", i);
         double took_s =
             (double)((uint64_t)plain_metric(world, metric) - began_ns) / (double)SECOND_NS;
-        if (took_s < least_s || took_s > most_s)
+        if (took_s < min_s || took_s > max_s)
             fail_msg("%s: a page after %.2f s", fault, took_s);
         sum += took_s;
     }
-    assert_in_range((int)(sum / SERVERS), (int)(least_s + most_s) / 2 - 4,
-                    (int)(least_s + most_s) / 2 + 4);
+    assert_in_range((int)(sum / SERVERS), (int)(min_s + max_s) / 2 - 4,
+                    (int)(min_s + max_s) / 2 + 4);
     close_servers(world);
 }
 
@@ -55,11 +55,11 @@ static unsigned failed_scrapes(struct world *world, unsigned server)
 
 /* "alarm.scrape-short.1": the fraction of outages that are noticed is the outage's length
  * divided by the scrape interval. */
-static void a_short_outage_is_seen_by_some(void **unused)
+static void a_short_outage_is_seen_by_only_some_scrapes(void **unused)
 {
     (void)unused;
     static const struct {
-        unsigned outage_s, least, most; /* Out of 20, expect 1/3, 2/3 or all. */
+        unsigned outage_s, min, max; /* Out of 20, expect 1/3, 2/3 or all. */
     } rows[] = {{5, 2, 12}, {10, 8, 18}, {20, 20, 20}};
     struct world *world = open_servers(2, "");
     plain_say(world, "alert down \"up == 0\" for=30s");
@@ -76,7 +76,7 @@ static void a_short_outage_is_seen_by_some(void **unused)
             assert_in_range(failed, 0, rows[row].outage_s / 15 + 1);
             saw += failed != 0;
         }
-        assert_in_range(saw, rows[row].least, rows[row].most);
+        assert_in_range(saw, rows[row].min, rows[row].max);
     }
     same(world, "prom.pages", 0);
     close_servers(world);
@@ -121,7 +121,7 @@ static void a_scrape_waits_ten_seconds_or_its_interval(void **unused)
 }
 
 /* "alarm.up.causes.1": a response after 9 s succeeds, and one after 11 s fails. */
-static void a_late_answer_is_none(void **unused)
+static void a_late_response_fails_the_scrape(void **unused)
 {
     (void)unused;
     for (unsigned silent_s = 9; silent_s <= 11; silent_s += 2) {
@@ -141,7 +141,7 @@ static void a_late_answer_is_none(void **unused)
 
 /* "alarm.stale.1": a removed component's series remain until its next scrape would have
  * happened. */
-static void a_removed_part_ends_at_its_next_scrape(void **unused)
+static void a_removed_component_goes_stale_at_its_next_scrape(void **unused)
 {
     (void)unused;
     struct world *world = open_servers(10, "evaluation_interval=1s");
@@ -157,7 +157,7 @@ static void a_removed_part_ends_at_its_next_scrape(void **unused)
 }
 
 /* "alarm.resolve-time.1": resolving takes a scrape, an evaluation and the next tick. */
-static void the_end_is_told_at_a_tick(void **unused)
+static void a_resolution_is_notified_at_a_tick(void **unused)
 {
     (void)unused;
     for (unsigned seed = 1; seed <= 4; seed++) {
@@ -178,7 +178,7 @@ static void the_end_is_told_at_a_tick(void **unused)
 
 /* "alarm.monitor-dies.1": an alert that is no longer resent is reported as resolved, although
  * the fault persists. */
-static void a_dead_monitor_says_resolved(void **unused)
+static void alerts_resolve_when_prometheus_dies(void **unused)
 {
     (void)unused;
     struct world *world = open_servers(5, "group_interval=20s");
@@ -254,7 +254,7 @@ static void a_restarted_process_counts_from_0(void **unused)
 
 /* "alarm.quantile.buckets.1" in a full world: latencies of 0.11, 1.1 and 11 s give a p99 of
  * 0.2485, 2.485 and 10 s. */
-static void slow_answers_have_the_quantile_of_their_bucket(void **unused)
+static void slow_responses_have_the_quantile_of_their_bucket(void **unused)
 {
     (void)unused;
     static const struct {
@@ -292,15 +292,15 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_page_takes_the_sum_of_its_waits),
-        cmocka_unit_test(a_short_outage_is_seen_by_some),
+        cmocka_unit_test(a_short_outage_is_seen_by_only_some_scrapes),
         cmocka_unit_test(a_scrape_waits_ten_seconds_or_its_interval),
-        cmocka_unit_test(a_late_answer_is_none),
-        cmocka_unit_test(a_removed_part_ends_at_its_next_scrape),
-        cmocka_unit_test(the_end_is_told_at_a_tick),
-        cmocka_unit_test(a_dead_monitor_says_resolved),
+        cmocka_unit_test(a_late_response_fails_the_scrape),
+        cmocka_unit_test(a_removed_component_goes_stale_at_its_next_scrape),
+        cmocka_unit_test(a_resolution_is_notified_at_a_tick),
+        cmocka_unit_test(alerts_resolve_when_prometheus_dies),
         cmocka_unit_test(a_restart_forgets_a_short_for),
         cmocka_unit_test(a_restarted_process_counts_from_0),
-        cmocka_unit_test(slow_answers_have_the_quantile_of_their_bucket),
+        cmocka_unit_test(slow_responses_have_the_quantile_of_their_bucket),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -20,7 +20,7 @@ static int open_farm(void **state)
 }
 
 /* "alarm.stale.2", with a scrape every 20 s. */
-static void a_last_value_stands_for_five_minutes(void **state)
+static void the_last_sample_stays_valid_for_five_minutes(void **state)
 {
     (void)state;
     bucket_fill("s.keys", 0, "1x3", 20 * SECOND_NS);
@@ -45,7 +45,7 @@ static double rounded(double value)
 }
 
 /* "alarm.rate.extrapolate.1" */
-static void one_event_reads_as_one_to_one_and_a_third(void **state)
+static void one_event_is_extrapolated_to_at_most_one_and_a_third(void **state)
 {
     (void)state;
     static const double from_zero[] = {0.0,      1.0,      1.022222, 1.044444, 1.066667, 1.088889,
@@ -74,7 +74,7 @@ static void one_event_reads_as_one_to_one_and_a_third(void **state)
 }
 
 /* "alarm.rate.first-event.1": the first event of a series that did not exist is not seen. */
-static void a_series_that_is_born_with_one_has_not_risen(void **state)
+static void a_series_that_starts_at_one_shows_no_increase(void **state)
 {
     (void)state;
     double least = 99, most = 0;
@@ -90,7 +90,7 @@ static void a_series_that_is_born_with_one_has_not_risen(void **state)
 }
 
 /* "alarm.rate.reset.1" */
-static void what_came_before_the_death_is_lost(void **state)
+static void increments_just_before_a_counter_reset_are_lost(void **state)
 {
     (void)state;
     series_fill("c0.sent", "0+150x20 100+150x19");
@@ -100,7 +100,7 @@ static void what_came_before_the_death_is_lost(void **state)
 }
 
 /* "alarm.rate.window.1": counts how many of 15 phases give a result. */
-static void two_samples_are_needed(void **state)
+static void a_rate_needs_two_samples(void **state)
 {
     (void)state;
     static const struct {
@@ -127,7 +127,7 @@ static void two_samples_are_needed(void **state)
 }
 
 /* "alarm.absent.1" */
-static void nothing_compares_to_nothing(void **state)
+static void a_comparison_with_an_absent_series_is_empty(void **state)
 {
     (void)state;
     series_fill("v0.up", "1x8 0x40");
@@ -146,7 +146,7 @@ static void nothing_compares_to_nothing(void **state)
 }
 
 /* "alarm.no-traffic.1" */
-static void no_requests_have_no_errors(void **state)
+static void an_error_ratio_without_requests_does_not_fire(void **state)
 {
     (void)state;
     static const char errors[] = "rate(c0.refused[5m]) / rate(c0.sent[5m])";
@@ -208,7 +208,7 @@ static void a_quantile_is_as_wide_as_its_bucket(void **state)
 
 /* "alarm.average.one-of-ten.1": nine servers respond in 8 ms and one in 3 s, with 10,000
  * requests each. */
-static void one_slow_server_of_ten_hides(void **state)
+static void an_average_hides_one_slow_server_in_ten(void **state)
 {
     (void)state;
     char metric[32];
@@ -235,15 +235,15 @@ static void one_slow_server_of_ten_hides(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        FARM_TEST(a_last_value_stands_for_five_minutes),
-        FARM_TEST(one_event_reads_as_one_to_one_and_a_third),
-        FARM_TEST(a_series_that_is_born_with_one_has_not_risen),
-        FARM_TEST(what_came_before_the_death_is_lost),
-        FARM_TEST(two_samples_are_needed),
-        FARM_TEST(nothing_compares_to_nothing),
-        FARM_TEST(no_requests_have_no_errors),
+        FARM_TEST(the_last_sample_stays_valid_for_five_minutes),
+        FARM_TEST(one_event_is_extrapolated_to_at_most_one_and_a_third),
+        FARM_TEST(a_series_that_starts_at_one_shows_no_increase),
+        FARM_TEST(increments_just_before_a_counter_reset_are_lost),
+        FARM_TEST(a_rate_needs_two_samples),
+        FARM_TEST(a_comparison_with_an_absent_series_is_empty),
+        FARM_TEST(an_error_ratio_without_requests_does_not_fire),
         FARM_TEST(a_quantile_is_as_wide_as_its_bucket),
-        FARM_TEST(one_slow_server_of_ten_hides),
+        FARM_TEST(an_average_hides_one_slow_server_in_ten),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -16,7 +16,7 @@ static struct world *watched(const char *settings)
     return world;
 }
 
-static bool says(struct world *world, const char *words)
+static bool log_contains(struct world *world, const char *words)
 {
     static char lines[65536];
     struct text text = TEXT(lines);
@@ -31,7 +31,7 @@ static bool is_up(struct world *world)
 }
 
 /* Returns the value that the running process uses, not the one in its file. */
-static uint64_t runs_by(struct world *world, const char *parameter)
+static uint64_t effective_setting(struct world *world, const char *parameter)
 {
     uint32_t id = component_find(world, "prom");
     return parameter_get(world, id, (unsigned)parameter_find(component_kind(world, id), parameter));
@@ -44,41 +44,41 @@ static void a_timeout_above_the_interval_is_refused(void **unused)
     /* The timeout was not set explicitly, so it is shortened. */
     plain_say(world, "set prom scrape_interval=6s");
     run_more_ms(world, 100);
-    assert_false(says(world, "err="));
+    assert_false(log_contains(world, "err="));
     plain_say(world, "set prom scrape_timeout=7s evaluation_interval=1m");
     run_more_ms(world, 100);
-    assert_true(says(world, "msg=\"Error reloading config\""));
-    assert_true(says(world, "global scrape timeout greater than scrape interval"));
-    assert_int_equal(runs_by(world, "scrape_timeout"), 10 * SECOND_NS);
-    assert_int_equal(runs_by(world, "evaluation_interval"), 15 * SECOND_NS);
+    assert_true(log_contains(world, "msg=\"Error reloading config\""));
+    assert_true(log_contains(world, "global scrape timeout greater than scrape interval"));
+    assert_int_equal(effective_setting(world, "scrape_timeout"), 10 * SECOND_NS);
+    assert_int_equal(effective_setting(world, "evaluation_interval"), 15 * SECOND_NS);
     int64_t scrapes = plain_metric(world, "prom.scrapes");
     run_more_ms(world, 12000);
     assert_true(plain_metric(world, "prom.scrapes") > scrapes); /* Scraping continues. */
     plain_say(world, "set prom scrape_interval=7s");            /* The whole file is valid again. */
-    assert_int_equal(runs_by(world, "scrape_timeout"), 7 * SECOND_NS);
-    assert_int_equal(runs_by(world, "evaluation_interval"), 60 * SECOND_NS);
+    assert_int_equal(effective_setting(world, "scrape_timeout"), 7 * SECOND_NS);
+    assert_int_equal(effective_setting(world, "evaluation_interval"), 60 * SECOND_NS);
     plain_close(world);
 }
 
 /* Two settings in one command are validated together. */
-static void a_command_may_pass_through_what_is_refused(void **unused)
+static void a_command_is_validated_only_after_all_its_settings(void **unused)
 {
     (void)unused;
     struct world *world = watched("scrape_interval=20s scrape_timeout=10s");
     plain_say(world, "set prom scrape_interval=5s scrape_timeout=4s");
     run_more_ms(world, 100);
-    assert_false(says(world, "err="));
-    assert_int_equal(runs_by(world, "scrape_interval"), 5 * SECOND_NS);
-    assert_int_equal(runs_by(world, "scrape_timeout"), 4 * SECOND_NS);
+    assert_false(log_contains(world, "err="));
+    assert_int_equal(effective_setting(world, "scrape_interval"), 5 * SECOND_NS);
+    assert_int_equal(effective_setting(world, "scrape_timeout"), 4 * SECOND_NS);
     plain_close(world);
 }
 
-static void prometheus_does_not_start_with_it(void **unused)
+static void prometheus_does_not_start_with_invalid_settings(void **unused)
 {
     (void)unused;
     struct world *world = watched("scrape_interval=5s scrape_timeout=10s");
     assert_false(is_up(world));
-    assert_true(says(world, "msg=\"Error loading config (--config.file=prometheus.yml)\""));
+    assert_true(log_contains(world, "msg=\"Error loading config (--config.file=prometheus.yml)\""));
     plain_say(world, "set prom scrape_timeout=5s");
     plain_say(world, "start prom");
     run_more_ms(world, 20000);
@@ -87,7 +87,7 @@ static void prometheus_does_not_start_with_it(void **unused)
     plain_close(world);
 }
 
-static void the_alertmanager_refuses_on_its_own(void **unused)
+static void alertmanager_rejects_its_settings_independently(void **unused)
 {
     static const struct {
         const char *setting, *error;
@@ -103,7 +103,7 @@ static void the_alertmanager_refuses_on_its_own(void **unused)
         snprintf(line, sizeof line, "set prom %s", rows[i].setting);
         plain_say(world, line);
         run_more_ms(world, 100);
-        assert_true(says(world, rows[i].error));
+        assert_true(log_contains(world, rows[i].error));
     }
     assert_true(is_up(world));
     plain_say(world, "kill cache");
@@ -112,7 +112,7 @@ static void the_alertmanager_refuses_on_its_own(void **unused)
     plain_say(world, "restart prom");
     run_more_ms(world, 1000);
     assert_true(is_up(world));
-    assert_int_equal(runs_by(world, "repeat_interval"), 4 * 3600 * SECOND_NS);
+    assert_int_equal(effective_setting(world, "repeat_interval"), 4 * 3600 * SECOND_NS);
     plain_close(world);
     world = watched("group_wait=0s repeat_interval=0s");
     plain_say(world, "kill cache");
@@ -144,9 +144,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_timeout_above_the_interval_is_refused),
-        cmocka_unit_test(a_command_may_pass_through_what_is_refused),
-        cmocka_unit_test(prometheus_does_not_start_with_it),
-        cmocka_unit_test(the_alertmanager_refuses_on_its_own),
+        cmocka_unit_test(a_command_is_validated_only_after_all_its_settings),
+        cmocka_unit_test(prometheus_does_not_start_with_invalid_settings),
+        cmocka_unit_test(alertmanager_rejects_its_settings_independently),
         cmocka_unit_test(no_label_makes_one_group),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

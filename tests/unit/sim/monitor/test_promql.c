@@ -30,7 +30,7 @@ static void a_selector_is_the_newest_sample_of_five_minutes(void **state)
     answers("keys{name='cache-2'}", 30, 3);
 }
 
-static void one_part_goes_with_any_other(void **state)
+static void series_of_different_components_can_be_combined(void **state)
 {
     (void)state;
     series_fill("cache.keys", "10x4");
@@ -80,7 +80,7 @@ static void conditions_are_joined(void **state)
     answers("absent(up{name=\"cache\"})", 900, 1);
 }
 
-static void a_word_is_compared_as_one(void **state)
+static void a_text_metric_can_be_compared_with_a_word(void **state)
 {
     (void)state;
     struct value value = {.unit = UNIT_CHOICE, .words = "down"};
@@ -93,7 +93,7 @@ static void a_word_is_compared_as_one(void **state)
     answers("count(*.master_link_status != up)", 0, 1);
 }
 
-static void exporters_tell_seconds_and_bytes(void **state)
+static void exporters_report_seconds_and_bytes(void **state)
 {
     (void)state;
     static const struct {
@@ -116,7 +116,7 @@ static void exporters_tell_seconds_and_bytes(void **state)
 }
 
 /* Each case has an invalid expression, its error and the error's position. */
-static void what_is_outside_is_refused(void **state)
+static void unsupported_expressions_are_rejected(void **state)
 {
     (void)state;
     static const struct {
@@ -173,7 +173,7 @@ static void what_is_outside_is_refused(void **state)
     }
 }
 
-static void too_much_is_refused_at_once(void **state)
+static void an_oversized_expression_is_rejected_at_once(void **state)
 {
     (void)state;
     static const char *const pieces[] = {"(", "-", "sum(", "1+", "up or ", "up == "};
@@ -194,7 +194,7 @@ static void too_much_is_refused_at_once(void **state)
 
 /* Random sequences of tokens must either be evaluated or be rejected with a position inside the
  * expression. */
-static void any_words_are_read_to_their_end(void **state)
+static void random_tokens_are_evaluated_or_rejected(void **state)
 {
     (void)state;
     static const char *const pieces[] = {"cache.keys",
@@ -249,7 +249,7 @@ static void any_words_are_read_to_their_end(void **state)
             text_add(&text, pieces[draws_next(&draws, sizeof pieces / sizeof *pieces)]);
         error.id = ERROR_NONE;
         if (promql_check(lab, words, &error)) {
-            promql_ask(lab, &scraped, words, 90 * SECOND_NS, NULL, NULL);
+            promql_evaluate(lab, &scraped, words, 90 * SECOND_NS, NULL, NULL);
             taken++;
         } else {
             assert_true(error.id != ERROR_NONE && error.byte <= text.used);
@@ -273,7 +273,7 @@ static void numbers_are_read_exactly(void **state)
 }
 
 /* Equal consecutive samples are stored as one run, and old samples are freed. */
-static void old_samples_are_given_back(void **state)
+static void old_samples_are_freed(void **state)
 {
     (void)state;
     scraped.keep_ns = 60 * SECOND_NS;
@@ -298,7 +298,7 @@ static void old_samples_are_given_back(void **state)
         assert_true(samples_next(&cursor, &sample) && sample.at_ns == i * SECOND_NS);
 }
 
-static void a_removed_part_goes_on_when_it_comes_back(void **state)
+static void a_removed_components_series_resume_when_it_returns(void **state)
 {
     (void)state;
     series_fill("cache-2.keys", "0+30x8");
@@ -310,16 +310,17 @@ static void a_removed_part_goes_on_when_it_comes_back(void **state)
     samples_end_target(lab, &scraped, target, 135 * SECOND_NS, true);
     plain_say(lab, "remove cache-2");
     struct answer none = {0};
-    assert_int_equal(promql_ask(lab, &scraped, "cache-2.up", 136 * SECOND_NS, row_keep, &none), 0);
+    assert_int_equal(promql_evaluate(lab, &scraped, "cache-2.up", 136 * SECOND_NS, row_keep, &none),
+                     0);
     assert_int_equal(
-        promql_ask(lab, &scraped, "absent(cache-2.up)", 136 * SECOND_NS, row_keep, &none), 1);
+        promql_evaluate(lab, &scraped, "absent(cache-2.up)", 136 * SECOND_NS, row_keep, &none), 1);
     plain_say(lab, "add store cache-2 on redis-2");
     samples_add(lab, &scraped, series_of("cache-2.keys", 0), 150 * SECOND_NS, 5);
     assert_int_equal(series_of("cache-2.up", 0).target, target);
     answers("increase(cache-2.keys[1m])", 150, 5 - 180 + 240);
 }
 
-static void people_see_what_is_compared(void **state)
+static void the_compared_value_is_available(void **state)
 {
     (void)state;
     double value;
@@ -376,17 +377,17 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         SHOP_TEST(a_selector_is_the_newest_sample_of_five_minutes),
-        SHOP_TEST(one_part_goes_with_any_other),
+        SHOP_TEST(series_of_different_components_can_be_combined),
         SHOP_TEST(conditions_are_joined),
-        SHOP_TEST(a_word_is_compared_as_one),
-        SHOP_TEST(exporters_tell_seconds_and_bytes),
-        SHOP_TEST(what_is_outside_is_refused),
-        SHOP_TEST(too_much_is_refused_at_once),
-        SHOP_TEST(any_words_are_read_to_their_end),
+        SHOP_TEST(a_text_metric_can_be_compared_with_a_word),
+        SHOP_TEST(exporters_report_seconds_and_bytes),
+        SHOP_TEST(unsupported_expressions_are_rejected),
+        SHOP_TEST(an_oversized_expression_is_rejected_at_once),
+        SHOP_TEST(random_tokens_are_evaluated_or_rejected),
         SHOP_TEST(numbers_are_read_exactly),
-        SHOP_TEST(old_samples_are_given_back),
-        SHOP_TEST(a_removed_part_goes_on_when_it_comes_back),
-        SHOP_TEST(people_see_what_is_compared),
+        SHOP_TEST(old_samples_are_freed),
+        SHOP_TEST(a_removed_components_series_resume_when_it_returns),
+        SHOP_TEST(the_compared_value_is_available),
         SHOP_TEST(an_expression_is_written_for_prometheus),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -46,7 +46,7 @@ static uint64_t sent(uint32_t from, uint32_t to, uint32_t bytes)
 }
 
 /* Two links share one card and take turns. Incoming and local packets do not wait for it. */
-static void test_shared(void **state)
+static void test_all_links_share_the_card(void **state)
 {
     (void)state;
     limit(a, 100 * MBIT, 0, 0);
@@ -61,7 +61,7 @@ static void test_shared(void **state)
 }
 
 /* The slower of the card and the link determines the time. Their times do not add up. */
-static void test_card_and_link(void **state)
+static void test_the_slower_of_card_and_link_decides(void **state)
 {
     (void)state;
     limit(a, 100 * MBIT, 0, 0);
@@ -76,7 +76,7 @@ static void test_card_and_link(void **state)
 
 /* One packet leaves, ten wait and the others are dropped. Packets that wait for the card do not
  * fill the link's queue. */
-static void test_queue(void **state)
+static void test_a_full_queue_drops_packets(void **state)
 {
     (void)state;
     unsigned left = 0;
@@ -105,7 +105,7 @@ static uint64_t flood(void)
 
 /* The baseline is 10 Mbit/s, plus a burst of 500 kB. Half a second of idle time earns 625 kB,
  * which refills all of it. */
-static void test_credit(void **state)
+static void test_burst_credit_is_spent_and_refilled(void **state)
 {
     (void)state;
     limit(a, 100 * MBIT, 10 * MBIT, 500000);
@@ -131,7 +131,7 @@ static void test_credit(void **state)
 
 /* With two senders of random latency and size, the receiver gets no more than its card allows,
  * both get their share, and every byte arrives. */
-static void receives(uint64_t seed)
+static void check_receiver_limit(uint64_t seed)
 {
     struct stream dice = stream_of(seed, "card", "receiver");
     uint64_t bandwidth = 5 * MBIT + stream_below(&dice, 20 * MBIT);
@@ -162,14 +162,14 @@ static void receives(uint64_t seed)
     assert_true(network_card_use(world, a, NETWORK_CARD_IN).delayed > 0);
 }
 
-static void test_receiver(void **state)
+static void test_the_receivers_card_limits_all_senders(void **state)
 {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         if (seed > 1) {
             close_world(state);
             open_three(state);
         }
-        receives(seed);
+        check_receiver_limit(seed);
     }
 }
 
@@ -177,8 +177,11 @@ int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_three, close_world)
     const struct CMUnitTest tests[] = {
-        TEST(test_shared), TEST(test_card_and_link), TEST(test_queue),
-        TEST(test_credit), TEST(test_receiver),
+        TEST(test_all_links_share_the_card),
+        TEST(test_the_slower_of_card_and_link_decides),
+        TEST(test_a_full_queue_drops_packets),
+        TEST(test_burst_credit_is_spent_and_refilled),
+        TEST(test_the_receivers_card_limits_all_senders),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

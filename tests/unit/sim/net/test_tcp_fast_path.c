@@ -63,7 +63,7 @@ static void send_one(uint32_t connection, uint32_t id)
         tcp_output(world, connection, id == server);
 }
 
-static void let_go(uint32_t id)
+static void release_client_connection(uint32_t id)
 {
     for (unsigned i = 0; i < SESSIONS; i++)
         if (clients[i] == id)
@@ -80,7 +80,7 @@ static void read_some(struct world *world, uint32_t id, uint32_t connection)
             send_one(connection, id);
     if (below(500) == 0) {
         tcp_abort(world, connection, id);
-        let_go(id);
+        release_client_connection(id);
     }
 }
 
@@ -94,7 +94,7 @@ static void hears(struct world *world, uint32_t id, uint32_t connection, enum so
     if (what == SOCKET_CLOSED)
         tcp_close(world, connection, id);
     if (what == SOCKET_CLOSED || what == SOCKET_FAILED || what == SOCKET_RESET)
-        let_go(id);
+        release_client_connection(id);
 }
 
 static void step_client(void)
@@ -108,7 +108,7 @@ static void step_client(void)
         twin->connections[i] = tcp_connect(world, clients[i], server, &options);
     } else if (what == 0) {
         tcp_close(world, connection, clients[i]);
-        let_go(clients[i]);
+        release_client_connection(clients[i]);
     } else if (what == 1) {
         tcp_shutdown(world, connection, clients[i]);
     } else if (what < 20) {
@@ -216,9 +216,9 @@ static void run(uint64_t for_ns)
             twin->taken->short_inputs++;
         else
             catalog[event.kind >> 8]->event(world, event.who, &event);
-        payloads_settle(world);
+        payloads_free_temporary(world);
     }
-    payloads_settle(world);
+    payloads_free_temporary(world);
     world->now_ns = until_ns;
 }
 

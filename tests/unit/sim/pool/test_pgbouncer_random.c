@@ -28,7 +28,7 @@ static void build(struct world *world, uint64_t seed)
                "in_transaction=20ms connections=4 timeout=300ms");
 }
 
-static void everything_is_given_back(void **unused)
+static void every_connection_is_returned(void **unused)
 {
     static const char *const faults[] = {"kill bouncer",
                                          "start bouncer",
@@ -55,7 +55,7 @@ static void everything_is_given_back(void **unused)
                                          "set bouncer default_pool_size=1",
                                          "set bouncer pool_mode=session",
                                          "set bouncer pool_mode=transaction"};
-    static const char *const cures[] = {
+    static const char *const recoveries[] = {
         "power-on pooler-1",
         "heal all",
         "restart db" /* clears the sessions of a pooler that lost power */,
@@ -73,8 +73,8 @@ static void everything_is_given_back(void **unused)
             plain_try(world, ONE_OF(faults)); /* Some do not apply in the current state. */
         }
         run_more_ms(world, 4000);
-        for (unsigned i = 0; i < sizeof cures / sizeof *cures; i++)
-            plain_try(world, cures[i]);
+        for (unsigned i = 0; i < sizeof recoveries / sizeof *recoveries; i++)
+            plain_try(world, recoveries[i]);
         run_more_ms(world, 60000);
         /* After a failed login, the next client is rejected and makes PgBouncer retry. */
         plain_say(world, "add client late on app-1 to=bouncer op=insert connections=1 "
@@ -93,7 +93,7 @@ static void everything_is_given_back(void **unused)
 
 int main(int count, char **words)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(everything_is_given_back)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(every_connection_is_returned)};
     seeds_read(count, words);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

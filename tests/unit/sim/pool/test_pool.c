@@ -6,7 +6,7 @@
 
 #include "sim/pool/view.h"
 
-static struct world *with(const char *database)
+static struct world *open_with_database(const char *database)
 {
     struct world *world = plain_open();
     plain_say(world, "network latency=1ms");
@@ -18,13 +18,13 @@ static struct world *with(const char *database)
     return world;
 }
 
-static void done(struct world *world)
+static void close_pool_world(struct world *world)
 {
     plain_check(world);
     plain_close(world);
 }
 
-static void holds(const char *text, const char *words)
+static void assert_contains(const char *text, const char *words)
 {
     if (strstr(text, words) == NULL)
         fail_msg("no \"%s\" in:\n%s", words, text);
@@ -36,14 +36,14 @@ static void logged(struct world *world, const char *name, const char *words)
     struct text text = TEXT(all);
     text_clear(&text);
     component_log_add(world, component_find(world, name), &text, COMPONENT_LOG_LINES);
-    holds(all, words);
+    assert_contains(all, words);
 }
 
 static void reported(struct world *world, const char *name, const char *words)
 {
     struct text text = TEXT((char[4096]){0});
     pools_report_errors(world, component_find(world, name), &text, LANGUAGE_EN);
-    holds(text.at, words);
+    assert_contains(text.at, words);
 }
 
 /* --- The driver ------------------------------------------------------------------------------- */
@@ -51,7 +51,7 @@ static void reported(struct world *world, const char *name, const char *words)
 static void a_client_without_op_writes_on_its_own_connections(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mysql db on db-1");
+    struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add client c on app-1 to=db rate=max connections=4 count=100");
     run_more_ms(world, 2000);
     same(world, "c.acked", 100);
@@ -60,13 +60,13 @@ static void a_client_without_op_writes_on_its_own_connections(void **unused)
     same(world, "c.connections", 4);
     plain_say(world, "destroy db-1");
     same(world, "c.acked_lost", 100);
-    done(world);
+    close_pool_world(world);
 }
 
 static void each_statement_of_a_transaction_is_a_round_trip(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1 fsync=off");
+    struct world *world = open_with_database("add postgres db on db-1 fsync=off");
     plain_say(world, "add client one on app-1 to=db op=update rate=max");
     plain_say(world, "add client two on app-1 to=db op=update rate=max autocommit=no");
     plain_say(world, "add client three on app-1 to=db op=transfer rate=max");
@@ -77,13 +77,13 @@ static void each_statement_of_a_transaction_is_a_round_trip(void **unused)
     between(world, "two.latency_p50", 4000000, 5000000);
     between(world, "three.latency_p50", 6000000, 7200000);
     between(world, "slow.latency_p50", 125000000, 130000000);
-    done(world);
+    close_pool_world(world);
 }
 
-static void transfers_deadlock_and_go_on(void **unused)
+static void transfers_deadlock_and_continue(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mysql db on db-1");
+    struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add client c on app-1 to=db op=transfer keys=2 rate=max connections=4 "
                      "count=200 pool=hikari");
     run_more_ms(world, 5000);
@@ -93,13 +93,13 @@ static void transfers_deadlock_and_go_on(void **unused)
     same(world, "db.idle_in_transaction", 0);
     reported(world, "c", "1213   Deadlock found when trying to get lock");
     reported(world, "db", "1213");
-    done(world);
+    close_pool_world(world);
 }
 
 static void the_report_agrees_with_the_counters(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mysql db on db-1");
+    struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add server api on app-1 calls=db query_time=5s calls_timeout=2s");
     plain_say(world,
               "add client web on db-2 to=api op=http rate=max connections=3 count=6 timeout=9s");
@@ -111,13 +111,13 @@ static void the_report_agrees_with_the_counters(void **unused)
     reported(world, "api", "3  db: timed out");
     reported(world, "web", "3  api: HTTP 504");
     reported(world, "web", "3  api: HTTP 502");
-    done(world);
+    close_pool_world(world);
 }
 
 static void only_libpq_extends_the_reason_of_pgbouncer(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
+    struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add pgbouncer b on db-1 to=db default_pool_size=1 query_wait_timeout=1");
     plain_say(world, "add server holder on app-1 calls=b maximumPoolSize=1");
     run_more_ms(world, 500);
@@ -126,13 +126,13 @@ static void only_libpq_extends_the_reason_of_pgbouncer(void **unused)
     run_more_ms(world, 3000);
     reported(world, "java", "query_wait_timeout\n");
     reported(world, "own", "query_wait_timeout server closed the connection unexpectedly");
-    done(world);
+    close_pool_world(world);
 }
 
-static void a_rest_beyond_wait_timeout_is_named(void **unused)
+static void idling_beyond_wait_timeout_is_reported(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mysql db on db-1 wait_timeout=3");
+    struct world *world = open_with_database("add mysql db on db-1 wait_timeout=3");
     plain_say(world, "add client own on app-1 to=db rate=max think=5s count=2");
     plain_say(world, "add client plain on app-1 to=db rate=max think=5s count=2 pool=plain");
     plain_say(world, "add client tests on app-1 to=db rate=max think=5s count=2 pool=hikari");
@@ -141,13 +141,14 @@ static void a_rest_beyond_wait_timeout_is_named(void **unused)
     logged(world, "plain", "CommunicationsException: The client was disconnected by the server");
     reported(world, "tests", "No failed calls or database errors.");
     logged(world, "tests", "Possibly consider using a shorter maxLifetime value.");
-    done(world);
+    close_pool_world(world);
 }
 
 static void a_write_is_read_back_from_the_standby(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1 synchronous_standby_names=copy");
+    struct world *world =
+        open_with_database("add postgres db on db-1 synchronous_standby_names=copy");
     plain_say(world, "link db-1 db-2 latency=20ms");
     plain_say(world, "add postgres copy on db-2 replicaof=db");
     run_more_ms(world, 2000);
@@ -159,15 +160,15 @@ static void a_write_is_read_back_from_the_standby(void **unused)
     same(world, "early.stale", 20);
     same(world, "late.acked", 20);
     same(world, "late.stale", 0);
-    done(world);
+    close_pool_world(world);
 }
 
 /* --- The pool --------------------------------------------------------------------------------- */
 
-static void times_below_the_limits_are_not_taken(void **unused)
+static void durations_below_the_minimum_are_ignored(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mysql db on db-1 wait_timeout=45");
+    struct world *world = open_with_database("add mysql db on db-1 wait_timeout=45");
     plain_say(world, "add client kept on app-1 to=db rate=max think=70s keepaliveTime=30s");
     plain_say(world, "add client eager on app-1 to=db rate=max think=70s keepaliveTime=29s");
     plain_say(world, "add client young on app-1 to=db count=1 maxLifetime=30s keepaliveTime=30s");
@@ -185,7 +186,7 @@ static void times_below_the_limits_are_not_taken(void **unused)
     same(world, "kept.acked", 2);
     same(world, "eager.connects", 20);
     logged(world, "eager", "HikariPool-1 - keepaliveTime is less than 30000ms, disabling it.");
-    done(world);
+    close_pool_world(world);
 }
 
 static void an_idle_timeout_must_fit_between_its_limits(void **unused)
@@ -198,7 +199,7 @@ static void an_idle_timeout_must_fit_between_its_limits(void **unused)
                  {"set c idleTimeout=9s", 10},
                  {"set c idleTimeout=10s maxLifetime=0", 2}};
     for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct world *world = with("add postgres db on db-1");
+        struct world *world = open_with_database("add postgres db on db-1");
         plain_say(world, "add client c on app-1 to=db count=1 pool=hikari");
         run_more_ms(world, 1000);
         plain_say(world, "set c minimumIdle=2");
@@ -207,27 +208,27 @@ static void an_idle_timeout_must_fit_between_its_limits(void **unused)
         same(world, "c.pool_idle", cases[i].left);
         plain_say(world, "set c maxLifetime=5min idleTimeout=5min");
         logged(world, "c", "idleTimeout is close to or more than maxLifetime, disabling it.");
-        done(world);
+        close_pool_world(world);
     }
 }
 
 static void the_driver_of_mariadb_names_the_connection(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mariadb db on db-1 innodb_lock_wait_timeout=1");
+    struct world *world = open_with_database("add mariadb db on db-1 innodb_lock_wait_timeout=1");
     plain_say(world, "long-transaction db op=update key=0");
     plain_say(world,
               "add client c on app-1 to=db op=update keys=1 count=1 timeout=5s maximumPoolSize=1");
     run_more_ms(world, 3000);
     logged(world, "c", "java.sql.SQLException: (conn=1) Lock wait timeout exceeded");
-    done(world);
+    close_pool_world(world);
 }
 
 static void a_leak_is_logged_and_seen(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
-    struct pool_line_sight line;
+    struct world *world = open_with_database("add postgres db on db-1");
+    struct pool_connection_status line;
     uint32_t leaked = 0;
     plain_say(world, "add client c on app-1 to=db rate=max timeout=1min connection_leak=100% "
                      "connection-timeout=3000 leakDetectionThreshold=2s");
@@ -236,16 +237,16 @@ static void a_leak_is_logged_and_seen(void **unused)
     logged(world, "c",
            "java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, "
            "request timed out after 3000ms (total=10, active=10, idle=0, waiting=0)");
-    for (uint32_t at = 0; pool_line_sight(world, component_find(world, "c"), &at, &line);)
+    for (uint32_t at = 0; pool_connection_status(world, component_find(world, "c"), &at, &line);)
         leaked += line.state == POOL_LINE_LEAKED && line.since_ns < 2 * SECOND_NS;
     assert_int_equal(leaked, 10);
-    done(world);
+    close_pool_world(world);
 }
 
-static void a_time_out_closes_an_own_connection_only(void **unused)
+static void a_timeout_closes_only_an_unpooled_connection(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
+    struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add client own on app-1 to=db rate=max count=1 in_transaction=2s");
     plain_say(world, "add client pooled on app-1 to=db rate=max count=1 in_transaction=2s "
                      "maximumPoolSize=1");
@@ -257,13 +258,13 @@ static void a_time_out_closes_an_own_connection_only(void **unused)
     same(world, "own.unacked_kept", 0);
     same(world, "pooled.unacked_kept", 1);
     same(world, "pooled.pool_idle", 1);
-    done(world);
+    close_pool_world(world);
 }
 
-static void size_rules_and_database_change_while_it_runs(void **unused)
+static void pool_size_rules_and_database_can_change_at_runtime(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
+    struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add postgres other on db-2");
     plain_say(world, "add client c on app-1 to=db rate=200/s query_time=5ms maximumPoolSize=20");
     run_more_ms(world, 1000);
@@ -283,13 +284,13 @@ static void size_rules_and_database_change_while_it_runs(void **unused)
     same(world, "c.connects", before + plain_metric(world, "c.sent"));
     same(world, "other.connections", 0);
     same(world, "c.failed", 0);
-    done(world);
+    close_pool_world(world);
 }
 
-static void a_paused_pool_does_nothing_until_it_goes_on(void **unused)
+static void a_paused_pool_does_nothing_until_it_resumes(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
+    struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add client c on app-1 to=db rate=max connections=2 count=2 timeout=1h "
                      "in_transaction=5s maximumPoolSize=1 connectionTimeout=2s");
     run_more_ms(world, 1000);
@@ -302,27 +303,27 @@ static void a_paused_pool_does_nothing_until_it_goes_on(void **unused)
     same(world, "c.pool_timeouts", 1);
     same(world, "c.acked", 1);
     logged(world, "c", "Thread starvation or clock leap detected (housekeeper delta=1m900ms).");
-    done(world);
+    close_pool_world(world);
 }
 
-static void a_pool_larger_than_the_database_takes_is_told_so(void **unused)
+static void a_pool_larger_than_the_database_allows_gets_an_error(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1 max_connections=13");
+    struct world *world = open_with_database("add postgres db on db-1 max_connections=13");
     plain_say(world, "add client c on app-1 to=db rate=100/s maximumPoolSize=20");
     run_more_ms(world, 2000);
     same(world, "c.connections", 10);
     same(world, "c.failed", 0);
     reported(world, "c", "53300  FATAL:  remaining connection slots are reserved");
-    done(world);
+    close_pool_world(world);
 }
 
 /* --- Workers and invalid settings ------------------------------------------------------------- */
 
-static void a_worker_does_a_message_again_until_its_row_is_written(void **unused)
+static void a_worker_retries_a_message_until_its_row_is_written(void **unused)
 {
     (void)unused;
-    struct world *world = with("add postgres db on db-1");
+    struct world *world = open_with_database("add postgres db on db-1");
     plain_say(world, "add rabbitmq jobs on db-2");
     plain_say(world, "add worker w on app-1 from=jobs threads=4 calls=db maximumPoolSize=2 "
                      "connectionTimeout=1s");
@@ -339,13 +340,13 @@ static void a_worker_does_a_message_again_until_its_row_is_written(void **unused
     plain_say(world, "remove w");
     run_more_ms(world, 100);
     same(world, "db.connections", 0);
-    done(world);
+    close_pool_world(world);
 }
 
 static void postgres_outlives_the_oom_killer_and_mysql_does_not(void **unused)
 {
     (void)unused;
-    struct world *world = with("machine small ram=100MB");
+    struct world *world = open_with_database("machine small ram=100MB");
     plain_say(world, "machine medium ram=382MB");
     plain_say(world, "add postgres db on small");
     plain_say(world, "add mysql my on medium");
@@ -359,13 +360,14 @@ static void postgres_outlives_the_oom_killer_and_mysql_does_not(void **unused)
     same(world, "db.up", 1);
     same(world, "c.acked_lost", 0);
     same(world, "my.up", 0);
-    done(world);
+    close_pool_world(world);
 }
 
 static void lines_of_real_files_can_be_pasted(void **unused)
 {
     (void)unused;
-    struct world *world = with("add mariadb db on db-1 log-bin=/var/log/mysql/mariadb-bin");
+    struct world *world =
+        open_with_database("add mariadb db on db-1 log-bin=/var/log/mysql/mariadb-bin");
     plain_say(world, "add mariadb copy on db-2 replicaof=db");
     plain_say(world, "add postgres quick on db-2 synchronous_commit=false");
     plain_say(world, "add client c on app-1 to=quick spring.datasource.hikari.maximum-pool-size=3 "
@@ -374,7 +376,7 @@ static void lines_of_real_files_can_be_pasted(void **unused)
     same(world, "db.replicas", 1);
     same(world, "quick.connections", 3);
     between(world, "quick.at_risk_power", 1, 1000);
-    done(world);
+    close_pool_world(world);
 }
 
 static void wrong_settings_are_errors(void **unused)
@@ -393,18 +395,18 @@ static void wrong_settings_are_errors(void **unused)
                 {"add client c on app-1 to=db read_from=nobody", ERROR_NOTHING_NAMED},
                 {"add client c on app-1 to=db synchronous_commit=off", ERROR_POOL_LEVEL},
                 {"add client c on app-1 to=db connectTimeout=3000", ERROR_NONE}};
-    struct world *world = with("add mysql db on db-1");
+    struct world *world = open_with_database("add mysql db on db-1");
     plain_say(world, "add store cache on db-2");
     plain_say(world, "add balancer front on db-2 to=cache mode=tcp");
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (plain_try(world, rows[i].line).id != rows[i].error)
             fail_msg("%s", rows[i].line);
-    done(world);
+    close_pool_world(world);
 }
 
 /* After changes and faults in any order, the gauges equal the sums over the connections, and
  * every request ends. */
-static void the_books_hold_through_changes_and_faults(void **unused)
+static void the_gauges_stay_consistent_through_changes_and_faults(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {"set c pool=hikari",
@@ -437,19 +439,20 @@ static void the_books_hold_through_changes_and_faults(void **unused)
                                         "set c rate=max",
                                         "set c rate=200/s"};
     for (uint64_t seed = 1; seed <= 6; seed++) {
-        struct world *world = with("add postgres db on db-1");
+        struct world *world = open_with_database("add postgres db on db-1");
         struct stream dice = stream_of(seed, "test", "lines");
         plain_say(world, "add mysql other on db-2");
         plain_say(world, "add client c on app-1 to=db op=update keys=20 rate=200/s retry=1");
         for (unsigned i = 0; i < 100; i++) {
-            struct pool_line_sight line;
+            struct pool_connection_status line;
             int64_t idle = 0, out = 0, connecting = 0;
             plain_try(world, lines[stream_below(&dice, sizeof lines / sizeof lines[0])]);
             run_more_ms(world, stream_below(&dice, 400));
-            for (uint32_t at = 0; pool_line_sight(world, component_find(world, "c"), &at, &line);) {
+            for (uint32_t at = 0;
+                 pool_connection_status(world, component_find(world, "c"), &at, &line);) {
                 idle += line.state == POOL_LINE_IDLE;
                 out += line.state > POOL_LINE_IDLE;
-                connecting += line.state == POOL_LINE_CONNECTS;
+                connecting += line.state == POOL_LINE_CONNECTING;
             }
             same(world, "c.pool_idle", idle);
             between(world, "c.pool_active", out, out + connecting);
@@ -458,7 +461,7 @@ static void the_books_hold_through_changes_and_faults(void **unused)
         plain_say(world, "set c rate=0/s");
         run_more_ms(world, 5000);
         same(world, "c.in_flight", 0);
-        done(world);
+        close_pool_world(world);
     }
 }
 
@@ -467,24 +470,24 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_client_without_op_writes_on_its_own_connections),
         cmocka_unit_test(each_statement_of_a_transaction_is_a_round_trip),
-        cmocka_unit_test(transfers_deadlock_and_go_on),
+        cmocka_unit_test(transfers_deadlock_and_continue),
         cmocka_unit_test(the_report_agrees_with_the_counters),
         cmocka_unit_test(only_libpq_extends_the_reason_of_pgbouncer),
-        cmocka_unit_test(a_rest_beyond_wait_timeout_is_named),
+        cmocka_unit_test(idling_beyond_wait_timeout_is_reported),
         cmocka_unit_test(a_write_is_read_back_from_the_standby),
-        cmocka_unit_test(times_below_the_limits_are_not_taken),
+        cmocka_unit_test(durations_below_the_minimum_are_ignored),
         cmocka_unit_test(an_idle_timeout_must_fit_between_its_limits),
         cmocka_unit_test(the_driver_of_mariadb_names_the_connection),
         cmocka_unit_test(a_leak_is_logged_and_seen),
-        cmocka_unit_test(a_time_out_closes_an_own_connection_only),
-        cmocka_unit_test(size_rules_and_database_change_while_it_runs),
-        cmocka_unit_test(a_paused_pool_does_nothing_until_it_goes_on),
-        cmocka_unit_test(a_pool_larger_than_the_database_takes_is_told_so),
-        cmocka_unit_test(a_worker_does_a_message_again_until_its_row_is_written),
+        cmocka_unit_test(a_timeout_closes_only_an_unpooled_connection),
+        cmocka_unit_test(pool_size_rules_and_database_can_change_at_runtime),
+        cmocka_unit_test(a_paused_pool_does_nothing_until_it_resumes),
+        cmocka_unit_test(a_pool_larger_than_the_database_allows_gets_an_error),
+        cmocka_unit_test(a_worker_retries_a_message_until_its_row_is_written),
         cmocka_unit_test(postgres_outlives_the_oom_killer_and_mysql_does_not),
         cmocka_unit_test(lines_of_real_files_can_be_pasted),
         cmocka_unit_test(wrong_settings_are_errors),
-        cmocka_unit_test(the_books_hold_through_changes_and_faults),
+        cmocka_unit_test(the_gauges_stay_consistent_through_changes_and_faults),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -45,13 +45,13 @@ static void joins(struct world *world, struct member *m, bool subscribes)
     exchange_socket(world, m->id, &m->link, SOCKET_CONNECTED);
 }
 
-static void hears(struct world *world, struct member *m)
+static void member_receive(struct world *world, struct member *m)
 {
-    struct exchange_news news;
-    while (exchange_hear(world, m->id, &m->link, &news)) {
+    struct exchange_link_event news;
+    while (exchange_receive(world, m->id, &m->link, &news)) {
         m->ready = m->ready || news.what == EXCHANGE_READY;
         m->confirmed += news.what == EXCHANGE_CONFIRMED;
-        if (news.what != EXCHANGE_WORD)
+        if (news.what != EXCHANGE_MESSAGE)
             continue;
         assert_int_equal(news.word.bytes, 120);
         m->first = m->got++ == 0 ? news.word.id : m->first;
@@ -61,12 +61,12 @@ static void hears(struct world *world, struct member *m)
 }
 
 /* Lets all members except the first `stalled` read for a while. */
-static void pass(struct world *world, struct member *members, unsigned deaf, unsigned ms)
+static void pass(struct world *world, struct member *members, unsigned stalled, unsigned ms)
 {
     for (unsigned t = 0; t < ms; t++) {
         run_more_ms(world, 1);
-        for (unsigned i = deaf; i < MEMBERS; i++)
-            hears(world, &members[i]);
+        for (unsigned i = stalled; i < MEMBERS; i++)
+            member_receive(world, &members[i]);
     }
 }
 
@@ -76,13 +76,13 @@ static unsigned publishes(struct world *world, const struct member *m, uint64_t 
 {
     unsigned taken = 0;
     for (unsigned i = 0; i < count; i++) {
-        const struct exchange_word word = {.id = first + i, .bytes = 120};
+        const struct exchange_message word = {.id = first + i, .bytes = 120};
         taken += exchange_publish(world, m->id, &m->link, &word);
     }
     return taken;
 }
 
-static void each_subscriber_gets_each_word(void **unused)
+static void each_subscriber_gets_each_message(void **unused)
 {
     (void)unused;
     struct member members[MEMBERS];
@@ -126,7 +126,7 @@ static void an_exclusive_queue_ends_with_its_connection(void **unused)
 
 /* The subscriber keeps its connection, the memory alarm blocks publishers, and everything
  * arrives once it reads again. */
-static void one_that_reads_nothing_fills_the_brokers_memory(void **unused)
+static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **unused)
 {
     (void)unused;
     struct member members[MEMBERS];
@@ -154,7 +154,7 @@ static void one_that_reads_nothing_fills_the_brokers_memory(void **unused)
 }
 
 /* A dead broker loses its queued messages and frees its memory. */
-static void what_waits_dies_with_the_broker(void **unused)
+static void queued_messages_are_lost_with_the_broker(void **unused)
 {
     (void)unused;
     struct member members[MEMBERS];
@@ -183,10 +183,10 @@ static void what_waits_dies_with_the_broker(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_subscriber_gets_each_word),
+        cmocka_unit_test(each_subscriber_gets_each_message),
         cmocka_unit_test(an_exclusive_queue_ends_with_its_connection),
-        cmocka_unit_test(one_that_reads_nothing_fills_the_brokers_memory),
-        cmocka_unit_test(what_waits_dies_with_the_broker),
+        cmocka_unit_test(a_subscriber_that_reads_nothing_fills_the_brokers_memory),
+        cmocka_unit_test(queued_messages_are_lost_with_the_broker),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

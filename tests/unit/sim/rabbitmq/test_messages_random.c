@@ -143,7 +143,7 @@ static void break_something(struct world *world)
         print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
 }
 
-static void tell(void *user, struct world *world, const struct record *record)
+static void print_trace_record(void *user, struct world *world, const struct record *record)
 {
     char words[200];
     struct text text = TEXT(words);
@@ -156,7 +156,7 @@ static void tell(void *user, struct world *world, const struct record *record)
 }
 
 /* Ends all faults, stops publishing and lets the backlog drain. */
-static void mend(struct world *world)
+static void recover_from_faults(struct world *world)
 {
     static const char *const lines[] = {
         "heal all",          "free-disk mq-1",  "power-on mq-1",
@@ -225,7 +225,7 @@ static void count_all(void)
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open(), *copy = plain_open();
         if (watched != 0)
-            trace_listen(world, tell, NULL);
+            trace_listen(world, print_trace_record, NULL);
         build(world, seed);
         for (unsigned i = 0; i < FAULTS; i++) {
             plain_run(world, world->now_ns + draw(2000) * MS_NS);
@@ -234,8 +234,8 @@ static void count_all(void)
             plain_check(world);
         }
         world_copy(copy, world);
-        mend(world);
-        mend(copy);
+        recover_from_faults(world);
+        recover_from_faults(copy);
         plain_check(world);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
@@ -255,7 +255,7 @@ static void no_message_is_unaccounted_for(void **unused)
     count_all();
 }
 
-static void nor_one_of_a_quorum_queue(void **unused)
+static void no_message_of_a_quorum_queue_is_unaccounted_for(void **unused)
 {
     (void)unused;
     quorum = true;
@@ -263,7 +263,7 @@ static void nor_one_of_a_quorum_queue(void **unused)
     quorum = false;
 }
 
-static void nor_one_that_goes_by_another_broker(void **unused)
+static void no_message_routed_through_another_broker_is_unaccounted_for(void **unused)
 {
     (void)unused;
     cluster = true;
@@ -271,7 +271,7 @@ static void nor_one_that_goes_by_another_broker(void **unused)
     cluster = false;
 }
 
-static void nor_a_dead_letter(void **unused)
+static void no_dead_letter_is_unaccounted_for(void **unused)
 {
     (void)unused;
     letters = true;
@@ -288,9 +288,9 @@ int main(int argc, char **argv)
         watched = strtoull(argv[3], NULL, 10);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_message_is_unaccounted_for),
-        cmocka_unit_test(nor_one_of_a_quorum_queue),
-        cmocka_unit_test(nor_one_that_goes_by_another_broker),
-        cmocka_unit_test(nor_a_dead_letter),
+        cmocka_unit_test(no_message_of_a_quorum_queue_is_unaccounted_for),
+        cmocka_unit_test(no_message_routed_through_another_broker_is_unaccounted_for),
+        cmocka_unit_test(no_dead_letter_is_unaccounted_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -24,7 +24,7 @@ static struct world *open_three(const char *client)
     return world;
 }
 
-static void is_word(struct world *world, const char *name, const char *expected)
+static void assert_text_metric(struct world *world, const char *name, const char *expected)
 {
     struct metric_ref metric;
     struct error error;
@@ -34,22 +34,22 @@ static void is_word(struct world *world, const char *name, const char *expected)
 }
 
 /* Returns how long no confirm arrives, measured from now. */
-static int64_t silence_ms(struct world *world, int64_t most_ms)
+static int64_t silence_ms(struct world *world, int64_t max_ms)
 {
     int64_t acked = plain_metric(world, "orders.acked"), ms = 0;
-    while (ms < most_ms && plain_metric(world, "orders.acked") <= acked + 1) {
+    while (ms < max_ms && plain_metric(world, "orders.acked") <= acked + 1) {
         plain_run(world, world->now_ns + 10 * MS_NS);
         ms += 10;
     }
     return ms;
 }
 
-static void the_first_leads_and_all_have_all(void **unused)
+static void the_first_node_leads_and_all_nodes_have_all_messages(void **unused)
 {
     (void)unused;
     struct world *world = open_three("count=500");
     plain_run_ms(world, 8000);
-    is_word(world, "mq3.leader", "mq");
+    assert_text_metric(world, "mq3.leader", "mq");
     same(world, "orders.acked", 500);
     same(world, "mq.ready", 500);
     same(world, "mq2.ready", 500);
@@ -85,7 +85,7 @@ static void a_killed_leader_is_replaced_in_moments(void **unused)
     plain_close(world);
 }
 
-static void one_that_stands_still_is_noticed_by_polling(void **unused)
+static void a_frozen_node_is_detected_by_polling(void **unused)
 {
     (void)unused;
     struct world *world = open_three("");
@@ -102,7 +102,7 @@ static void one_that_stands_still_is_noticed_by_polling(void **unused)
 }
 
 /* Publishers get neither a confirm nor an error until a node is back. */
-static void without_a_majority_nothing_is_said(void **unused)
+static void without_a_majority_publishers_get_no_response(void **unused)
 {
     (void)unused;
     struct world *world = open_three("");
@@ -127,10 +127,10 @@ static void without_a_majority_nothing_is_said(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_first_leads_and_all_have_all),
+        cmocka_unit_test(the_first_node_leads_and_all_nodes_have_all_messages),
         cmocka_unit_test(a_killed_leader_is_replaced_in_moments),
-        cmocka_unit_test(one_that_stands_still_is_noticed_by_polling),
-        cmocka_unit_test(without_a_majority_nothing_is_said),
+        cmocka_unit_test(a_frozen_node_is_detected_by_polling),
+        cmocka_unit_test(without_a_majority_publishers_get_no_response),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

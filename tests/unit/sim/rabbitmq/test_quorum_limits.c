@@ -84,7 +84,7 @@ static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
     close_all(world);
 }
 
-static void time_in_the_queue_is_over(void **unused)
+static void messages_expire_after_their_ttl(void **unused)
 {
     (void)unused;
     struct world *world = open_three("message-ttl=500ms", "rate=1000/s count=5");
@@ -96,7 +96,7 @@ static void time_in_the_queue_is_over(void **unused)
     close_all(world);
 }
 
-static void dead_letters_are_sent_on_by_the_leader(void **unused)
+static void dead_letters_are_forwarded_by_the_leader(void **unused)
 {
     (void)unused;
     struct world *world = open_three("max-length=2 dead-letter=dead", "rate=100/s count=10");
@@ -109,7 +109,7 @@ static void dead_letters_are_sent_on_by_the_leader(void **unused)
 }
 
 /* Processed messages leave the log, so a node that was away gets a snapshot instead. */
-static void the_log_is_cut(void **unused)
+static void the_log_is_truncated(void **unused)
 {
     (void)unused;
     struct world *world = open_three("", "rate=2000/s count=60000 value=100B");
@@ -134,7 +134,7 @@ static void the_log_is_cut(void **unused)
 
 /* Bodies are on disk. Only 32 bytes per message stay in memory, plus the log's current file
  * until it is full. */
-static void memory_is_that_of_the_log_not_of_the_queue(void **unused)
+static void memory_follows_the_log_and_not_the_queue(void **unused)
 {
     (void)unused;
     struct world *world = open_three("", "rate=2000/s count=20000 value=20KB timeout=1h");
@@ -147,7 +147,7 @@ static void memory_is_that_of_the_log_not_of_the_queue(void **unused)
     close_all(world);
 }
 
-static void what_belongs_to_the_queue_is_set_at_its_first_broker(void **unused)
+static void queue_settings_are_set_on_the_first_broker(void **unused)
 {
     (void)unused;
     struct world *world = open_three("max-length=10", "rate=0/s");
@@ -162,11 +162,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(drop_head_keeps_the_newest),
         cmocka_unit_test(reject_publish_refuses_until_a_fifth_is_free),
-        cmocka_unit_test(time_in_the_queue_is_over),
-        cmocka_unit_test(dead_letters_are_sent_on_by_the_leader),
-        cmocka_unit_test(the_log_is_cut),
-        cmocka_unit_test(memory_is_that_of_the_log_not_of_the_queue),
-        cmocka_unit_test(what_belongs_to_the_queue_is_set_at_its_first_broker),
+        cmocka_unit_test(messages_expire_after_their_ttl),
+        cmocka_unit_test(dead_letters_are_forwarded_by_the_leader),
+        cmocka_unit_test(the_log_is_truncated),
+        cmocka_unit_test(memory_follows_the_log_and_not_the_queue),
+        cmocka_unit_test(queue_settings_are_set_on_the_first_broker),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -32,7 +32,7 @@ static void close_queue(struct world *world)
 }
 
 /* rabbit.consumer-dies.1: the other worker gets messages 10 to 19, then 0 to 9. */
-static void a_dead_workers_messages_come_back_to_their_places(void **unused)
+static void a_dead_workers_messages_are_requeued_at_their_positions(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("", "rate=1000/s count=20 keys=1", "work=10s prefetch=10");
@@ -53,7 +53,7 @@ static void a_dead_workers_messages_come_back_to_their_places(void **unused)
     close_queue(world);
 }
 
-static void without_a_limit_one_worker_holds_all(void **unused)
+static void without_a_prefetch_limit_one_worker_holds_all_messages(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("", "rate=10000/s count=5000", "work=1h prefetch=0");
@@ -67,7 +67,7 @@ static void without_a_limit_one_worker_holds_all(void **unused)
 }
 
 /* Detection takes two consecutive checks without any data, which is 2 to 3 heartbeats. */
-static void a_worker_that_stands_still_is_noticed_by_its_heartbeat(void **unused)
+static void a_frozen_worker_is_detected_by_its_heartbeat(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("heartbeat=4s", "rate=100/s count=5", "work=1h prefetch=10");
@@ -135,7 +135,7 @@ static void an_alarm_blocks_publishers_and_nobody_else(void **unused)
 
 /* rabbit.dead-letter.1: unacknowledged messages do not expire, and expired messages are
  * forwarded. */
-static void what_expires_goes_to_the_queue_for_dead_letters(void **unused)
+static void expired_messages_go_to_the_dead_letter_queue(void **unused)
 {
     (void)unused;
     struct world *world =
@@ -156,7 +156,7 @@ static void what_expires_goes_to_the_queue_for_dead_letters(void **unused)
 }
 
 /* After the queue has been idle for 0.2 s, all its messages are in its files (rabbit.journal.1). */
-static void the_index_is_written_when_the_queue_rests(void **unused)
+static void the_index_is_written_when_the_queue_is_idle(void **unused)
 {
     (void)unused;
     for (unsigned rest = 0; rest < 2; rest++) {
@@ -194,7 +194,7 @@ static void rabbitmqctl_lists_the_queue(void **unused)
     close_queue(world);
 }
 
-static void both_names_of_a_kind_will_do(void **unused)
+static void both_names_of_a_kind_are_accepted(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("", "rate=100/s count=30", NULL);
@@ -210,7 +210,7 @@ static void both_names_of_a_kind_will_do(void **unused)
 }
 
 /* A kill loses the messages that were reported as at risk. */
-static void at_risk_is_what_a_kill_takes(void **unused)
+static void at_risk_predicts_what_a_kill_loses(void **unused)
 {
     (void)unused;
     for (unsigned ms = 300; ms < 1500; ms += 170) {
@@ -227,17 +227,17 @@ static void at_risk_is_what_a_kill_takes(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_dead_workers_messages_come_back_to_their_places),
-        cmocka_unit_test(without_a_limit_one_worker_holds_all),
-        cmocka_unit_test(a_worker_that_stands_still_is_noticed_by_its_heartbeat),
+        cmocka_unit_test(a_dead_workers_messages_are_requeued_at_their_positions),
+        cmocka_unit_test(without_a_prefetch_limit_one_worker_holds_all_messages),
+        cmocka_unit_test(a_frozen_worker_is_detected_by_its_heartbeat),
         cmocka_unit_test(a_worker_that_never_acks_loses_its_channel),
         cmocka_unit_test(a_worker_that_is_stopped_finishes_what_it_began),
         cmocka_unit_test(an_alarm_blocks_publishers_and_nobody_else),
-        cmocka_unit_test(what_expires_goes_to_the_queue_for_dead_letters),
-        cmocka_unit_test(the_index_is_written_when_the_queue_rests),
+        cmocka_unit_test(expired_messages_go_to_the_dead_letter_queue),
+        cmocka_unit_test(the_index_is_written_when_the_queue_is_idle),
         cmocka_unit_test(rabbitmqctl_lists_the_queue),
-        cmocka_unit_test(both_names_of_a_kind_will_do),
-        cmocka_unit_test(at_risk_is_what_a_kill_takes),
+        cmocka_unit_test(both_names_of_a_kind_are_accepted),
+        cmocka_unit_test(at_risk_predicts_what_a_kill_loses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -32,7 +32,7 @@ static void close_cluster(struct world *world)
     plain_close(world);
 }
 
-static void do_to(struct world *world, const char *what, unsigned node)
+static void run_on_node(struct world *world, const char *what, unsigned node)
 {
     char line[80];
     snprintf(line, sizeof line, "%s%u", what, node);
@@ -40,7 +40,7 @@ static void do_to(struct world *world, const char *what, unsigned node)
 }
 
 /* Returns a bit mask of the serving nodes: 1 for mq1, 2 for mq2 and 4 for mq3. */
-static unsigned who_serves(const struct world *world)
+static unsigned serving_nodes(const struct world *world)
 {
     unsigned who = 0;
     char name[8];
@@ -72,52 +72,52 @@ static void the_last_to_stop_starts_first(void **unused)
         bool cut = i / 6 == 2;
         struct world *world = open_cluster(i % 2 != 0 ? "classic" : "quorum");
         for (unsigned n = 0; n < NODES; n++) {
-            do_to(world, ends[i / 6], order[n]);
+            run_on_node(world, ends[i / 6], order[n]);
             run_more_ms(world, cut ? 76000 : 500); /* A power cut takes longer to detect. */
         }
         for (unsigned n = 0; n < NODES; n++) {
-            do_to(world, cut ? "power-on host-" : "start mq", order[n]);
+            run_on_node(world, cut ? "power-on host-" : "start mq", order[n]);
             run_more_ms(world, 20000);
-            assert_int_equal(who_serves(world), n < NODES - 1 ? 0 : 7);
+            assert_int_equal(serving_nodes(world), n < NODES - 1 ? 0 : 7);
         }
         close_cluster(world);
         world = open_cluster("classic");
         for (unsigned n = 0; n < NODES; n++) {
-            do_to(world, "stop mq", order[n]);
+            run_on_node(world, "stop mq", order[n]);
             run_more_ms(world, 500);
         }
-        do_to(world, "start mq", order[2]);
+        run_on_node(world, "start mq", order[2]);
         run_more_ms(world, 3100);
-        assert_int_equal(who_serves(world), 1u << (order[2] - 1));
+        assert_int_equal(serving_nodes(world), 1u << (order[2] - 1));
         close_cluster(world);
     }
 }
 
 /* No node saw another one stop, so each waits for all the others. */
-static void after_a_power_cut_of_all_they_need_each_other(void **unused)
+static void after_a_total_power_cut_each_node_waits_for_the_others(void **unused)
 {
     (void)unused;
     struct world *world = open_cluster("quorum");
     for (unsigned i = 1; i <= NODES; i++)
-        do_to(world, "power-cut host-", i);
+        run_on_node(world, "power-cut host-", i);
     run_more_ms(world, 5000);
-    do_to(world, "power-on host-", 2);
-    do_to(world, "power-on host-", 3);
+    run_on_node(world, "power-on host-", 2);
+    run_on_node(world, "power-on host-", 3);
     run_more_ms(world, 60000);
-    assert_int_equal(who_serves(world), 0);
-    do_to(world, "power-on host-", 1);
+    assert_int_equal(serving_nodes(world), 0);
+    run_on_node(world, "power-on host-", 1);
     run_more_ms(world, 5000);
-    assert_int_equal(who_serves(world), 7);
+    assert_int_equal(serving_nodes(world), 7);
     close_cluster(world);
 }
 
 /* A node makes ten attempts of 30 s if it reaches another node, and twenty if it reaches none. */
-static void who_waits_in_vain_ends(void **unused)
+static void a_node_that_waits_in_vain_exits(void **unused)
 {
     (void)unused;
     struct world *world = open_cluster("classic");
     for (unsigned i = 1; i <= NODES; i++) {
-        do_to(world, "stop mq", i);
+        run_on_node(world, "stop mq", i);
         run_more_ms(world, 500);
     }
     plain_say(world, "start mq1");
@@ -131,16 +131,16 @@ static void who_waits_in_vain_ends(void **unused)
     assert_true(runs(world, "mq1"));
     run_more_ms(world, 5000);
     assert_false(runs(world, "mq1"));
-    assert_int_equal(who_serves(world), 0);
+    assert_int_equal(serving_nodes(world), 0);
     plain_say(world, "start mq3");
     plain_say(world, "start mq1");
     run_more_ms(world, 5000);
-    assert_int_equal(who_serves(world), 5);
+    assert_int_equal(serving_nodes(world), 5);
     close_cluster(world);
 }
 
 /* force_boot is the remedy if the last node is permanently gone. */
-static void force_boot_starts_one_that_waits(void **unused)
+static void force_boot_starts_a_waiting_node(void **unused)
 {
     (void)unused;
     struct world *world = open_cluster("classic");
@@ -149,28 +149,28 @@ static void force_boot_starts_one_that_waits(void **unused)
     run_more_ms(world, 2000);
     for (unsigned i = 1; i <= NODES; i++) {
         assert_non_null(strstr(plain_answer(world, "tell mq3 rabbitmqctl force_boot"), "Error"));
-        do_to(world, "stop mq", i);
+        run_on_node(world, "stop mq", i);
         run_more_ms(world, 500);
     }
     plain_say(world, "start mq1");
     run_more_ms(world, 20000);
-    assert_int_equal(who_serves(world), 0);
+    assert_int_equal(serving_nodes(world), 0);
     plain_answer(world, "tell mq1 rabbitmqctl force_boot");
     plain_say(world, "restart mq1");
     plain_say(world, "start mq2");
     run_more_ms(world, 5000);
-    assert_int_equal(who_serves(world), 3);
+    assert_int_equal(serving_nodes(world), 3);
     same(world, "mq1.ready", 50);
     plain_say(world, "restart mq1"); /* It applies to only one start. */
     run_more_ms(world, 5000);
-    assert_int_equal(who_serves(world), 3);
+    assert_int_equal(serving_nodes(world), 3);
     close_cluster(world);
 }
 
 /* --- Network partitions ----------------------------------------------------------------------- */
 
 /* Returns how many more of the client's confirmed messages are lost in ten seconds. */
-static int64_t vanish(struct world *world, const char *client)
+static int64_t confirmed_messages_lost(struct world *world, const char *client)
 {
     char metric[40];
     snprintf(metric, sizeof metric, "%s.acked_lost", client);
@@ -210,7 +210,7 @@ static void a_short_fault_leaves_nothing_behind(void **unused)
     run_more_ms(world, 60000);
     same(world, "mq1.partitions", 0);
     same(world, "c2.acked_lost", 0);
-    assert_int_equal(vanish(world, "c3"), 0);
+    assert_int_equal(confirmed_messages_lost(world, "c3"), 0);
     close_cluster(world);
 }
 
@@ -225,19 +225,19 @@ static void after_a_long_fault_the_cluster_stays_split(void **unused)
         run_more_ms(world, 20000);
         same(world, "mq1.partitions", 2);
         same(world, "mq2.partitions", 1);
-        assert_int_equal(vanish(world, "c2"), 100);
-        assert_int_equal(vanish(world, "c3"), 100);
+        assert_int_equal(confirmed_messages_lost(world, "c2"), 100);
+        assert_int_equal(confirmed_messages_lost(world, "c3"), 100);
         same(world, "c1.acked_lost", 0);
-        do_to(world, "restart mq", node);
+        run_on_node(world, "restart mq", node);
         run_more_ms(world, 10000);
-        assert_int_equal(vanish(world, "c2"), node == 3 ? 100 : 0);
-        assert_int_equal(vanish(world, "c3"), node == 2 ? 100 : 0);
+        assert_int_equal(confirmed_messages_lost(world, "c2"), node == 3 ? 100 : 0);
+        assert_int_equal(confirmed_messages_lost(world, "c3"), node == 2 ? 100 : 0);
         same(world, "mq1.partitions", node == 1 ? 0 : 1);
         close_cluster(world);
     }
 }
 
-static void one_that_stood_still_for_long_is_split_off_too(void **unused)
+static void a_node_that_was_frozen_for_long_is_partitioned_too(void **unused)
 {
     (void)unused;
     for (unsigned s = 40; s <= 100; s += 60) {
@@ -248,14 +248,14 @@ static void one_that_stood_still_for_long_is_split_off_too(void **unused)
         run_more_ms(world, s * 1000 + 20000);
         same(world, "mq1.partitions", s > 75 ? 2 : 0);
         same(world, "mq3.partitions", s > 75 ? 1 : 0);
-        assert_int_equal(vanish(world, "c2"), s > 75 ? 100 : 0);
+        assert_int_equal(confirmed_messages_lost(world, "c2"), s > 75 ? 100 : 0);
         close_cluster(world);
     }
 }
 
 /* mq3 reaches both nodes but still loses one of them: the node that noticed the partition first
  * deleted the queue from its tables and disconnects. */
-static void one_lost_connection_splits_three(void **unused)
+static void one_lost_connection_partitions_three_nodes(void **unused)
 {
     (void)unused;
     struct world *world = open_shops("classic");
@@ -265,11 +265,11 @@ static void one_lost_connection_splits_three(void **unused)
     plain_say(world, "heal all");
     run_more_ms(world, 10000);
     assert_true(plain_metric(world, "mq1.partitions") + plain_metric(world, "mq2.partitions") >= 3);
-    assert_int_equal(vanish(world, "c2"), 100);
+    assert_int_equal(confirmed_messages_lost(world, "c2"), 100);
     plain_say(world, "restart mq1");
     run_more_ms(world, 10000);
-    assert_int_equal(vanish(world, "c2"), 0);
-    assert_int_equal(vanish(world, "c3"), 0);
+    assert_int_equal(confirmed_messages_lost(world, "c2"), 0);
+    assert_int_equal(confirmed_messages_lost(world, "c3"), 0);
     close_cluster(world);
 }
 
@@ -297,7 +297,7 @@ static void a_quorum_queue_heals_by_itself(void **unused)
 
 /* --- cluster_partition_handling --------------------------------------------------------------- */
 
-static void all_handle_by(struct world *world, const char *how)
+static void set_partition_handling(struct world *world, const char *how)
 {
     char line[80];
     for (unsigned i = 1; i <= NODES; i++) {
@@ -312,17 +312,17 @@ static void the_minority_pauses(void **unused)
     (void)unused;
     for (unsigned quorum = 0; quorum < 2; quorum++) {
         struct world *world = open_shops(quorum != 0 ? "quorum" : "classic");
-        all_handle_by(world, "pause_minority");
+        set_partition_handling(world, "pause_minority");
         cut_off(world, 100000);
-        assert_int_equal(who_serves(world), 6);
+        assert_int_equal(serving_nodes(world), 6);
         assert_true(runs(world, "mq1"));
         int64_t refused = plain_metric(world, "c1.refused");
         assert_true(refused > 100);
         run_more_ms(world, 20000);
-        assert_int_equal(who_serves(world), 7);
+        assert_int_equal(serving_nodes(world), 7);
         same(world, "mq1.partitions", 0);
         same(world, "mq2.partitions", 0);
-        assert_int_equal(vanish(world, "c2"), 0);
+        assert_int_equal(confirmed_messages_lost(world, "c2"), 0);
         same(world, "c1.acked_lost", 0);
         assert_true(quorum == 0 || plain_metric(world, "c3.acked_lost") == 0);
         close_cluster(world);
@@ -347,37 +347,38 @@ static void of_two_nodes_both_pause(void **unused)
 }
 
 /* The side with fewer clients restarts and loses none of its messages. */
-static void autoheal_restarts_the_smaller_part(void **unused)
+static void autoheal_restarts_the_smaller_partition(void **unused)
 {
     (void)unused;
     for (unsigned more = 0; more < 2; more++) {
         struct world *world = open_shops("classic");
-        all_handle_by(world, "autoheal");
+        set_partition_handling(world, "autoheal");
         for (unsigned i = 0; i < 2 * more; i++)
             plain_say(world, i != 0 ? "add client c4 on shop to=mq1 op=publish rate=1/s"
                                     : "add client c5 on shop to=mq1 op=publish rate=1/s");
         cut_off(world, 100000);
-        assert_int_equal(who_serves(world), 7);
+        assert_int_equal(serving_nodes(world), 7);
         unsigned always = 7;
         for (unsigned i = 0; i < 200; i++) {
             run_more_ms(world, 100);
-            always &= who_serves(world);
+            always &= serving_nodes(world);
         }
         assert_int_equal(always, more != 0 ? 1 : 6);
-        assert_int_equal(who_serves(world), 7);
+        assert_int_equal(serving_nodes(world), 7);
         for (unsigned i = 1; i <= NODES; i++) {
             char metric[40];
             snprintf(metric, sizeof metric, "mq%u.partitions", i);
             same(world, metric, 0);
         }
-        assert_int_equal(vanish(world, "c2") + vanish(world, "c3"), 0);
+        assert_int_equal(
+            confirmed_messages_lost(world, "c2") + confirmed_messages_lost(world, "c3"), 0);
         same(world, "c1.acked_lost", 0);
         close_cluster(world);
     }
 }
 
 /* The manual fix restarts the RabbitMQ application, not the process. */
-static void stop_app_and_start_app_mend_a_split(void **unused)
+static void stop_app_and_start_app_repair_a_partition(void **unused)
 {
     (void)unused;
     struct world *world = open_shops("classic");
@@ -385,12 +386,12 @@ static void stop_app_and_start_app_mend_a_split(void **unused)
     run_more_ms(world, 10000);
     plain_answer(world, "tell mq2 rabbitmqctl stop_app");
     run_more_ms(world, 10000);
-    assert_int_equal(who_serves(world), 5);
+    assert_int_equal(serving_nodes(world), 5);
     plain_answer(world, "tell mq2 rabbitmqctl start_app");
     run_more_ms(world, 10000);
-    assert_int_equal(who_serves(world), 7);
-    assert_int_equal(vanish(world, "c2"), 0);
-    assert_int_equal(vanish(world, "c3"), 100);
+    assert_int_equal(serving_nodes(world), 7);
+    assert_int_equal(confirmed_messages_lost(world, "c2"), 0);
+    assert_int_equal(confirmed_messages_lost(world, "c3"), 100);
     close_cluster(world);
 }
 
@@ -398,18 +399,18 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_last_to_stop_starts_first),
-        cmocka_unit_test(after_a_power_cut_of_all_they_need_each_other),
-        cmocka_unit_test(who_waits_in_vain_ends),
-        cmocka_unit_test(force_boot_starts_one_that_waits),
+        cmocka_unit_test(after_a_total_power_cut_each_node_waits_for_the_others),
+        cmocka_unit_test(a_node_that_waits_in_vain_exits),
+        cmocka_unit_test(force_boot_starts_a_waiting_node),
         cmocka_unit_test(a_short_fault_leaves_nothing_behind),
         cmocka_unit_test(after_a_long_fault_the_cluster_stays_split),
-        cmocka_unit_test(one_that_stood_still_for_long_is_split_off_too),
-        cmocka_unit_test(one_lost_connection_splits_three),
+        cmocka_unit_test(a_node_that_was_frozen_for_long_is_partitioned_too),
+        cmocka_unit_test(one_lost_connection_partitions_three_nodes),
         cmocka_unit_test(a_quorum_queue_heals_by_itself),
         cmocka_unit_test(the_minority_pauses),
         cmocka_unit_test(of_two_nodes_both_pause),
-        cmocka_unit_test(autoheal_restarts_the_smaller_part),
-        cmocka_unit_test(stop_app_and_start_app_mend_a_split),
+        cmocka_unit_test(autoheal_restarts_the_smaller_partition),
+        cmocka_unit_test(stop_app_and_start_app_repair_a_partition),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

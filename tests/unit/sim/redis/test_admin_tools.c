@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* Opens `cache` with the replica `copy`, and a client that writes 200 times a second. */
-static struct world *copied_world(const char *more)
+static struct world *open_replicated_world(const char *more)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
@@ -18,10 +18,10 @@ static struct world *copied_world(const char *more)
 
 #define WRITER "add client orders on app-1 to=cache op=set rate=200/s arrival=constant"
 
-static void a_pause_keeps_writes_and_loses_none(void **unused)
+static void a_pause_holds_writes_and_loses_none(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world(WRITER);
+    struct world *world = open_replicated_world(WRITER);
     answers(world, "CLIENT PAUSE 400 WRITE", "OK");
     int64_t before = plain_metric(world, "orders.acked");
     run_more_ms(world, 300);
@@ -38,7 +38,7 @@ static void a_pause_keeps_writes_and_loses_none(void **unused)
 }
 
 /* CLIENT PAUSE ALL also blocks UNPAUSE until the pause ends, as in redis-server 7.0.15. */
-static void a_pause_of_all_keeps_its_own_end_waiting(void **unused)
+static void pause_all_also_blocks_unpause(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\"");
@@ -54,10 +54,10 @@ static void a_pause_of_all_keeps_its_own_end_waiting(void **unused)
     plain_close(world);
 }
 
-static void a_failover_by_hand_loses_nothing(void **unused)
+static void a_manual_failover_loses_nothing(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world(WRITER);
+    struct world *world = open_replicated_world(WRITER);
     answers(world, "FAILOVER TO copy 6379 TIMEOUT 5000", "OK");
     answers(world, "FAILOVER", "(error) ERR FAILOVER already in progress.");
     answers(world, "REPLICAOF NO ONE", "(error) ERR REPLICAOF not allowed while failing over.");
@@ -82,10 +82,10 @@ static void a_failover_by_hand_loses_nothing(void **unused)
 }
 
 /* An unreachable replica never catches up, so clients wait and then continue. */
-static void a_failover_that_cannot_end_is_given_up(void **unused)
+static void a_failover_that_cannot_finish_is_aborted(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world(WRITER);
+    struct world *world = open_replicated_world(WRITER);
     plain_say(world, "pause copy");
     run_more_ms(world, 100);
     answers(world, "FAILOVER TIMEOUT 500", "OK");
@@ -103,10 +103,10 @@ static void a_failover_that_cannot_end_is_given_up(void **unused)
     plain_close(world);
 }
 
-static void who_is_killed_comes_back(void **unused)
+static void a_killed_client_reconnects(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world(WRITER);
+    struct world *world = open_replicated_world(WRITER);
     int64_t before = plain_metric(world, "cache.total_connections_received");
     assert_non_null(strstr(ask(world, "CLIENT LIST TYPE normal"), " name=orders "));
     answers(world, "CLIENT KILL TYPE replica", "(integer) 1");
@@ -151,10 +151,10 @@ static void a_list_takes_the_memory_that_it_takes_in_redis(void **unused)
 }
 
 /* A job queue survives a crash and is replicated, and a full Redis accepts no more jobs. */
-static void a_queue_is_kept_copied_and_refused_when_full(void **unused)
+static void a_queue_is_persisted_replicated_and_rejected_when_full(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world("set cache appendonly=yes");
+    struct world *world = open_replicated_world("set cache appendonly=yes");
     answers(world, "BLMOVE jobs working LEFT RIGHT 0",
             "(it waits: the answer will stand in the log)");
     answers(world, "BLMOVE jobs working LEFT RIGHT 0.5",
@@ -183,10 +183,10 @@ static void a_queue_is_kept_copied_and_refused_when_full(void **unused)
 }
 
 /* REMOVE and MONITOR survive a restart, and clients that ask a Sentinel follow its answer. */
-static void a_sentinel_that_was_pointed_elsewhere_stays_so(void **unused)
+static void a_reconfigured_sentinel_keeps_its_new_master(void **unused)
 {
     (void)unused;
-    struct world *world = copied_world("add sentinel s1 on app-1 watch=cache quorum=1");
+    struct world *world = open_replicated_world("add sentinel s1 on app-1 watch=cache quorum=1");
     plain_say(world, "add client users on app-1 via=s1 op=get rate=20/s timeout=500ms");
     run_more_ms(world, 1000);
     assert_string_equal(plain_answer(world, "tell s1 SENTINEL REMOVE cache"), "OK");
@@ -208,7 +208,7 @@ static void a_sentinel_that_was_pointed_elsewhere_stays_so(void **unused)
     plain_close(world);
 }
 
-static void what_holds_a_store_up_is_remembered(void **unused)
+static void slow_operations_are_recorded(void **unused)
 {
     static const char slow[] = "1) 1) (integer) 0\n   2) (integer) 1\n   3) (integer) 20000\n"
                                "   4) 1) \"DEBUG\"\n      2) \"SLEEP\"\n      3) \"0.02\"\n"
@@ -243,15 +243,15 @@ static void what_holds_a_store_up_is_remembered(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_pause_keeps_writes_and_loses_none),
-        cmocka_unit_test(a_pause_of_all_keeps_its_own_end_waiting),
-        cmocka_unit_test(a_failover_by_hand_loses_nothing),
-        cmocka_unit_test(a_failover_that_cannot_end_is_given_up),
-        cmocka_unit_test(who_is_killed_comes_back),
-        cmocka_unit_test(a_sentinel_that_was_pointed_elsewhere_stays_so),
-        cmocka_unit_test(what_holds_a_store_up_is_remembered),
+        cmocka_unit_test(a_pause_holds_writes_and_loses_none),
+        cmocka_unit_test(pause_all_also_blocks_unpause),
+        cmocka_unit_test(a_manual_failover_loses_nothing),
+        cmocka_unit_test(a_failover_that_cannot_finish_is_aborted),
+        cmocka_unit_test(a_killed_client_reconnects),
+        cmocka_unit_test(a_reconfigured_sentinel_keeps_its_new_master),
+        cmocka_unit_test(slow_operations_are_recorded),
         cmocka_unit_test(a_list_takes_the_memory_that_it_takes_in_redis),
-        cmocka_unit_test(a_queue_is_kept_copied_and_refused_when_full),
+        cmocka_unit_test(a_queue_is_persisted_replicated_and_rejected_when_full),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,7 +4,7 @@
  */
 #include "tests/unit/fixtures/cluster_fixture.h"
 
-static void clients_spread_and_follow(void **unused)
+static void clients_spread_their_keys_and_follow_redirects(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(6, "cluster-node-timeout=2000");
@@ -98,7 +98,7 @@ static void a_takeover_needs_no_votes(void **unused)
 
 /* Both a manual failover and a shutdown pause writes, which resume only when neither is in
  * progress. */
-static void writes_wait_for_two_reasons(void **unused)
+static void writes_stay_paused_until_both_reasons_end(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(8, "cluster-node-timeout=60000");
@@ -180,7 +180,7 @@ static void a_start_reads_nodes_conf(void **unused)
     plain_close(world);
 }
 
-static void a_spare_replica_goes_where_none_is(void **unused)
+static void a_spare_replica_migrates_to_an_orphaned_master(void **unused)
 {
     (void)unused;
     struct world *world = plain_open();
@@ -206,7 +206,7 @@ static void a_spare_replica_goes_where_none_is(void **unused)
     plain_close(world);
 }
 
-static void mistakes_are_told(void **unused)
+static void mistakes_are_reported(void **unused)
 {
     static const struct {
         const char *line;
@@ -252,14 +252,14 @@ static void mistakes_are_told(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(clients_spread_and_follow),
+        cmocka_unit_test(clients_spread_their_keys_and_follow_redirects),
         cmocka_unit_test(servers_find_the_node_of_each_key),
         cmocka_unit_test(a_takeover_needs_no_votes),
-        cmocka_unit_test(writes_wait_for_two_reasons),
+        cmocka_unit_test(writes_stay_paused_until_both_reasons_end),
         cmocka_unit_test(a_master_that_is_cut_off_stops),
         cmocka_unit_test(a_start_reads_nodes_conf),
-        cmocka_unit_test(a_spare_replica_goes_where_none_is),
-        cmocka_unit_test(mistakes_are_told),
+        cmocka_unit_test(a_spare_replica_migrates_to_an_orphaned_master),
+        cmocka_unit_test(mistakes_are_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -115,12 +115,12 @@ static bool serves(const struct world *world, uint32_t id, uint32_t slot)
     uint32_t to;
     const struct component *node = component_at(world, id);
     return node->up && !node->paused && store_at(world, id)->loading == LOADING_NO &&
-           cluster_refuses(world, id, slot, false, false, &to) == RESP_OK;
+           cluster_check_slot(world, id, slot, false, false, &to) == RESP_OK;
 }
 
 /* Tracks how many milliseconds a slot has had two masters, sampling one slot in each third of
  * the range. */
-static void watch_twins(struct world *world, uint32_t *twin_ms, uint32_t *longest_ms)
+static void track_split_brain(struct world *world, uint32_t *split_ms, uint32_t *longest_ms)
 {
     for (unsigned third = 0; third < 3; third++) {
         unsigned count = 0;
@@ -129,20 +129,20 @@ static void watch_twins(struct world *world, uint32_t *twin_ms, uint32_t *longes
             snprintf(name, sizeof name, "n%u", i);
             count += serves(world, component_find(world, name), third * 5461 + 100);
         }
-        twin_ms[third] = count > 1 ? twin_ms[third] + LOOK_MS : 0;
-        *longest_ms = twin_ms[third] > *longest_ms ? twin_ms[third] : *longest_ms;
+        split_ms[third] = count > 1 ? split_ms[third] + LOOK_MS : 0;
+        *longest_ms = split_ms[third] > *longest_ms ? split_ms[third] : *longest_ms;
     }
 }
 
 static uint32_t run_faults(struct world *world, uint64_t draws, uint64_t until_ns)
 {
-    uint32_t twin_ms[3] = {0}, longest_ms = 0, looks = 0;
+    uint32_t split_ms[3] = {0}, longest_ms = 0, looks = 0;
     while (world->now_ns < until_ns) {
         char line[LINE_BYTES];
         uint64_t next_ns = world->now_ns + (1 + draws_next(&draws, 2 * ACTION_S)) * SECOND_NS;
         while (world->now_ns < next_ns) {
             run_to(world, world->now_ns + LOOK_MS * MS_NS);
-            watch_twins(world, twin_ms, &longest_ms);
+            track_split_brain(world, split_ms, &longest_ms);
             if (++looks % 256 == 0)
                 plain_check(world);
         }

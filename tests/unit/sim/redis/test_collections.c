@@ -90,7 +90,7 @@ static void model_run(struct region *region, uint64_t seed, uint32_t words, bool
             model_check(&model);
     }
     model_check(&model);
-    assert_true(dict_settle(region, &model.dict));
+    assert_true(dict_rehash_all(region, &model.dict));
     model_check(&model);
     dict_clear(region, &model.dict);
     assert_true(region->arena_live == live); /* All memory was freed. */
@@ -216,7 +216,7 @@ static int64_t rewritten_bytes(struct world *world)
     return plain_metric(world, "cache.aof_base_size");
 }
 
-static void collections_take_what_they_take_in_redis(void **unused)
+static void collections_have_the_same_sizes_as_in_redis(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes aof-use-rdb-preamble=no");
@@ -241,7 +241,7 @@ static void collections_take_what_they_take_in_redis(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void collections_are_kept_and_copied(void **unused)
+static void collections_are_persisted_and_replicated(void **unused)
 {
     static const char *const asked[] = {"HGETALL h", "SMEMBERS s", "SMEMBERS drawn", "SMEMBERS i",
                                         "SCARD moved"};
@@ -296,8 +296,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_table_holds_what_an_array_holds),
         cmocka_unit_test(a_scan_misses_no_field_that_stays),
-        cmocka_unit_test(collections_take_what_they_take_in_redis),
-        cmocka_unit_test(collections_are_kept_and_copied),
+        cmocka_unit_test(collections_have_the_same_sizes_as_in_redis),
+        cmocka_unit_test(collections_are_persisted_and_replicated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -56,7 +56,7 @@ static void there_is_one_user_and_one_database(void **unused)
 }
 
 /* A client that has turned replies off can still write. */
-static void answers_can_be_turned_off(void **unused)
+static void replies_can_be_turned_off(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -72,7 +72,7 @@ static void answers_can_be_turned_off(void **unused)
 }
 
 /* Commands sent after QUIT are not executed. */
-static void a_connection_ends_after_its_answer(void **unused)
+static void a_connection_closes_after_its_last_reply(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -110,8 +110,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_connection_chooses_its_protocol),
         cmocka_unit_test(there_is_one_user_and_one_database),
-        cmocka_unit_test(answers_can_be_turned_off),
-        cmocka_unit_test(a_connection_ends_after_its_answer),
+        cmocka_unit_test(replies_can_be_turned_off),
+        cmocka_unit_test(a_connection_closes_after_its_last_reply),
         cmocka_unit_test(connections_are_listed_with_their_names),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

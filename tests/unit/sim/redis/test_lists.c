@@ -183,7 +183,7 @@ static uint32_t waiting_count(const struct world *world)
 }
 
 /* Sends a blocking command and waits until Redis has received it. */
-static void waits(struct world *world, uint32_t number, const char *line)
+static void send_blocking_command(struct world *world, uint32_t number, const char *line)
 {
     uint32_t before = waiting_count(world);
     sends(world, number, line);
@@ -191,26 +191,26 @@ static void waits(struct world *world, uint32_t number, const char *line)
     assert_int_equal(waiting_count(world), before + 1);
 }
 
-static void heard(struct world *world, uint32_t number, const char *expected)
+static void assert_received(struct world *world, uint32_t number, const char *expected)
 {
     assert_string_equal(hears(world, number, 3), expected);
 }
 
-static void who_waited_longest_is_served_first(void **unused)
+static void the_longest_waiting_client_is_served_first(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
-    waits(world, 1, "BLPOP a b 0");
-    waits(world, 2, "BRPOP b a 0");
-    waits(world, 3, "BLMOVE a c RIGHT LEFT 0");
-    waits(world, 4, "BLMPOP 0 2 c a LEFT COUNT 5");
+    send_blocking_command(world, 1, "BLPOP a b 0");
+    send_blocking_command(world, 2, "BRPOP b a 0");
+    send_blocking_command(world, 3, "BLMOVE a c RIGHT LEFT 0");
+    send_blocking_command(world, 4, "BLMPOP 0 2 c a LEFT COUNT 5");
     gets(world, 5, "RPUSH b 1", ":1\r\n");
-    heard(world, 1, KEY_AND("b", "1"));
+    assert_received(world, 1, KEY_AND("b", "1"));
     assert_int_equal(waiting_count(world), 3);
     gets(world, 5, "RPUSH a 2 3 4 5", ":4\r\n"); /* The length before the blocked clients pop. */
-    heard(world, 2, KEY_AND("a", "5"));
-    heard(world, 3, "$1\r\n4\r\n");
-    heard(world, 4, "*2\r\n$1\r\na\r\n*2\r\n$1\r\n2\r\n$1\r\n3\r\n");
+    assert_received(world, 2, KEY_AND("a", "5"));
+    assert_received(world, 3, "$1\r\n4\r\n");
+    assert_received(world, 4, "*2\r\n$1\r\na\r\n*2\r\n$1\r\n2\r\n$1\r\n3\r\n");
     gets(world, 5, "EXISTS a b", ":0\r\n");
     gets(world, 5, "LRANGE c 0 -1", "*1\r\n$1\r\n4\r\n");
     assert_int_equal(waiting_count(world), 0);
@@ -218,47 +218,48 @@ static void who_waited_longest_is_served_first(void **unused)
     plain_close(world);
 }
 
-static void only_a_list_wakes_who_waits_for_one(void **unused)
+static void only_a_list_wakes_a_blocked_client(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
-    waits(world, 1, "BLPOP a a 0");
-    waits(world, 2, "BRPOPLPUSH b text 0");
+    send_blocking_command(world, 1, "BLPOP a a 0");
+    send_blocking_command(world, 2, "BRPOPLPUSH b text 0");
     gets(world, 3, "SET a 1", "+OK\r\n");
     gets(world, 3, "SET text 1", "+OK\r\n");
-    heard(world, 1, "");
+    assert_received(world, 1, "");
     gets(world, 3, "DEL a", ":1\r\n");
     gets(world, 3, "LPUSH a x", ":1\r\n");
-    heard(world, 1, KEY_AND("a", "x"));
+    assert_received(world, 1, KEY_AND("a", "x"));
     gets(world, 3, "LPUSH b x", ":1\r\n");
-    heard(world, 2, "-WRONGTYPE Operation against a key holding the wrong kind of value\r\n");
+    assert_received(world, 2,
+                    "-WRONGTYPE Operation against a key holding the wrong kind of value\r\n");
     gets(world, 3, "LLEN b", ":1\r\n");
     assert_int_equal(waiting_count(world), 0);
     plain_close(world);
 }
 
-static void a_time_that_is_over_answers_as_redis_does(void **unused)
+static void a_timeout_replies_as_redis_does(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {"BLPOP a 0.2", "BRPOP a b 0.2", "BLMPOP 0.2 1 a LEFT",
                                         "BLMOVE a b LEFT LEFT 0.2", "BRPOPLPUSH a b 0.2"};
     struct world *world = guest_world("save=");
     for (uint32_t i = 0; i < 5; i++)
-        waits(world, i + 1, lines[i]);
+        send_blocking_command(world, i + 1, lines[i]);
     says(world, 6, "HELLO 3");
-    waits(world, 6, "BLPOP a 0.2");
+    send_blocking_command(world, 6, "BLPOP a 0.2");
     run_more_ms(world, 150);
     assert_int_equal(waiting_count(world), 6);
     run_more_ms(world, 160); /* The server's cron runs ten times a second. */
     for (uint32_t i = 0; i < 5; i++)
-        heard(world, i + 1, "*-1\r\n");
-    heard(world, 6, "_\r\n");
+        assert_received(world, i + 1, "*-1\r\n");
+    assert_received(world, 6, "_\r\n");
     assert_int_equal(waiting_count(world), 0);
     plain_close(world);
 }
 
 /* Commands sent after a blocking command are answered after it, in order. */
-static void what_comes_behind_has_to_wait_too(void **unused)
+static void commands_after_a_blocking_command_wait_too(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -268,39 +269,39 @@ static void what_comes_behind_has_to_wait_too(void **unused)
     sends(world, 1, "BLPOP a 0");
     sends(world, 1, "ECHO x");
     run_more_ms(world, 3);
-    waits(world, 2, "BLPOP a 0");
+    send_blocking_command(world, 2, "BLPOP a 0");
     gets(world, 3, "RPUSH a 1", ":1\r\n");
-    heard(world, 1, KEY_AND("a", "1") "+PONG\r\n");
+    assert_received(world, 1, KEY_AND("a", "1") "+PONG\r\n");
     gets(world, 3, "RPUSH a 2 3", ":2\r\n"); /* Client 2 has now waited longer. */
-    heard(world, 2, KEY_AND("a", "2"));
-    heard(world, 1, KEY_AND("a", "1") "+PONG\r\n" KEY_AND("a", "3") "$1\r\nx\r\n");
+    assert_received(world, 2, KEY_AND("a", "2"));
+    assert_received(world, 1, KEY_AND("a", "1") "+PONG\r\n" KEY_AND("a", "3") "$1\r\nx\r\n");
     gets(world, 1, "PING", "+PONG\r\n");
     assert_int_equal(waiting_count(world), 0);
     plain_close(world);
 }
 
-static void who_goes_leaves_nothing_behind(void **unused)
+static void a_disconnected_client_leaves_nothing_behind(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
     uint32_t id = component_find(world, "cache");
-    waits(world, 1, "BLPOP a b 0");
-    waits(world, 2, "BLPOP a 0");
-    waits(world, 3, "BLPOP b 0");
+    send_blocking_command(world, 1, "BLPOP a b 0");
+    send_blocking_command(world, 2, "BLPOP a 0");
+    send_blocking_command(world, 3, "BLPOP b 0");
     assert_true(
         world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_LEAVES, .number = 1}));
     run_more_ms(world, 3);
     assert_int_equal(waiting_count(world), 2);
     gets(world, 4, "RPUSH a 1", ":1\r\n");
-    heard(world, 2, KEY_AND("a", "1"));
+    assert_received(world, 2, KEY_AND("a", "1"));
     const struct waiting *last =
         arena_at(&world->region,
                  *(ref *)vector_at(&world->region, &store_at(world, id)->visitors.waiting, 0));
     assert_true(waiting_unblock(world, id, last->connection, true));
     waiting_check(world, id);
-    heard(world, 3, "-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
+    assert_received(world, 3, "-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
     assert_int_equal(waiting_count(world), 0);
-    waits(world, 3, "BLPOP b 0");
+    send_blocking_command(world, 3, "BLPOP b 0");
     plain_say(world, "kill cache");
     run_more_ms(world, 3);
     assert_true(guest_heard[3].closed);
@@ -309,18 +310,19 @@ static void who_goes_leaves_nothing_behind(void **unused)
     plain_close(world);
 }
 
-static void a_new_replica_sends_away_who_waits(void **unused)
+static void becoming_a_replica_unblocks_waiting_clients(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store other on redis-2");
-    waits(world, 1, "BLPOP a 0");
+    send_blocking_command(world, 1, "BLPOP a 0");
     gets(world, 2, "PING", "+PONG\r\n");
     answers(world, "REPLICAOF other 6379", "OK");
-    heard(world, 1,
-          "-UNBLOCKED force unblock from blocking operation, instance state changed (master -> "
-          "replica?)\r\n");
+    assert_received(
+        world, 1,
+        "-UNBLOCKED force unblock from blocking operation, instance state changed (master -> "
+        "replica?)\r\n");
     run_more_ms(world, 3);
     assert_true(guest_heard[1].closed);
     assert_int_equal(waiting_count(world), 0);
@@ -331,7 +333,7 @@ static void a_new_replica_sends_away_who_waits(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void a_start_and_a_replica_have_the_same_list(void **unused)
+static void a_restart_and_a_replica_have_the_same_list(void **unused)
 {
     (void)unused;
     static const char *const lines[] = {"RPUSH l a b c d e f g a b a",
@@ -373,13 +375,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_list_is_what_a_plain_array_would_be),
-        cmocka_unit_test(who_waited_longest_is_served_first),
-        cmocka_unit_test(only_a_list_wakes_who_waits_for_one),
-        cmocka_unit_test(a_time_that_is_over_answers_as_redis_does),
-        cmocka_unit_test(what_comes_behind_has_to_wait_too),
-        cmocka_unit_test(who_goes_leaves_nothing_behind),
-        cmocka_unit_test(a_new_replica_sends_away_who_waits),
-        cmocka_unit_test(a_start_and_a_replica_have_the_same_list),
+        cmocka_unit_test(the_longest_waiting_client_is_served_first),
+        cmocka_unit_test(only_a_list_wakes_a_blocked_client),
+        cmocka_unit_test(a_timeout_replies_as_redis_does),
+        cmocka_unit_test(commands_after_a_blocking_command_wait_too),
+        cmocka_unit_test(a_disconnected_client_leaves_nothing_behind),
+        cmocka_unit_test(becoming_a_replica_unblocks_waiting_clients),
+        cmocka_unit_test(a_restart_and_a_replica_have_the_same_list),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

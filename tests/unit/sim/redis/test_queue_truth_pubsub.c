@@ -76,7 +76,7 @@ struct heard {
     uint64_t message[SERVERS][HEARD];
 };
 
-static void note_heard(void *user, struct world *world, const struct record *record)
+static void record_delivery(void *user, struct world *world, const struct record *record)
 {
     struct heard *heard = user;
     const char *name = component_at(world, record->who)->name;
@@ -89,12 +89,12 @@ static void note_heard(void *user, struct world *world, const struct record *rec
 
 /* "queue.pubsub.order.1": the messages of four publishers reach all subscribers in the same
  * order. */
-static void all_hear_the_same_order(void **unused)
+static void all_subscribers_see_the_same_order(void **unused)
 {
     (void)unused;
     static struct heard heard;
     struct world *world = chat(4, "500/s");
-    trace_listen(world, note_heard, &heard);
+    trace_listen(world, record_delivery, &heard);
     run_more_ms(world, 2000);
     for (unsigned c = 0; c < 4; c++) {
         char line[40];
@@ -119,7 +119,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_last_that_subscribed_is_served_first),
-        cmocka_unit_test(all_hear_the_same_order),
+        cmocka_unit_test(all_subscribers_see_the_same_order),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

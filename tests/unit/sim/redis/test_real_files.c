@@ -12,7 +12,7 @@ struct written {
     size_t count;
 };
 
-static void take(void *user, const char *bytes, size_t count)
+static void collect_file_bytes(void *user, const char *bytes, size_t count)
 {
     struct written *written = user;
     assert_true(written->count + count <= sizeof written->bytes);
@@ -36,7 +36,7 @@ static const struct written *file_of(struct world *world, const char *name)
     void *before = packed(world);
     written.count = 0;
     assert_int_not_equal(file, 0);
-    assert_true(real_file_write(world, file, 1700000000000, take, &written));
+    assert_true(real_file_write(world, file, 1700000000000, collect_file_bytes, &written));
     void *after = packed(world);
     assert_memory_equal(before, after, region_used(&world->region));
     free(before);
@@ -44,7 +44,7 @@ static const struct written *file_of(struct world *world, const char *name)
     return &written;
 }
 
-static void as_long_as_simulated(struct world *world, const char *name)
+static void assert_simulated_length(struct world *world, const char *name)
 {
     assert_int_equal((int64_t)file_of(world, name)->count, file_length(world, name));
 }
@@ -88,16 +88,16 @@ static void files_are_as_long_as_the_simulated_ones(void **unused)
     write_some(world, "orders", "100", 500, "op=set value=60B");
     fill(world);
     run_more_ms(world, 1100);
-    as_long_as_simulated(world, "appendonly.aof.1.incr.aof");
+    assert_simulated_length(world, "appendonly.aof.1.incr.aof");
     answers(world, "SAVE", "OK");
     answers(world, "BGREWRITEAOF", "Background append only file rewriting started");
     run_more_ms(world, 1000);
-    as_long_as_simulated(world, "dump.rdb");
-    as_long_as_simulated(world, "appendonly.aof.2.base.rdb");
+    assert_simulated_length(world, "dump.rdb");
+    assert_simulated_length(world, "appendonly.aof.2.base.rdb");
     plain_say(world, "set cache aof-use-rdb-preamble=no");
     answers(world, "BGREWRITEAOF", "Background append only file rewriting started");
     run_more_ms(world, 1000);
-    as_long_as_simulated(world, "appendonly.aof.3.base.aof");
+    assert_simulated_length(world, "appendonly.aof.3.base.aof");
     const struct written *manifest = file_of(world, "appendonly.aof.manifest");
     assert_int_equal(manifest->count, 88);
     assert_memory_equal(manifest->bytes,
@@ -110,7 +110,7 @@ static void files_are_as_long_as_the_simulated_ones(void **unused)
 
 /* A client's value identifies its write, which shows that a snapshot has the values from the
  * time it was taken. */
-static void a_snapshot_is_of_its_time(void **unused)
+static void a_snapshot_has_the_values_from_when_it_was_taken(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\"");
@@ -126,7 +126,7 @@ static void a_snapshot_is_of_its_time(void **unused)
     plain_close(world);
 }
 
-static void torn_and_damaged_files_are_so(void **unused)
+static void torn_and_damaged_files_are_exported_that_way(void **unused)
 {
     (void)unused;
     static struct written whole;
@@ -152,8 +152,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(files_are_as_long_as_the_simulated_ones),
-        cmocka_unit_test(a_snapshot_is_of_its_time),
-        cmocka_unit_test(torn_and_damaged_files_are_so),
+        cmocka_unit_test(a_snapshot_has_the_values_from_when_it_was_taken),
+        cmocka_unit_test(torn_and_damaged_files_are_exported_that_way),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

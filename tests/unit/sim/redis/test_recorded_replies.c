@@ -19,7 +19,7 @@ static void tell(struct world *world, const char *part, const char *words, struc
 }
 
 /* Runs each "> COMMAND" of the file and compares the reply with the lines that follow it. */
-static void answers_as_in(const char *name, struct world *world, const char *part)
+static void assert_replies_match_file(const char *name, struct world *world, const char *part)
 {
     static char expected[1 << 16], said[1 << 16];
     char path[512], line[1000];
@@ -61,92 +61,92 @@ static struct world *guarded_world(void)
 static void pubsub_answers_as_redis_does(void **unused)
 {
     (void)unused;
-    answers_as_in("pubsub.txt", guarded_world(), "cache");
+    assert_replies_match_file("pubsub.txt", guarded_world(), "cache");
 }
 
 static void transactions_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("transactions.txt", guarded_world(), "cache");
+    assert_replies_match_file("transactions.txt", guarded_world(), "cache");
 }
 
-static void settings_are_taken_and_refused_as_by_redis(void **unused)
+static void settings_are_accepted_and_rejected_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("config.txt", guarded_world(), "cache");
+    assert_replies_match_file("config.txt", guarded_world(), "cache");
 }
 
-static void keys_and_their_times_answer_as_in_redis(void **unused)
+static void key_and_expiry_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("keys.txt", guarded_world(), "cache");
+    assert_replies_match_file("keys.txt", guarded_world(), "cache");
 }
 
-static void clients_are_looked_after_as_in_redis(void **unused)
+static void client_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("clients.txt", guarded_world(), "cache");
+    assert_replies_match_file("clients.txt", guarded_world(), "cache");
 }
 
-static void a_connection_is_looked_after_as_in_redis(void **unused)
+static void connection_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("connection.txt", guarded_world(), "cache");
+    assert_replies_match_file("connection.txt", guarded_world(), "cache");
 }
 
 static void lists_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("lists.txt", guarded_world(), "cache");
-    answers_as_in("list-edits.txt", guarded_world(), "cache");
+    assert_replies_match_file("lists.txt", guarded_world(), "cache");
+    assert_replies_match_file("list-edits.txt", guarded_world(), "cache");
 }
 
 static void hashes_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("hashes.txt", guarded_world(), "cache");
+    assert_replies_match_file("hashes.txt", guarded_world(), "cache");
 }
 
 static void sets_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("sets.txt", guarded_world(), "cache");
+    assert_replies_match_file("sets.txt", guarded_world(), "cache");
 }
 
 static void sorted_sets_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("zsets.txt", guarded_world(), "cache");
+    assert_replies_match_file("zsets.txt", guarded_world(), "cache");
 }
 
 static void strings_and_numbers_answer_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("strings.txt", guarded_world(), "cache");
+    assert_replies_match_file("strings.txt", guarded_world(), "cache");
 }
 
-static void keys_get_other_names_and_are_found_as_in_redis(void **unused)
+static void keys_are_renamed_and_found_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("names.txt", guarded_world(), "cache");
+    assert_replies_match_file("names.txt", guarded_world(), "cache");
 }
 
 static void elements_are_sorted_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("sort.txt", guarded_world(), "cache");
+    assert_replies_match_file("sort.txt", guarded_world(), "cache");
 }
 
-static void what_was_slow_is_asked_as_in_redis(void **unused)
+static void slow_command_diagnostics_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("slow.txt", guarded_world(), "cache");
+    assert_replies_match_file("slow.txt", guarded_world(), "cache");
 }
 
 static void the_server_answers_as_redis(void **unused)
 {
     (void)unused;
-    answers_as_in("server.txt", guarded_world(), "cache");
+    assert_replies_match_file("server.txt", guarded_world(), "cache");
 }
 
 static void a_sentinel_answers_as_the_real_one(void **unused)
@@ -155,7 +155,7 @@ static void a_sentinel_answers_as_the_real_one(void **unused)
     struct world *world = guarded_world();
     plain_say(world, "add sentinel s1 on app-1 watch=cache");
     run_more_ms(world, 1000);
-    answers_as_in("sentinel.txt", world, "s1");
+    assert_replies_match_file("sentinel.txt", world, "s1");
 }
 
 static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
@@ -164,11 +164,11 @@ static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
     struct world *world = guarded_world();
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1");
     run_more_ms(world, 1000);
-    answers_as_in("monitor.txt", world, "s1");
+    assert_replies_match_file("monitor.txt", world, "s1");
 }
 
 /* A real Redis command that the lab lacks is neither executed nor reported as unknown. */
-static void what_is_not_simulated_is_said(void **unused)
+static void unsimulated_commands_are_reported_as_such(void **unused)
 {
     (void)unused;
     static const char *const asked[] = {"MODULE LIST", "CONFIG SET hz 100", "CONFIG GET tls-port",
@@ -183,7 +183,7 @@ static void what_is_not_simulated_is_said(void **unused)
     plain_close(world);
 }
 
-static void a_time_may_lie_behind_the_end_of_the_world(void **unused)
+static void an_expiry_may_exceed_the_simulated_time_range(void **unused)
 {
     (void)unused;
     struct world *world = guarded_world();
@@ -217,23 +217,23 @@ int main(void)
         cmocka_unit_test(each_command_is_found_by_its_name),
         cmocka_unit_test(pubsub_answers_as_redis_does),
         cmocka_unit_test(transactions_answer_as_in_redis),
-        cmocka_unit_test(settings_are_taken_and_refused_as_by_redis),
-        cmocka_unit_test(keys_and_their_times_answer_as_in_redis),
-        cmocka_unit_test(clients_are_looked_after_as_in_redis),
-        cmocka_unit_test(a_connection_is_looked_after_as_in_redis),
+        cmocka_unit_test(settings_are_accepted_and_rejected_as_in_redis),
+        cmocka_unit_test(key_and_expiry_commands_reply_as_in_redis),
+        cmocka_unit_test(client_commands_reply_as_in_redis),
+        cmocka_unit_test(connection_commands_reply_as_in_redis),
         cmocka_unit_test(lists_answer_as_in_redis),
         cmocka_unit_test(hashes_answer_as_in_redis),
         cmocka_unit_test(sets_answer_as_in_redis),
         cmocka_unit_test(sorted_sets_answer_as_in_redis),
         cmocka_unit_test(strings_and_numbers_answer_as_in_redis),
-        cmocka_unit_test(keys_get_other_names_and_are_found_as_in_redis),
+        cmocka_unit_test(keys_are_renamed_and_found_as_in_redis),
         cmocka_unit_test(elements_are_sorted_as_in_redis),
-        cmocka_unit_test(what_was_slow_is_asked_as_in_redis),
+        cmocka_unit_test(slow_command_diagnostics_reply_as_in_redis),
         cmocka_unit_test(the_server_answers_as_redis),
         cmocka_unit_test(a_sentinel_answers_as_the_real_one),
         cmocka_unit_test(a_sentinel_watches_another_master_as_the_real_one),
-        cmocka_unit_test(what_is_not_simulated_is_said),
-        cmocka_unit_test(a_time_may_lie_behind_the_end_of_the_world),
+        cmocka_unit_test(unsimulated_commands_are_reported_as_such),
+        cmocka_unit_test(an_expiry_may_exceed_the_simulated_time_range),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

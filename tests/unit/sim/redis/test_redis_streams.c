@@ -3,7 +3,7 @@
 
 static const char next_job[] = "XREADGROUP GROUP g ann COUNT 1 STREAMS jobs >";
 
-static void has(const char *said, const char *words)
+static void assert_contains(const char *said, const char *words)
 {
     if (strstr(said, words) == NULL)
         fail_msg("`%s` is not in: %s", words, said);
@@ -30,28 +30,28 @@ static void a_delivery_that_was_not_saved_happens_again(void **unused)
     (void)unused;
     struct world *world = store_world("save=\"\"");
     three_jobs(world);
-    has(ask(world, next_job), "one");
+    assert_contains(ask(world, next_job), "one");
     answers(world, "SAVE", "OK");
     run_more_ms(world, 40000);
     answers(world, "XACK jobs g 1-0", "(integer) 1");
-    has(ask(world, next_job), "two");
+    assert_contains(ask(world, next_job), "two");
     answers(world, "XADD jobs 4-0 job four", "\"4-0\"");
     power_cycle(world);
     answers(world, "XLEN jobs", "(integer) 3");
-    has(ask(world, "XREADGROUP GROUP g ann STREAMS jobs 0"), "one");
-    has(ask(world, next_job), "two");
+    assert_contains(ask(world, "XREADGROUP GROUP g ann STREAMS jobs 0"), "one");
+    assert_contains(ask(world, next_job), "two");
     plain_check(world);
     plain_close(world);
 }
 
-static void a_synced_log_keeps_deliveries_and_copies(void **unused)
+static void a_synced_aof_keeps_deliveries_and_copies(void **unused)
 {
     static char before[8192];
     (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes appendfsync=always");
     three_jobs(world);
-    has(ask(world, "XREADGROUP GROUP g ann COUNT 2 STREAMS jobs >"), "two");
-    has(ask(world, "XCLAIM jobs g bob 0 2-0"), "two");
+    assert_contains(ask(world, "XREADGROUP GROUP g ann COUNT 2 STREAMS jobs >"), "two");
+    assert_contains(ask(world, "XCLAIM jobs g bob 0 2-0"), "two");
     answers(world, "XDEL jobs 1-0", "(integer) 1");
     snprintf(before, sizeof before, "%s", ask(world, "XINFO STREAM jobs FULL"));
     answers(world, "COPY jobs other", "(integer) 1");
@@ -59,14 +59,14 @@ static void a_synced_log_keeps_deliveries_and_copies(void **unused)
     power_cycle(world);
     answers(world, "XINFO STREAM jobs FULL", before);
     answers(world, "XINFO STREAM other FULL", before);
-    has(ask(world, next_job), "three");
+    assert_contains(ask(world, next_job), "three");
     answers(world, "XTRIM jobs MAXLEN 0", "(integer) 2");
     answers(world, "TYPE jobs", "stream");
     plain_check(world);
     plain_close(world);
 }
 
-static void a_new_master_delivers_what_it_did_not_hear_of(void **unused)
+static void a_new_master_repeats_deliveries_that_were_not_replicated(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
@@ -74,13 +74,14 @@ static void a_new_master_delivers_what_it_did_not_hear_of(void **unused)
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
     run_more_ms(world, 2000);
     three_jobs(world);
-    has(ask(world, next_job), "one");
+    assert_contains(ask(world, next_job), "one");
     run_more_ms(world, 1000);
     plain_say(world, "tell copy REPLICAOF NO ONE");
-    has(ask(world, next_job), "two");
+    assert_contains(ask(world, next_job), "two");
     run_more_ms(world, 1000);
-    has(plain_answer(world, "tell copy XPENDING jobs g"), "1) (integer) 1\n2) \"1-0\"");
-    has(plain_answer(world, "tell copy XREADGROUP GROUP g bob COUNT 1 STREAMS jobs >"), "two");
+    assert_contains(plain_answer(world, "tell copy XPENDING jobs g"), "1) (integer) 1\n2) \"1-0\"");
+    assert_contains(plain_answer(world, "tell copy XREADGROUP GROUP g bob COUNT 1 STREAMS jobs >"),
+                    "two");
     plain_close(world);
 }
 
@@ -106,8 +107,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_delivery_that_was_not_saved_happens_again),
-        cmocka_unit_test(a_synced_log_keeps_deliveries_and_copies),
-        cmocka_unit_test(a_new_master_delivers_what_it_did_not_hear_of),
+        cmocka_unit_test(a_synced_aof_keeps_deliveries_and_copies),
+        cmocka_unit_test(a_new_master_repeats_deliveries_that_were_not_replicated),
         cmocka_unit_test(readers_wait_for_new_entries),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

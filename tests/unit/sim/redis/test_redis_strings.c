@@ -41,7 +41,7 @@ static const struct logged said[] = {{"SET warm 1", 53},
                                      {"COPY line list", 34},
                                      {"GETDEL q", 20}};
 
-static void all_is_as_it_was_said(struct world *world, const char *part)
+static void assert_expected_values(struct world *world, const char *part)
 {
     static const char *const asked[][2] = {
         {"GET oldest", "\"x\\x00\\x00\\x00\\x00\\x00\\x00\\x00"
@@ -70,7 +70,7 @@ static void all_is_as_it_was_said(struct world *world, const char *part)
     }
 }
 
-static void each_command_is_in_the_log_and_comes_back(void **unused)
+static void each_command_is_written_to_the_aof_and_restored(void **unused)
 {
     (void)unused;
     struct world *world =
@@ -88,20 +88,20 @@ static void each_command_is_in_the_log_and_comes_back(void **unused)
         before = now;
     }
     run_more_ms(world, 1500);
-    all_is_as_it_was_said(world, "copy");
+    assert_expected_values(world, "copy");
     plain_say(world, "kill cache");
     back_again(world);
-    all_is_as_it_was_said(world, "cache");
+    assert_expected_values(world, "cache");
     answers(world, "BGREWRITEAOF", "Background append only file rewriting started");
     run_more_ms(world, 1500);
     plain_say(world, "kill cache");
     back_again(world);
-    all_is_as_it_was_said(world, "cache");
+    assert_expected_values(world, "cache");
     plain_close(world);
 }
 
 /* The expected values are MEMORY USAGE in redis-server 7.0.15 after each command. */
-static void a_string_that_grows_takes_what_it_takes_in_redis(void **unused)
+static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
 {
     static const struct logged rows[] = {
         {"SETRANGE a 3 vv", 56},
@@ -231,8 +231,8 @@ static void decimals_are_those_of_a_long_double(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_command_is_in_the_log_and_comes_back),
-        cmocka_unit_test(a_string_that_grows_takes_what_it_takes_in_redis),
+        cmocka_unit_test(each_command_is_written_to_the_aof_and_restored),
+        cmocka_unit_test(a_growing_string_uses_the_same_memory_as_in_redis),
         cmocka_unit_test(a_string_that_grew_is_saved_as_in_redis),
         cmocka_unit_test(a_scan_misses_no_key),
         cmocka_unit_test(decimals_are_those_of_a_long_double),

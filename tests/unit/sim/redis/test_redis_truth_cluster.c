@@ -48,7 +48,7 @@ static void keys_fall_into_their_slots(void **unused)
 }
 
 /* "redis.cluster-slots.1" */
-static void nodes_answer_in_redis_words(void **unused)
+static void nodes_reply_with_the_same_text_as_redis(void **unused)
 {
     static const char *const says[][2] = {
         {"tell n1 SET foo 1", "(error) MOVED 12182 10.0.0.4:6379"},
@@ -85,9 +85,9 @@ static int by_number(const void *a, const void *b)
 
 /* Asserts that a killed master's replica serves its slots between `min_ms` and `max_ms` after
  * cluster-node-timeout, with the median within `middle_ms`, and that all nodes know it. */
-static void takes_over(const char *each, uint64_t timeout_ms)
+static void assert_failover_time(const char *each, uint64_t timeout_ms)
 {
-    const uint64_t least_ms = 500, middle_ms = 3500, most_ms = 4500;
+    const uint64_t min_ms = 500, middle_ms = 3500, max_ms = 4500;
     uint64_t took_ms[SEEDS];
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct world *world = cluster_world(seed, each);
@@ -107,8 +107,8 @@ static void takes_over(const char *each, uint64_t timeout_ms)
         plain_close(world);
     }
     qsort(took_ms, SEEDS, sizeof took_ms[0], by_number);
-    if (took_ms[0] < timeout_ms + least_ms || took_ms[SEEDS / 2] > timeout_ms + middle_ms ||
-        took_ms[SEEDS - 1] > timeout_ms + most_ms)
+    if (took_ms[0] < timeout_ms + min_ms || took_ms[SEEDS / 2] > timeout_ms + middle_ms ||
+        took_ms[SEEDS - 1] > timeout_ms + max_ms)
         fail_msg("%s: from %llu ms over %llu to %llu", each, (unsigned long long)took_ms[0],
                  (unsigned long long)took_ms[SEEDS / 2], (unsigned long long)took_ms[SEEDS - 1]);
 }
@@ -117,12 +117,12 @@ static void takes_over(const char *each, uint64_t timeout_ms)
 static void a_replica_takes_over_in_time(void **unused)
 {
     (void)unused;
-    takes_over("cluster-node-timeout=2000", 2000);
-    takes_over("cluster-node-timeout=5s", 5000);
+    assert_failover_time("cluster-node-timeout=2000", 2000);
+    assert_failover_time("cluster-node-timeout=5s", 5000);
 }
 
 /* "redis.cluster-coverage.1" */
-static void a_gap_stops_all_or_only_itself(void **unused)
+static void uncovered_slots_stop_the_cluster_or_only_their_keys(void **unused)
 {
     (void)unused;
     struct world *all =
@@ -152,7 +152,7 @@ static void a_gap_stops_all_or_only_itself(void **unused)
 }
 
 /* "redis.cluster-coverage.1": no election can reach a majority. */
-static void two_of_three_masters_are_too_many(void **unused)
+static void losing_two_of_three_masters_prevents_failover(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -170,7 +170,7 @@ static void two_of_three_masters_are_too_many(void **unused)
 }
 
 /* "redis.cluster-splitbrain.1": this takes milliseconds, not ten seconds as with Sentinel. */
-static void a_master_that_wakes_up_hears_it_at_once(void **unused)
+static void a_resumed_master_learns_of_its_demotion_at_once(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -193,11 +193,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keys_fall_into_their_slots),
-        cmocka_unit_test(nodes_answer_in_redis_words),
+        cmocka_unit_test(nodes_reply_with_the_same_text_as_redis),
         cmocka_unit_test(a_replica_takes_over_in_time),
-        cmocka_unit_test(a_gap_stops_all_or_only_itself),
-        cmocka_unit_test(two_of_three_masters_are_too_many),
-        cmocka_unit_test(a_master_that_wakes_up_hears_it_at_once),
+        cmocka_unit_test(uncovered_slots_stop_the_cluster_or_only_their_keys),
+        cmocka_unit_test(losing_two_of_three_masters_prevents_failover),
+        cmocka_unit_test(a_resumed_master_learns_of_its_demotion_at_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

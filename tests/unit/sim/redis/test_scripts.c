@@ -26,7 +26,7 @@ static int with_lua(void **unused)
     return 0;
 }
 
-static void has(const char *said, const char *part)
+static void assert_contains(const char *said, const char *part)
 {
     if (strstr(said, part) == NULL)
         fail_msg("%s\nhas not %s", said, part);
@@ -49,7 +49,7 @@ static struct world *with_replica(const char *parameters)
 }
 
 /* FIPS 180's examples: one block, and a length that needs a second one. */
-static void sha1_is_that_of_the_standard(void **unused)
+static void sha1_matches_the_standard(void **unused)
 {
     (void)unused;
     char hex[SHA1_HEX_BYTES + 1];
@@ -63,7 +63,7 @@ static void without_an_engine_eval_says_so(void **unused)
 {
     struct world *world = store_world("save=");
     script_engine_set(NULL);
-    has(ask(world, "EVAL \"return 1\" 0"), "has no Lua");
+    assert_contains(ask(world, "EVAL \"return 1\" 0"), "has no Lua");
     with_lua(unused);
     answers(world, "EVAL \"return {KEYS[1], ARGV[1]}\" 1 k v", "1) \"k\"\n2) \"v\"");
     plain_close(world);
@@ -71,7 +71,7 @@ static void without_an_engine_eval_says_so(void **unused)
 
 /* --- The AOF and replicas --------------------------------------------------------------------- */
 
-static void the_log_has_a_script_as_one_transaction(void **unused)
+static void the_aof_has_a_script_as_one_transaction(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= appendonly=yes");
@@ -97,12 +97,12 @@ static void a_restart_loses_the_writes_and_the_cache(void **unused)
     struct world *world = guest_world("save=");
     gets(world, 1, "SCRIPT LOAD \"return 1\"", "$40\r\n" ONE "\r\n");
     gets(world, 1, TRANSFER, ":1\r\n");
-    has(says(world, 1, "INFO memory"), "number_of_cached_scripts:2\r\n");
+    assert_contains(says(world, 1, "INFO memory"), "number_of_cached_scripts:2\r\n");
     plain_say(world, "kill cache");
     back_again(world);
     same(world, "app.acked_lost", 2);
     gets(world, 2, "EVALSHA " ONE " 0", NOSCRIPT);
-    has(says(world, 2, "INFO memory"), "used_memory_scripts_eval:0\r\n");
+    assert_contains(says(world, 2, "INFO memory"), "used_memory_scripts_eval:0\r\n");
     plain_close(world);
 }
 
@@ -115,7 +115,8 @@ static void a_replica_gets_the_writes_but_not_the_script(void **unused)
     gets(world, 1, "WAIT 1 500", ":1\r\n");
     gets(world, 9, "EVAL \"return redis.call('mget', 'a', 'b')\" 0",
          "*2\r\n$2\r\n-1\r\n$1\r\n1\r\n");
-    has(says(world, 9, TRANSFER), "-READONLY You can't write against a read only replica. script:");
+    assert_contains(says(world, 9, TRANSFER),
+                    "-READONLY You can't write against a read only replica. script:");
     gets(world, 9, "EVAL \"#!lua\nreturn 1\" 0",
          "-READONLY You can't write against a read only replica.\r\n");
     gets(world, 9, "REPLICAOF NO ONE", "+OK\r\n");
@@ -126,29 +127,31 @@ static void a_replica_gets_the_writes_but_not_the_script(void **unused)
 
 /* --- What a script may do --------------------------------------------------------------------- */
 
-static void a_script_that_has_written_goes_on_without_memory(void **unused)
+static void a_script_that_has_written_continues_when_out_of_memory(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= maxmemory=1");
-    has(says(world, 1, TRANSFER), "-OOM command not allowed");
+    assert_contains(says(world, 1, TRANSFER), "-OOM command not allowed");
     gets(world, 1, "EVAL \"redis.call('del', 'a') return redis.call('incr', 'b')\" 0", ":1\r\n");
     gets(world, 1, "EVAL \"#!lua flags=allow-oom\nreturn redis.call('incr', 'b')\" 0", ":2\r\n");
-    has(says(world, 1, "INFO errorstats"), "errorstat_OOM:count=1\r\n");
+    assert_contains(says(world, 1, "INFO errorstats"), "errorstat_OOM:count=1\r\n");
     plain_close(world);
 }
 
-static void a_script_stays_with_the_keys_of_its_node(void **unused)
+static void a_script_may_use_only_the_keys_of_its_node(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(1, "");
     guest_joins(world);
     guest_connects(world, 1, "n1");
     gets(world, 1, "EVAL \"return 1\" 1 a", "-MOVED 15495 10.0.0.4:6379\r\n");
-    has(says(world, 1, "EVAL \"return 1\" 2 b 3"), "-CROSSSLOT");
-    has(says(world, 1, TRANSFER), "access a non local key");
+    assert_contains(says(world, 1, "EVAL \"return 1\" 2 b 3"), "-CROSSSLOT");
+    assert_contains(says(world, 1, TRANSFER), "access a non local key");
     gets(world, 1, "EVAL \"return redis.call('incr', '3')\" 1 b", ":1\r\n");
-    has(says(world, 1, "EVAL \"#!lua\nreturn redis.call('incr', '3')\" 1 b"), "the same slot");
-    has(says(world, 1, "EVAL \"#!lua flags=no-cluster\nreturn 1\" 0"), "'no-cluster' flag is set");
+    assert_contains(says(world, 1, "EVAL \"#!lua\nreturn redis.call('incr', '3')\" 1 b"),
+                    "the same slot");
+    assert_contains(says(world, 1, "EVAL \"#!lua flags=no-cluster\nreturn 1\" 0"),
+                    "'no-cluster' flag is set");
     plain_close(world);
 }
 
@@ -159,7 +162,7 @@ static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
     gets(world, 2, "MONITOR", "+OK\r\n");
     gets(world, 1, TRANSFER, ":1\r\n");
     run_more_ms(world, 5);
-    has(strstr(guest_heard[2].at, "\"EVAL\""), " [0 lua] \"decr\" \"a\"\r\n");
+    assert_contains(strstr(guest_heard[2].at, "\"EVAL\""), " [0 lua] \"decr\" \"a\"\r\n");
     connect_again(world, 2);
     uint64_t before_ns = world->now_ns;
     gets(world, 1, "EVAL \"for i = 1, 900000 do end\" 0", "$-1\r\n");
@@ -170,14 +173,14 @@ static void monitor_slowlog_and_errorstats_see_scripts(void **unused)
         snprintf(line, sizeof line, "EVAL \"return {err = ARGV[1] .. ' x'}\" 0 E%u", i);
         says(world, 1, line);
     }
-    has(says(world, 1, "INFO errorstats"), "errorstat_E127:count=1\r\n");
+    assert_contains(says(world, 1, "INFO errorstats"), "errorstat_E127:count=1\r\n");
     assert_null(strstr(guest_heard[1].at, "E128"));
     plain_close(world);
 }
 
 /* --- Endless scripts -------------------------------------------------------------------------- */
 
-static void clients_wait_then_hear_busy_until_the_kill(void **unused)
+static void clients_wait_and_then_get_busy_errors_until_the_kill(void **unused)
 {
     (void)unused;
     struct world *world = with_replica("save=");
@@ -197,8 +200,9 @@ static void clients_wait_then_hear_busy_until_the_kill(void **unused)
     assert_string_equal(guest_heard[1].at, "");
     answers(world, "SCRIPT KILL", "OK");
     run_more_ms(world, 50);
-    has(guest_heard[1].at, "*3\r\n:1\r\n-ERR Script killed by user with SCRIPT KILL... script: ");
-    has(guest_heard[1].at, ", on @user_script:1.\r\n:2\r\n$6\r\nbehind\r\n");
+    assert_contains(guest_heard[1].at,
+                    "*3\r\n:1\r\n-ERR Script killed by user with SCRIPT KILL... script: ");
+    assert_contains(guest_heard[1].at, ", on @user_script:1.\r\n:2\r\n$6\r\nbehind\r\n");
     gets(world, 9, "GET a", "$1\r\n2\r\n");
     gets(world, 2, "SCRIPT KILL", "-NOTBUSY No scripts in execution right now.\r\n");
     plain_check(world);
@@ -215,7 +219,7 @@ static void writes_of_an_endless_script_reach_no_file_and_no_client(void **unuse
     run_more_ms(world, 10);
     sends(world, 1, "EVAL \"redis.call('rpush', 'l', 'x') while true do end\" 0");
     run_more_ms(world, 1500);
-    has(says(world, 2, "SCRIPT KILL"), "-UNKILLABLE");
+    assert_contains(says(world, 2, "SCRIPT KILL"), "-UNKILLABLE");
     gets(world, 9, "DBSIZE", ":1\r\n");
     assert_string_equal(guest_heard[3].at, "");
     plain_check(world);
@@ -242,7 +246,7 @@ static void a_busy_replica_catches_up_after_the_kill(void **unused)
     plain_close(world);
 }
 
-static void simulated_clients_get_errors_meanwhile(void **unused)
+static void simulated_clients_get_errors_while_a_script_is_busy(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=");
@@ -254,7 +258,7 @@ static void simulated_clients_get_errors_meanwhile(void **unused)
     answers(world, "SCRIPT KILL", "OK");
     run_more_ms(world, 200);
     assert_true(logged(world, "Script killed by user"));
-    has(ask(world, "INFO errorstats"), "errorstat_BUSY:count=");
+    assert_contains(ask(world, "INFO errorstats"), "errorstat_BUSY:count=");
     same(world, "shop.acked_lost", 0);
     plain_check(world);
     plain_close(world);
@@ -268,7 +272,7 @@ static void sentinel_kills_a_script_or_replaces_its_master(void **unused)
     run_more_ms(world, 2000);
     sends(world, 1, "EVAL \"while true do end\" 0");
     assert_string_equal(hears(world, 1, 5900), "");
-    has(hears(world, 1, 3000), "Script killed by user");
+    assert_contains(hears(world, 1, 3000), "Script killed by user");
     plain_check(world);
     plain_close(world);
 
@@ -309,9 +313,10 @@ static void a_stale_replica_runs_only_scripts_that_allow_it(void **unused)
     gets(world, 9, "CONFIG SET replica-serve-stale-data no", "+OK\r\n");
     plain_say(world, "kill cache");
     run_more_ms(world, 100);
-    has(says(world, 9, "EVAL \"return 1\" 0"), "-MASTERDOWN");
+    assert_contains(says(world, 9, "EVAL \"return 1\" 0"), "-MASTERDOWN");
     gets(world, 9, "EVAL \"#!lua flags=allow-stale,no-writes\nreturn 1\" 0", ":1\r\n");
-    has(says(world, 9, "EVAL \"#!lua flags=allow-stale,no-writes\nredis.call('get', 'a')\" 0"),
+    assert_contains(
+        says(world, 9, "EVAL \"#!lua flags=allow-stale,no-writes\nredis.call('get', 'a')\" 0"),
         "on a stale replica");
     plain_close(world);
 }
@@ -319,18 +324,18 @@ static void a_stale_replica_runs_only_scripts_that_allow_it(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(sha1_is_that_of_the_standard),
+        cmocka_unit_test(sha1_matches_the_standard),
         cmocka_unit_test(without_an_engine_eval_says_so),
-        cmocka_unit_test(the_log_has_a_script_as_one_transaction),
+        cmocka_unit_test(the_aof_has_a_script_as_one_transaction),
         cmocka_unit_test(a_restart_loses_the_writes_and_the_cache),
         cmocka_unit_test(a_replica_gets_the_writes_but_not_the_script),
-        cmocka_unit_test(a_script_that_has_written_goes_on_without_memory),
-        cmocka_unit_test(a_script_stays_with_the_keys_of_its_node),
+        cmocka_unit_test(a_script_that_has_written_continues_when_out_of_memory),
+        cmocka_unit_test(a_script_may_use_only_the_keys_of_its_node),
         cmocka_unit_test(monitor_slowlog_and_errorstats_see_scripts),
-        cmocka_unit_test(clients_wait_then_hear_busy_until_the_kill),
+        cmocka_unit_test(clients_wait_and_then_get_busy_errors_until_the_kill),
         cmocka_unit_test(writes_of_an_endless_script_reach_no_file_and_no_client),
         cmocka_unit_test(a_busy_replica_catches_up_after_the_kill),
-        cmocka_unit_test(simulated_clients_get_errors_meanwhile),
+        cmocka_unit_test(simulated_clients_get_errors_while_a_script_is_busy),
         cmocka_unit_test(sentinel_kills_a_script_or_replaces_its_master),
         cmocka_unit_test(the_work_of_its_commands_ends_a_script_too),
         cmocka_unit_test(a_stale_replica_runs_only_scripts_that_allow_it),

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
-static void settings_are_pairs(void **unused)
+static void config_get_returns_pairs(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= appendonly=no");
@@ -115,7 +115,7 @@ static void addresses_lead_to_served_ports(void **unused)
 }
 
 /* foo is in slot 12182, which n3 owns, and n6 is n3's replica. */
-static void a_connection_reads_from_a_replica_when_it_says_so(void **unused)
+static void a_readonly_connection_can_read_from_a_replica(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(1, "");
@@ -140,7 +140,7 @@ static void a_connection_reads_from_a_replica_when_it_says_so(void **unused)
     plain_close(world);
 }
 
-static void a_server_that_ends_says_nothing_more(void **unused)
+static void shutdown_closes_the_connection_without_a_reply(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save=");
@@ -156,13 +156,13 @@ static void a_server_that_ends_says_nothing_more(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(settings_are_pairs),
+        cmocka_unit_test(config_get_returns_pairs),
         cmocka_unit_test(info_has_lines_and_sections),
         cmocka_unit_test(a_save_is_answered_when_it_is_done),
         cmocka_unit_test(an_app_waits_for_replicas),
         cmocka_unit_test(addresses_lead_to_served_ports),
-        cmocka_unit_test(a_connection_reads_from_a_replica_when_it_says_so),
-        cmocka_unit_test(a_server_that_ends_says_nothing_more),
+        cmocka_unit_test(a_readonly_connection_can_read_from_a_replica),
+        cmocka_unit_test(shutdown_closes_the_connection_without_a_reply),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

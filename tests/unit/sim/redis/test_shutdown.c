@@ -16,7 +16,7 @@ static struct world *waiting_world(void)
     return world;
 }
 
-static void it_waits_for_a_replica_or_not(void **unused)
+static void shutdown_waits_for_a_replica_depending_on_its_options(void **unused)
 {
     (void)unused;
     static const struct {
@@ -35,7 +35,7 @@ static void it_waits_for_a_replica_or_not(void **unused)
 }
 
 /* Writes that were paused in the meantime get their replies. */
-static void an_abort_lets_it_go_on(void **unused)
+static void an_abort_lets_redis_continue(void **unused)
 {
     (void)unused;
     struct world *world = waiting_world();
@@ -53,7 +53,7 @@ static void an_abort_lets_it_go_on(void **unused)
     plain_close(world);
 }
 
-static void only_force_ends_it_without_room_to_save(void **unused)
+static void only_force_exits_when_there_is_no_room_to_save(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"3600 1\"");
@@ -71,7 +71,7 @@ static void only_force_ends_it_without_room_to_save(void **unused)
 }
 
 /* A partly loaded dataset must not overwrite the complete file. */
-static void while_it_loads_it_ends_and_saves_nothing(void **unused)
+static void a_shutdown_during_loading_saves_nothing(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"3600 1\"");
@@ -93,10 +93,10 @@ static void while_it_loads_it_ends_and_saves_nothing(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_waits_for_a_replica_or_not),
-        cmocka_unit_test(an_abort_lets_it_go_on),
-        cmocka_unit_test(only_force_ends_it_without_room_to_save),
-        cmocka_unit_test(while_it_loads_it_ends_and_saves_nothing),
+        cmocka_unit_test(shutdown_waits_for_a_replica_depending_on_its_options),
+        cmocka_unit_test(an_abort_lets_redis_continue),
+        cmocka_unit_test(only_force_exits_when_there_is_no_room_to_save),
+        cmocka_unit_test(a_shutdown_during_loading_saves_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -195,7 +195,7 @@ static void remove_word(struct region *region, struct object *zset, struct strin
 }
 
 /* Uses few distinct scores, so that many members share one. */
-static void members_stand_in_their_order(void **unused)
+static void members_stay_sorted(void **unused)
 {
     static struct model model;
     struct world *world = plain_open();
@@ -240,7 +240,7 @@ static void fill(struct world *world, int members, bool decimals)
 }
 
 /* The height of a skip list node is random, so memory use differs from server to server. */
-static void they_take_what_they_take_in_redis(void **unused)
+static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
 {
     static const struct {
         int members;
@@ -275,7 +275,7 @@ static void they_take_what_they_take_in_redis(void **unused)
 
 /* --- Persistence and replication -------------------------------------------------------------- */
 
-static void they_come_back_from_files_and_reach_replicas(void **unused)
+static void sorted_sets_are_persisted_and_replicated(void **unused)
 {
     static char before[8192];
     static const char all[] = "ZRANGE key 100 -1 WITHSCORES";
@@ -305,7 +305,7 @@ static void they_come_back_from_files_and_reach_replicas(void **unused)
     plain_close(world);
 }
 
-static void who_waits_gets_what_comes(void **unused)
+static void a_blocked_client_gets_a_new_member(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\"");
@@ -324,10 +324,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(single_scores_are_read_as_strtod_does),
         cmocka_unit_test(scores_are_exact_to_the_last_digit),
-        cmocka_unit_test(members_stand_in_their_order),
-        cmocka_unit_test(they_take_what_they_take_in_redis),
-        cmocka_unit_test(they_come_back_from_files_and_reach_replicas),
-        cmocka_unit_test(who_waits_gets_what_comes),
+        cmocka_unit_test(members_stay_sorted),
+        cmocka_unit_test(sorted_sets_have_the_same_sizes_as_in_redis),
+        cmocka_unit_test(sorted_sets_are_persisted_and_replicated),
+        cmocka_unit_test(a_blocked_client_gets_a_new_member),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -33,7 +33,7 @@ static void set_keys(struct world *world, const char *prefix, unsigned count, co
 
 /* In Redis 7.0.15, of 190 expired keys among 2,190 with a TTL, 150 remain after 1.5 s, 59 after
  * 5 s and none after 10 s. */
-static void few_expired_keys_go_slowly(void **unused)
+static void a_few_expired_keys_are_removed_slowly(void **unused)
 {
     (void)unused;
     struct world *world = open_store("");
@@ -50,7 +50,7 @@ static void few_expired_keys_go_slowly(void **unused)
 }
 
 /* If most sampled keys have expired, the expiry cycle repeats until they no longer have. */
-static void many_expired_keys_go_at_once(void **unused)
+static void many_expired_keys_are_removed_at_once(void **unused)
 {
     (void)unused;
     struct world *world = open_store("");
@@ -62,7 +62,7 @@ static void many_expired_keys_go_at_once(void **unused)
 }
 
 /* An expired key is never visible, because accessing it deletes it. */
-static void an_expired_key_is_gone_for_who_asks(void **unused)
+static void an_expired_key_is_deleted_on_access(void **unused)
 {
     (void)unused;
     struct world *world = open_store("");
@@ -124,24 +124,24 @@ static bool is_cold(unsigned key)
     return !is_hot(key);
 }
 
-static bool has_no_time(unsigned key)
+static bool has_no_ttl(unsigned key)
 {
     return key % 2 == 0;
 }
 
-static bool is_over_soon(unsigned key)
+static bool has_short_ttl(unsigned key)
 {
     return key % 4 == 1;
 }
 
-static bool is_over_late(unsigned key)
+static bool has_long_ttl(unsigned key)
 {
     return key % 4 == 3;
 }
 
 /* Sends one command per 20 keys, which is faster. TOUCH counts as a GET of each key. */
-static void say_keys(struct world *world, const char *command, const char *value,
-                     bool (*chosen)(unsigned key))
+static void run_on_keys(struct world *world, const char *command, const char *value,
+                        bool (*chosen)(unsigned key))
 {
     char line[COMMAND_BYTES];
     size_t used = 0;
@@ -179,17 +179,17 @@ static struct world *open_with_hot_keys(const char *policy)
     struct world *world = open_store(line);
     int64_t empty = plain_metric(world, "cache.used_memory");
     memset(value + 1, 'x', 100);
-    say_keys(world, "MSET", value, has_no_time);
+    run_on_keys(world, "MSET", value, has_no_ttl);
     for (unsigned key = 1; key < KEYS; key += 2) {
         snprintf(line, sizeof line, "tell cache SET k:%u%s EX %s", key, value,
-                 is_over_soon(key) ? "1000" : "100000");
+                 has_short_ttl(key) ? "1000" : "100000");
         plain_say(world, line);
     }
     run_more_ms(world, 2000);
     for (unsigned i = 0; i < 10; i++)
-        say_keys(world, "TOUCH", "", is_hot);
+        run_on_keys(world, "TOUCH", "", is_hot);
     run_more_ms(world, 2000);
-    say_keys(world, "TOUCH", "", is_cold);
+    run_on_keys(world, "TOUCH", "", is_cold);
     int64_t full = plain_metric(world, "cache.used_memory");
     snprintf(line, sizeof line, "set cache maxmemory=%lld", (long long)(full - (full - empty) / 4));
     plain_say(world, line);
@@ -202,8 +202,8 @@ static struct world *open_with_hot_keys(const char *policy)
 static void each_policy_keeps_what_redis_keeps(void **unused)
 {
     (void)unused;
-    static bool (*const groups[])(unsigned key) = {is_hot, is_cold, has_no_time, is_over_soon,
-                                                   is_over_late};
+    static bool (*const groups[])(unsigned key) = {is_hot, is_cold, has_no_ttl, has_short_ttl,
+                                                   has_long_ttl};
     static const struct {
         const char *policy;
         unsigned left[5];
@@ -229,7 +229,7 @@ static void each_policy_keeps_what_redis_keeps(void **unused)
 /* In Redis 7.0.15, the LFU counter is 25 after a SET and 20 GETs with factor 0, and drops by one
  * each minute. With factor 10, the mean of 100 keys after 100 GETs is 9.4. A key from before LFU
  * was enabled has 0. */
-static void a_counter_grows_slowly_and_fades(void **unused)
+static void the_lfu_counter_grows_slowly_and_decays(void **unused)
 {
     (void)unused;
     struct world *world = open_store("maxmemory-policy=allkeys-lfu lfu-log-factor=0");
@@ -280,7 +280,7 @@ static struct world *open_with_slow_readers(const char *parameters)
     return world;
 }
 
-static void answers_that_nobody_reads_are_memory(void **unused)
+static void unread_replies_use_memory(void **unused)
 {
     (void)unused;
     struct world *world = open_with_slow_readers("");
@@ -294,7 +294,7 @@ static void answers_that_nobody_reads_are_memory(void **unused)
     plain_close(world);
 }
 
-static void a_limit_drops_who_does_not_read(void **unused)
+static void a_buffer_limit_drops_a_client_that_does_not_read(void **unused)
 {
     (void)unused;
     struct world *world = open_with_slow_readers(
@@ -320,7 +320,7 @@ static struct world *open_with_replica(const char *parameters)
 
 /* In Redis 7.0.15, 1000 SETs of 100 KB with an unresponsive replica raise used_memory from 1.0
  * to 104.7 MB. */
-static void a_stream_that_waits_is_memory(void **unused)
+static void an_unsent_replication_stream_uses_memory(void **unused)
 {
     (void)unused;
     struct world *world = open_with_replica("repl-diskless-sync-delay=0");
@@ -334,7 +334,7 @@ static void a_stream_that_waits_is_memory(void **unused)
 }
 
 /* The replication buffer does not cause evictions, apart from the backlog's size. */
-static void a_stream_that_waits_evicts_nothing(void **unused)
+static void an_unsent_replication_stream_evicts_nothing(void **unused)
 {
     (void)unused;
     struct world *world =
@@ -346,7 +346,7 @@ static void a_stream_that_waits_evicts_nothing(void **unused)
 }
 
 /* In Redis 7.0.15, a limit of 1mb with a backlog of 64mb drops the replica at 67 MB. */
-static void a_limit_below_the_backlog_is_its_size(void **unused)
+static void a_buffer_limit_is_at_least_the_backlog_size(void **unused)
 {
     (void)unused;
     struct world *world = open_with_replica("repl-diskless-sync-delay=0 repl-backlog-size=32mb "
@@ -382,18 +382,18 @@ static void one_client_too_many_gets_an_error(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(few_expired_keys_go_slowly),
-        cmocka_unit_test(many_expired_keys_go_at_once),
-        cmocka_unit_test(an_expired_key_is_gone_for_who_asks),
+        cmocka_unit_test(a_few_expired_keys_are_removed_slowly),
+        cmocka_unit_test(many_expired_keys_are_removed_at_once),
+        cmocka_unit_test(an_expired_key_is_deleted_on_access),
         cmocka_unit_test(a_lowered_limit_evicts_at_once),
         cmocka_unit_test(a_lowered_limit_refuses_writes),
         cmocka_unit_test(each_policy_keeps_what_redis_keeps),
-        cmocka_unit_test(a_counter_grows_slowly_and_fades),
-        cmocka_unit_test(answers_that_nobody_reads_are_memory),
-        cmocka_unit_test(a_limit_drops_who_does_not_read),
-        cmocka_unit_test(a_stream_that_waits_is_memory),
-        cmocka_unit_test(a_stream_that_waits_evicts_nothing),
-        cmocka_unit_test(a_limit_below_the_backlog_is_its_size),
+        cmocka_unit_test(the_lfu_counter_grows_slowly_and_decays),
+        cmocka_unit_test(unread_replies_use_memory),
+        cmocka_unit_test(a_buffer_limit_drops_a_client_that_does_not_read),
+        cmocka_unit_test(an_unsent_replication_stream_uses_memory),
+        cmocka_unit_test(an_unsent_replication_stream_evicts_nothing),
+        cmocka_unit_test(a_buffer_limit_is_at_least_the_backlog_size),
         cmocka_unit_test(one_client_too_many_gets_an_error),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -43,7 +43,7 @@ static void exec_runs_what_was_queued(void **unused)
     plain_close(world);
 }
 
-static void exec_needs_watched_keys_as_they_were(void **unused)
+static void exec_fails_if_a_watched_key_changed(void **unused)
 {
     (void)unused;
     static const struct {
@@ -113,7 +113,7 @@ static void a_transaction_stays_in_one_slot(void **unused)
 /* --- Persistence ------------------------------------------------------------------------------ */
 
 /* TRUTH: the sizes are those of redis-server 7.0.15. */
-static void the_log_frames_more_than_one_write(void **unused)
+static void the_aof_wraps_several_writes_in_a_transaction(void **unused)
 {
     (void)unused;
     struct world *world = guest_world("save= appendonly=yes");
@@ -141,7 +141,7 @@ static void transfer(struct world *world, const char *a, const char *b)
     gets(world, 1, "LPUSH l x", "+QUEUED\r\n");
 }
 
-static void a_torn_log_has_none_of_a_transaction(void **unused)
+static void a_torn_aof_restores_none_of_a_transaction(void **unused)
 {
     (void)unused;
     static const char *const log = "appendonly.aof.1.incr.aof";
@@ -173,7 +173,7 @@ static void a_torn_log_has_none_of_a_transaction(void **unused)
 }
 
 /* The power is cut while the disk has only some of the values. */
-static void a_power_cut_takes_all_of_a_transaction(void **unused)
+static void a_power_cut_loses_a_transaction_as_a_whole(void **unused)
 {
     (void)unused;
     static char value[1 << 16];
@@ -212,12 +212,12 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(exec_runs_what_was_queued),
-        cmocka_unit_test(exec_needs_watched_keys_as_they_were),
+        cmocka_unit_test(exec_fails_if_a_watched_key_changed),
         cmocka_unit_test(exec_that_writes_is_refused_with_the_reason),
         cmocka_unit_test(a_transaction_stays_in_one_slot),
-        cmocka_unit_test(the_log_frames_more_than_one_write),
-        cmocka_unit_test(a_torn_log_has_none_of_a_transaction),
-        cmocka_unit_test(a_power_cut_takes_all_of_a_transaction),
+        cmocka_unit_test(the_aof_wraps_several_writes_in_a_transaction),
+        cmocka_unit_test(a_torn_aof_restores_none_of_a_transaction),
+        cmocka_unit_test(a_power_cut_loses_a_transaction_as_a_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

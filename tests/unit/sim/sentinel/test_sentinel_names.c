@@ -33,7 +33,7 @@ static struct world *watched_world(const char *parameters)
     return world;
 }
 
-static const char *hear(struct world *world, const char *words)
+static const char *tell_reply(struct world *world, const char *words)
 {
     static char said[65536];
     char line[300];
@@ -55,18 +55,18 @@ static void assert_master_named(struct world *world, const char *address)
     char line[100];
     for (unsigned i = 1; i <= 3; i++) {
         snprintf(line, sizeof line, "s%u SENTINEL GET-MASTER-ADDR-BY-NAME r1", i);
-        assert_non_null(strstr(hear(world, line), address));
+        assert_non_null(strstr(tell_reply(world, line), address));
         snprintf(line, sizeof line, "s%u SENTINEL MASTERS", i);
-        assert_non_null(strstr(hear(world, line), "    name r1\n"));
-        assert_non_null(strstr(hear(world, line), address));
+        assert_non_null(strstr(tell_reply(world, line), "    name r1\n"));
+        assert_non_null(strstr(tell_reply(world, line), address));
         snprintf(line, sizeof line, "s%u ROLE", i);
-        assert_non_null(strstr(hear(world, line), "\"r1\""));
+        assert_non_null(strstr(tell_reply(world, line), "\"r1\""));
     }
     for (unsigned i = 2; i <= 3; i++) {
         snprintf(line, sizeof line, "s1 SENTINEL MASTER r%u", i);
-        assert_string_equal(hear(world, line), "(error) ERR No such master with that name\n");
+        assert_string_equal(tell_reply(world, line), "(error) ERR No such master with that name\n");
         snprintf(line, sizeof line, "s1 SENTINEL GET-MASTER-ADDR-BY-NAME r%u", i);
-        assert_string_equal(hear(world, line), "(nil)\n");
+        assert_string_equal(tell_reply(world, line), "(nil)\n");
     }
 }
 
@@ -84,20 +84,20 @@ static void a_master_keeps_its_name_over_failovers(void **unused)
     assert_master_named(world, "10.0.0.2");
     plain_say(world, "set r3 replica-priority=0");
     run_more_ms(world, 15000);
-    assert_string_equal(hear(world, "s2 SENTINEL FAILOVER r1"), "OK\n");
+    assert_string_equal(tell_reply(world, "s2 SENTINEL FAILOVER r1"), "OK\n");
     run_more_ms(world, 15000);
     assert_master_named(world, "10.0.0.1");
     plain_close(world);
 }
 
 /* After SENTINEL RESET, the next INFO and hello messages rediscover the other instances. */
-static void a_reset_finds_all_again(void **unused)
+static void a_reset_rediscovers_all_instances(void **unused)
 {
     (void)unused;
     struct world *world = watched_world("");
-    assert_string_equal(hear(world, "s1 SENTINEL RESET x*"), "(integer) 0\n");
+    assert_string_equal(tell_reply(world, "s1 SENTINEL RESET x*"), "(integer) 0\n");
     same(world, "s1.slaves", 2);
-    assert_string_equal(hear(world, "s1 SENTINEL RESET r?"), "(integer) 1\n");
+    assert_string_equal(tell_reply(world, "s1 SENTINEL RESET r?"), "(integer) 1\n");
     same(world, "s1.slaves", 0);
     same(world, "s1.sentinels", 1);
     run_more_ms(world, 15000);
@@ -117,7 +117,7 @@ static struct world *restarted_world(const char *parameters)
     for (unsigned i = 1; i <= 3; i++) {
         char line[60];
         snprintf(line, sizeof line, "r%u CONFIG SET maxmemory 1gb", i);
-        assert_string_equal(hear(world, line), "OK\n");
+        assert_string_equal(tell_reply(world, line), "OK\n");
     }
     plain_say(world, "kill r1");
     run_more_ms(world, 15000);
@@ -134,15 +134,15 @@ static struct world *restarted_world(const char *parameters)
 }
 
 /* Redis's CONFIG REWRITE writes all current settings, not only the new master. */
-static void a_failover_rewrites_the_files_of_those_it_turns(void **unused)
+static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
 {
     (void)unused;
     struct world *world = restarted_world("config-file=/etc/redis/redis.conf");
-    assert_string_equal(hear(world, "r1 CONFIG GET replicaof maxmemory"),
+    assert_string_equal(tell_reply(world, "r1 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
-    assert_string_equal(hear(world, "r2 CONFIG GET replicaof maxmemory"),
+    assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"1073741824\"\n3) \"replicaof\"\n4) \"\"\n");
-    assert_string_equal(hear(world, "r3 CONFIG GET replicaof maxmemory"),
+    assert_string_equal(tell_reply(world, "r3 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"1073741824\"\n3) \"replicaof\"\n4) \"r2 6379\"\n");
     plain_close(world);
 }
@@ -152,15 +152,15 @@ static void without_a_file_only_the_master_is_kept(void **unused)
 {
     (void)unused;
     struct world *world = restarted_world("");
-    assert_string_equal(hear(world, "r2 CONFIG GET replicaof maxmemory"),
+    assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
-    assert_string_equal(hear(world, "r3 CONFIG GET replicaof maxmemory"),
+    assert_string_equal(tell_reply(world, "r3 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"r2 6379\"\n");
     plain_close(world);
 }
 
 /* Returns true if these texts appear in order in the log of one of the Sentinels. */
-static bool says_in_order(struct world *world, const char *const *words)
+static bool log_has_in_order(struct world *world, const char *const *words)
 {
     static char log[65536];
     for (unsigned i = 1; i <= 3; i++) {
@@ -179,7 +179,7 @@ static bool says_in_order(struct world *world, const char *const *words)
 }
 
 /* r3 is reconfigured to follow the new master but cannot reach it. */
-static void a_failover_that_runs_out_of_time_ends_all_the_same(void **unused)
+static void a_failover_that_times_out_still_ends(void **unused)
 {
     (void)unused;
     static const char *const steps[] = {"+new-epoch 1",
@@ -206,9 +206,9 @@ static void a_failover_that_runs_out_of_time_ends_all_the_same(void **unused)
     plain_say(world, "cut m-2 m-3");
     plain_say(world, "kill r1");
     run_more_ms(world, 6000);
-    assert_false(says_in_order(world, (const char *const[]){"+failover-end", NULL}));
+    assert_false(log_has_in_order(world, (const char *const[]){"+failover-end", NULL}));
     run_more_ms(world, 9000);
-    assert_true(says_in_order(world, steps));
+    assert_true(log_has_in_order(world, steps));
     plain_close(world);
 }
 
@@ -216,10 +216,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_master_keeps_its_name_over_failovers),
-        cmocka_unit_test(a_reset_finds_all_again),
-        cmocka_unit_test(a_failover_rewrites_the_files_of_those_it_turns),
+        cmocka_unit_test(a_reset_rediscovers_all_instances),
+        cmocka_unit_test(a_failover_rewrites_the_files_of_reconfigured_servers),
         cmocka_unit_test(without_a_file_only_the_master_is_kept),
-        cmocka_unit_test(a_failover_that_runs_out_of_time_ends_all_the_same),
+        cmocka_unit_test(a_failover_that_times_out_still_ends),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -125,7 +125,7 @@ static void break_something(struct world *world)
 }
 
 /* The servers are not restarted, because they must notice a dead subscription themselves. */
-static void mend(struct world *world)
+static void recover_from_faults(struct world *world)
 {
     static const char *const lines[] = {
         "set hub vm_memory_high_watermark=0.4",
@@ -150,7 +150,7 @@ static void mend(struct world *world)
         plain_try(world, lines[i]);
 }
 
-static void silence(struct world *world)
+static void stop_sending_and_drain(struct world *world)
 {
     char words[4000];
     struct text text = TEXT(words);
@@ -192,16 +192,16 @@ static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
             plain_check(world);
             break_something(world);
         }
-        mend(world);
+        recover_from_faults(world);
         if (bus == BY_SENTINELS) /* hub may no longer be the master. */
             plain_try(world, "set v1 subscribe=s1,s2,s3");
         run_more_ms(world, 60000);
-        silence(world);
+        stop_sending_and_drain(world);
         int64_t before = account(world);
         missed += before;
         plain_say(world, "set c0 send=1/s");
         run_more_ms(world, 3000);
-        silence(world);
+        stop_sending_and_drain(world);
         if (account(world) != before)
             fail_msg("seed %llu, bus %d: a message is missed when all is well",
                      (unsigned long long)seed, bus);

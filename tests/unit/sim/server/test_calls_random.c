@@ -53,7 +53,7 @@ static const char *const events[] = {
     "set shop maximumPoolSize=2",
     "set shop calls_connections=3"};
 
-static void books_agree(struct world *world, uint64_t seed)
+static void assert_counters_consistent(struct world *world, uint64_t seed)
 {
     char words[400] = "";
     struct text why = TEXT(words);
@@ -72,14 +72,14 @@ static void one_world(uint64_t seed)
     for (int i = 0; i < 40; i++) {
         plain_try(world, events[draw(&dice, sizeof events / sizeof *events)]);
         run_more_ms(world, draw(&dice, 400));
-        books_agree(world, seed);
+        assert_counters_consistent(world, seed);
     }
     run_more_ms(world, 3000);
     plain_try(world, "start db");
     plain_say(world, "set shop calls_at_start=\"\""); /* An INCR at startup could fail forever. */
     plain_say(world, "set users rate=0/s");
     run_more_ms(world, 120000);
-    books_agree(world, seed);
+    assert_counters_consistent(world, seed);
     assert_int_equal(plain_metric(world, "shop.up"), 1);
     assert_int_equal(plain_metric(world, "shop.threads_busy"), 0);
     assert_int_equal(plain_metric(world, "shop.pool_pending"), 0);

@@ -331,7 +331,7 @@ static void wrong_targets_are_errors(void **unused)
 
 static int64_t exported(struct world *world, const char *name)
 {
-    struct exported values[EXPORTED_MOST];
+    struct exported values[EXPORTED_VALUES_MAX];
     const uint32_t id = component_find(world, "talker");
     const uint32_t count = exporter_values(world, id, values);
     for (uint32_t i = 0; i < count; i++)

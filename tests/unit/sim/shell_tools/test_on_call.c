@@ -6,7 +6,7 @@
 
 /* --- Downtime (the `dark` metric) ------------------------------------------------------------- */
 
-static struct world *a_store_and_an_app(void)
+static struct world *open_redis_and_app(void)
 {
     struct world *world = plain_open();
     plain_say(world, "network latency=1ms");
@@ -18,10 +18,10 @@ static struct world *a_store_and_an_app(void)
     return world;
 }
 
-static void seconds_without_answers_are_dark(void **unused)
+static void seconds_without_responses_count_as_downtime(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add client users on app-1 to=cache rate=100/s arrival=constant");
     plain_say(world, "add client few on app-1 to=spare rate=0.5/s arrival=constant");
     plain_run_ms(world, 10000);
@@ -39,10 +39,10 @@ static void seconds_without_answers_are_dark(void **unused)
     plain_close(world);
 }
 
-static void who_waits_in_the_closed_loop_sits_in_the_dark(void **unused)
+static void a_waiting_closed_loop_client_accumulates_downtime(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add client patient on app-1 to=cache rate=max think=700ms timeout=1min");
     plain_run_ms(world, 20000);
     same(world, "patient.dark", 0);
@@ -58,10 +58,10 @@ static void who_waits_in_the_closed_loop_sits_in_the_dark(void **unused)
     plain_close(world);
 }
 
-static void connections_that_should_stand_count(void **unused)
+static void missing_persistent_connections_count_as_downtime(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add server chat on redis-1 websocket=yes");
     plain_say(world, "add client phones on app-1 to=chat op=ws connections=40 retry=unlimited");
     plain_run_ms(world, 10000);
@@ -78,10 +78,10 @@ static void connections_that_should_stand_count(void **unused)
 
 /* --- Redirecting a client --------------------------------------------------------------------- */
 
-static void what_stands_in_the_first_store_is_not_lost(void **unused)
+static void writes_that_remain_on_the_first_server_are_not_lost(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add client jobs on app-1 to=cache rate=100/s keepalive=no");
     plain_say(world, "tell spare REPLICAOF redis-1 6379");
     plain_run_ms(world, 10000);
@@ -102,7 +102,7 @@ static void what_stands_in_the_first_store_is_not_lost(void **unused)
 static void users_see_the_servers_errors_and_the_balancers(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add server api on redis-1 calls=cache external=30ms");
     plain_say(world, "add balancer lb on redis-2 to=api");
     plain_say(world, "add client users on app-1 to=lb op=http rate=20/s");
@@ -121,7 +121,7 @@ static void users_see_the_servers_errors_and_the_balancers(void **unused)
 
 /* --- Logs and tools --------------------------------------------------------------------------- */
 
-static void has(struct world *world, const char *line, const char *words)
+static void assert_output_has(struct world *world, const char *line, const char *words)
 {
     const char *answer = plain_answer(world, line);
     if (strstr(answer, words) == NULL)
@@ -141,7 +141,7 @@ static unsigned logged(struct world *world, const char *name, const char *words)
 static void apps_log_the_real_error_once(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add client users on app-1 to=cache rate=500/s");
     plain_run_ms(world, 1000);
     assert_int_equal(logged(world, "users", ""), 0); /* Nothing failed. */
@@ -157,7 +157,7 @@ static void apps_log_the_real_error_once(void **unused)
     plain_close(world);
 }
 
-static void a_kernel_tells_whom_it_killed(void **unused)
+static void the_kernel_logs_the_process_that_it_killed(void **unused)
 {
     (void)unused;
     struct world *world = plain_open();
@@ -166,13 +166,13 @@ static void a_kernel_tells_whom_it_killed(void **unused)
     plain_say(world, "add store cache on small save= appendonly=no");
     plain_say(world, "add client users on app-1 to=cache rate=500/s value=10KB");
     plain_run_ms(world, 3000);
-    has(world, "tell small top", " redis-server");
-    has(world, "tell small top", "MiB Mem :     64.0 total,");
-    has(world, "tell small free -h", "Mem:            64Mi");
-    has(world, "tell small df -h", "/dev/vda1        94G");
-    has(world, "tell small ip -s link", "2: eth0: ");
+    assert_output_has(world, "tell small top", " redis-server");
+    assert_output_has(world, "tell small top", "MiB Mem :     64.0 total,");
+    assert_output_has(world, "tell small free -h", "Mem:            64Mi");
+    assert_output_has(world, "tell small df -h", "/dev/vda1        94G");
+    assert_output_has(world, "tell small ip -s link", "2: eth0: ");
     plain_run_ms(world, 20000);
-    has(world, "tell small dmesg", "Out of memory: Killed process ");
+    assert_output_has(world, "tell small dmesg", "Out of memory: Killed process ");
     plain_close(world);
 }
 
@@ -181,28 +181,29 @@ static void ls_shows_size_and_age_of_each_file(void **unused)
     (void)unused;
     struct world *world = plain_open();
     plain_say(world, "machine redis-1");
-    has(world, "tell redis-1 ls -l", "total 0");
+    assert_output_has(world, "tell redis-1 ls -l", "total 0");
     plain_say(world, "add store cache on redis-1 save= appendonly=no");
     plain_run_ms(world, 125000);
     plain_say(world, "tell cache DEBUG POPULATE 1000 k 100");
     plain_say(world, "tell cache BGSAVE");
     plain_run_ms(world, 185000);
-    has(world, "tell redis-1 ls -l", "\n-rw-r--r-- 1 root root ");
-    has(world, "tell redis-1 ls -l", " Jan  1 00:02 dump.rdb");
-    has(world, "tell redis-1 ls -lh", "K Jan  1 00:02 dump.rdb");
+    assert_output_has(world, "tell redis-1 ls -l", "\n-rw-r--r-- 1 root root ");
+    assert_output_has(world, "tell redis-1 ls -l", " Jan  1 00:02 dump.rdb");
+    assert_output_has(world, "tell redis-1 ls -lh", "K Jan  1 00:02 dump.rdb");
     plain_close(world);
 }
 
-static void a_balancer_holds_back_what_a_server_may_not_have(void **unused)
+static void a_balancer_queues_requests_above_maxconn(void **unused)
 {
     (void)unused;
-    struct world *world = a_store_and_an_app();
+    struct world *world = open_redis_and_app();
     plain_say(world, "add server api on redis-1 external=100ms");
     plain_say(world, "add balancer lb on redis-2 to=api");
     plain_say(world, "add client users on app-1 to=lb op=http rate=50/s timeout=5s");
     plain_run_ms(world, 5000);
     same(world, "users.refused", 0);
-    has(world, "tell lb show servers state", "3 back 1 api 10.0.0.1 2 0 1 1 5 15 3 4 6 ");
+    assert_output_has(world, "tell lb show servers state",
+                      "3 back 1 api 10.0.0.1 2 0 1 1 5 15 3 4 6 ");
     plain_say(world, "tell lb set maxconn server back/api 2"); /* 20 requests per second */
     plain_run_ms(world, 10000);
     between(world, "lb.most_connections", 2, 2);
@@ -224,15 +225,15 @@ static void a_balancer_holds_back_what_a_server_may_not_have(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(seconds_without_answers_are_dark),
-        cmocka_unit_test(who_waits_in_the_closed_loop_sits_in_the_dark),
-        cmocka_unit_test(connections_that_should_stand_count),
-        cmocka_unit_test(what_stands_in_the_first_store_is_not_lost),
+        cmocka_unit_test(seconds_without_responses_count_as_downtime),
+        cmocka_unit_test(a_waiting_closed_loop_client_accumulates_downtime),
+        cmocka_unit_test(missing_persistent_connections_count_as_downtime),
+        cmocka_unit_test(writes_that_remain_on_the_first_server_are_not_lost),
         cmocka_unit_test(users_see_the_servers_errors_and_the_balancers),
         cmocka_unit_test(apps_log_the_real_error_once),
-        cmocka_unit_test(a_kernel_tells_whom_it_killed),
+        cmocka_unit_test(the_kernel_logs_the_process_that_it_killed),
         cmocka_unit_test(ls_shows_size_and_age_of_each_file),
-        cmocka_unit_test(a_balancer_holds_back_what_a_server_may_not_have),
+        cmocka_unit_test(a_balancer_queues_requests_above_maxconn),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

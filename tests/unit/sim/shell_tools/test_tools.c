@@ -58,7 +58,8 @@ static void mask(const char *from, char *to)
 
 /* Asserts that the output starts with the first `lines` lines of a real tool's output, or equals
  * all of it if `lines` is 0. */
-static void as_real(struct world *world, const char *name, const char *line, unsigned lines)
+static void assert_matches_real_output(struct world *world, const char *name, const char *line,
+                                       unsigned lines)
 {
     static char path[4096], read[8192], real[8192], said[8192];
     snprintf(path, sizeof path, "%s/tests/shell_output/%s.txt", OUTAGE_SOURCE_DIR, name);
@@ -79,14 +80,14 @@ static void as_real(struct world *world, const char *name, const char *line, uns
     assert_string_equal(said, real);
 }
 
-static void has(struct world *world, const char *line, const char *words)
+static void assert_output_has(struct world *world, const char *line, const char *words)
 {
     const char *said = plain_answer(world, line);
     if (strstr(said, words) == NULL)
         fail_msg("%s: no `%s` in\n%s", line, words, said);
 }
 
-static void they_speak_as_the_real_ones(void **unused)
+static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
 {
     static const char *const rows[][2] = {{"ping", "ping -c 3 host-2"},
                                           {"ping-address", "ping -c3 10.0.0.2"},
@@ -122,17 +123,17 @@ static void they_speak_as_the_real_ones(void **unused)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
         snprintf(line, sizeof line, "tell host-1 %s", rows[i][1]);
-        as_real(world, rows[i][0], line, 0);
+        assert_matches_real_output(world, rows[i][0], line, 0);
     }
-    as_real(world, "vmstat", "tell host-1 vmstat 1", 3);
-    as_real(world, "netstat", "tell host-2 netstat -ant", 3);
-    as_real(world, "netstat-listening", "tell host-2 netstat -tlnp", 2);
+    assert_matches_real_output(world, "vmstat", "tell host-1 vmstat 1", 3);
+    assert_matches_real_output(world, "netstat", "tell host-2 netstat -ant", 3);
+    assert_matches_real_output(world, "netstat-listening", "tell host-2 netstat -tlnp", 2);
     plain_say(world, "kill cache");
     plain_say(world, "kill lb");
-    as_real(world, "ps-aux", "tell host-2 ps u -C redis-server", 0);
-    as_real(world, "ps-ef", "tell host-2 ps -fC redis-server", 0);
+    assert_matches_real_output(world, "ps-aux", "tell host-2 ps u -C redis-server", 0);
+    assert_matches_real_output(world, "ps-ef", "tell host-2 ps -fC redis-server", 0);
     plain_run_ms(world, 3700000);
-    as_real(world, "uptime", "tell host-1 ssh host-2", 0);
+    assert_matches_real_output(world, "uptime", "tell host-1 ssh host-2", 0);
     plain_close(world);
 }
 
@@ -140,60 +141,62 @@ static void curl_follows_a_request(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
-    has(world, "tell host-1 curl -I lb", "HTTP/1.1 200 OK");
+    assert_output_has(world, "tell host-1 curl -I lb", "HTTP/1.1 200 OK");
     plain_say(world, "pause cache");
-    has(world, "tell host-5 curl -so /dev/null -w %{http_code}:%{time_total} localhost",
-        "504:1.00");
-    has(world, "tell host-1 curl lb/health", "200 OK");
-    has(world, "tell host-1 curl -i lb/actuator/health", "503 Service Unavailable");
+    assert_output_has(world,
+                      "tell host-5 curl -so /dev/null -w %{http_code}:%{time_total} localhost",
+                      "504:1.00");
+    assert_output_has(world, "tell host-1 curl lb/health", "200 OK");
+    assert_output_has(world, "tell host-1 curl -i lb/actuator/health", "503 Service Unavailable");
     plain_say(world, "kill cache");
-    has(world, "tell host-1 curl lb/actuator/health", "{\"status\":\"DOWN\"}");
-    has(world, "tell host-1 curl lb/actuator/health/liveness", "{\"status\":\"UP\"}");
-    has(world, "tell host-1 curl lb", "502 Bad Gateway");
+    assert_output_has(world, "tell host-1 curl lb/actuator/health", "{\"status\":\"DOWN\"}");
+    assert_output_has(world, "tell host-1 curl lb/actuator/health/liveness", "{\"status\":\"UP\"}");
+    assert_output_has(world, "tell host-1 curl lb", "502 Bad Gateway");
     plain_say(world, "pause api");
-    as_real(world, "curl-504", "tell host-1 curl -i host-2", 0);
+    assert_matches_real_output(world, "curl-504", "tell host-1 curl -i host-2", 0);
     plain_say(world, "kill api");
-    as_real(world, "curl-503", "tell host-1 curl host-2", 0);
+    assert_matches_real_output(world, "curl-503", "tell host-1 curl host-2", 0);
     run_more_ms(world, 10000);
-    as_real(world, "curl-503-v", "tell host-1 curl -v host-2", 0);
-    as_real(world, "curl-503-head", "tell host-1 curl -I host-2", 0);
-    as_real(world, "curl-503-f", "tell host-1 curl -f host-2", 0);
-    has(world, "tell host-2 tail -n 2 /var/log/haproxy.log", " remaining in queue.\n");
-    has(world, "tell host-2 grep DOWN /var/log/lb.log", "Server back/api is DOWN");
+    assert_matches_real_output(world, "curl-503-v", "tell host-1 curl -v host-2", 0);
+    assert_matches_real_output(world, "curl-503-head", "tell host-1 curl -I host-2", 0);
+    assert_matches_real_output(world, "curl-503-f", "tell host-1 curl -f host-2", 0);
+    assert_output_has(world, "tell host-2 tail -n 2 /var/log/haproxy.log",
+                      " remaining in queue.\n");
+    assert_output_has(world, "tell host-2 grep DOWN /var/log/lb.log", "Server back/api is DOWN");
     assert_null(strstr(plain_answer(world, "tell host-2 tail -1 /var/log/lb.log"), "DOWN"));
     plain_close(world);
 }
 
-static void a_full_accept_queue_drops_who_comes(void **unused)
+static void a_full_accept_queue_drops_new_connections(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
     plain_say(world, "add server small on far acceptCount=2");
     run_more_ms(world, 20000);
     plain_say(world, "pause small");
-    has(world, "tell host-1 nc -z small 80", "succeeded!");
+    assert_output_has(world, "tell host-1 nc -z small 80", "succeeded!");
     plain_say(world, "add client users on host-1 to=small op=http rate=100/s connections=20");
     run_more_ms(world, 1000);
-    has(world, "tell host-1 nc -z small 80", "failed: Connection timed out");
-    has(world, "tell far netstat -tln", "tcp        3      0 0.0.0.0:80 ");
+    assert_output_has(world, "tell host-1 nc -z small 80", "failed: Connection timed out");
+    assert_output_has(world, "tell far netstat -tln", "tcp        3      0 0.0.0.0:80 ");
     plain_close(world);
 }
 
-static void ping_sees_the_line_and_leaves_the_world_as_it_is(void **unused)
+static void ping_measures_the_link_without_changing_the_world(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
-    has(world, "tell host-1 ping cache", "time=2.00 ms");
-    has(world, "tell host-4 ping host-2", " 0% packet loss");
+    assert_output_has(world, "tell host-1 ping cache", "time=2.00 ms");
+    assert_output_has(world, "tell host-4 ping host-2", " 0% packet loss");
     plain_say(world, "power-cut far");
-    has(world, "tell host-1 ping far", "0 received, 100% packet loss");
+    assert_output_has(world, "tell host-1 ping far", "0 received, 100% packet loss");
     plain_say(world, "cut host-5 -> host-1");
-    has(world, "tell host-1 ping host-5", "100% packet loss");
+    assert_output_has(world, "tell host-1 ping host-5", "100% packet loss");
     plain_say(world, "set host-1~host-2 loss=30%");
     uint64_t digest = trace_digest(world), ways = world->links.count;
     const char *said = strstr(plain_answer(world, "tell host-1 ping -qc 1000 host-2"), "ted, ");
     assert_in_range(strtoul(said + 5, NULL, 10), 430, 550); /* 0.7 each way gives about 49%. */
-    has(world, "tell host-4 redis-cli -h cache PING", "PONG");
+    assert_output_has(world, "tell host-4 redis-cli -h cache PING", "PONG");
     assert_int_equal(trace_digest(world), digest);
     assert_int_equal(world->links.count, ways);
     assert_int_equal(plain_try(world, "tell host-2 redis-cli FLUSHALL").id, ERROR_TOOL_ONLY_LOOKS);
@@ -206,17 +209,23 @@ static void systemctl_knows_how_a_process_ended(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
-    has(world, "tell host-2 systemctl status still", "Active: active (running) since Thu ");
-    has(world, "tell host-2 systemctl status api", "Unit api.service could not be found.");
+    assert_output_has(world, "tell host-2 systemctl status still",
+                      "Active: active (running) since Thu ");
+    assert_output_has(world, "tell host-2 systemctl status api",
+                      "Unit api.service could not be found.");
     plain_say(world, "kill cache");
-    has(world, "tell host-2 systemctl status cache", "Active: failed (Result: signal)");
-    has(world, "tell host-2 journalctl -u cache", "process exited, code=killed, status=9/KILL\n");
-    has(world, "tell host-5 journalctl -u api", "systemd[1]: Started api.service.");
+    assert_output_has(world, "tell host-2 systemctl status cache",
+                      "Active: failed (Result: signal)");
+    assert_output_has(world, "tell host-2 journalctl -u cache",
+                      "process exited, code=killed, status=9/KILL\n");
+    assert_output_has(world, "tell host-5 journalctl -u api", "systemd[1]: Started api.service.");
     plain_say(world, "set api restart=always RestartSec=5s");
     plain_say(world, "kill api");
-    has(world, "tell host-5 systemctl status api.service", "activating (auto-restart)");
+    assert_output_has(world, "tell host-5 systemctl status api.service",
+                      "activating (auto-restart)");
     run_more_ms(world, 6000);
-    has(world, "tell host-5 journalctl -u api", "host-5 systemd[1]: api.service: Scheduled");
+    assert_output_has(world, "tell host-5 journalctl -u api",
+                      "host-5 systemd[1]: api.service: Scheduled");
     plain_say(world, "stop lb");
     run_more_ms(world, 1000);
     assert_string_equal(plain_answer(world, "tell host-2 systemctl is-active haproxy"), "inactive");
@@ -232,12 +241,12 @@ static void backoffs_are_logged_as_go_durations(void **unused)
     plain_say(world, "crash-after pod 1s");
     plain_say(world, "crash-after box 1s");
     run_more_ms(world, 10000);
-    has(world, "tell host-1 journalctl -u box", "after 800ms,");
-    has(world, "tell host-1 journalctl -u box", "after 1.6s,");
+    assert_output_has(world, "tell host-1 journalctl -u box", "after 800ms,");
+    assert_output_has(world, "tell host-1 journalctl -u box", "after 1.6s,");
     run_more_ms(world, 320000);
-    has(world, "tell host-1 journalctl -u box", "after 1m0s,");
-    has(world, "tell host-1 journalctl -u pod", "back-off 2m40s restarting");
-    has(world, "tell host-1 journalctl -u pod", "back-off 5m0s restarting");
+    assert_output_has(world, "tell host-1 journalctl -u box", "after 1m0s,");
+    assert_output_has(world, "tell host-1 journalctl -u pod", "back-off 2m40s restarting");
+    assert_output_has(world, "tell host-1 journalctl -u pod", "back-off 5m0s restarting");
     plain_close(world);
 }
 
@@ -253,18 +262,20 @@ static void iostat_counts_the_last_second(void **unused)
     assert_in_range((unsigned)strtod(at, &at), 900, 1100);
     plain_say(world, "kill users");
     run_more_ms(world, 60000);
-    has(world, "tell host-2 iostat -d 1", "vda               0.00         0.00         0.00");
+    assert_output_has(world, "tell host-2 iostat -d 1",
+                      "vda               0.00         0.00         0.00");
     plain_close(world);
 }
 
-static void lacks(struct world *world, const char *line, const char *words)
+static void assert_output_lacks(struct world *world, const char *line, const char *words)
 {
     const char *said = plain_answer(world, line);
     if (strstr(said, words) != NULL)
         fail_msg("%s: `%s` in\n%s", line, words, said);
 }
 
-static void in_order(struct world *world, const char *line, const char *first, const char *second)
+static void assert_output_order(struct world *world, const char *line, const char *first,
+                                const char *second)
 {
     const char *said = plain_answer(world, line), *at = strstr(said, first);
     if (at == NULL || strstr(at, second) == NULL)
@@ -275,35 +286,37 @@ static void a_machine_has_its_own_processes_and_a_boot(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
-    in_order(world, "tell host-2 ps aux", "/sbin/init\n", "redis-server *:6379\n");
-    in_order(world, "tell host-2 ps -ef", " -bash\n", " ps -ef");
-    in_order(world, "tell host-2 ps aux --sort=-%mem", "haproxy", "[kthreadd]");
-    lacks(world, "tell host-2 ps", "redis");
+    assert_output_order(world, "tell host-2 ps aux", "/sbin/init\n", "redis-server *:6379\n");
+    assert_output_order(world, "tell host-2 ps -ef", " -bash\n", " ps -ef");
+    assert_output_order(world, "tell host-2 ps aux --sort=-%mem", "haproxy", "[kthreadd]");
+    assert_output_lacks(world, "tell host-2 ps", "redis");
     assert_string_equal(plain_answer(world, "tell host-2 ps -o comm= -p 1"), "systemd");
     assert_string_equal(plain_answer(world, "tell host-2 pgrep -c redis|cron"), "3");
-    has(world, "tell host-2 top -bn1", "Tasks:  17 total,   1 running,  15 sleeping,   1 stopped");
-    lacks(world, "tell host-2 ps -o rss= -C haproxy", " 0");
-    has(world, "tell host-2 w", "\nroot     pts/0 ");
+    assert_output_has(world, "tell host-2 top -bn1",
+                      "Tasks:  17 total,   1 running,  15 sleeping,   1 stopped");
+    assert_output_lacks(world, "tell host-2 ps -o rss= -C haproxy", " 0");
+    assert_output_has(world, "tell host-2 w", "\nroot     pts/0 ");
     assert_int_equal(plain_try(world, "tell host-2 ps -eo nope").id, ERROR_TOOL_WORDS);
-    has(world, "tell host-2 dmesg -T", "[Thu Jan  1 00:00:00 2026] Linux version 6.1.0");
-    has(world, "tell host-2 journalctl -k", "host-2 kernel: Linux version");
-    lacks(world, "tell host-2 dmesg --level=err,warn", "[");
-    has(world, "tell host-2 dmesg -l nope", "dmesg: unknown level 'nope'");
+    assert_output_has(world, "tell host-2 dmesg -T",
+                      "[Thu Jan  1 00:00:00 2026] Linux version 6.1.0");
+    assert_output_has(world, "tell host-2 journalctl -k", "host-2 kernel: Linux version");
+    assert_output_lacks(world, "tell host-2 dmesg --level=err,warn", "[");
+    assert_output_has(world, "tell host-2 dmesg -l nope", "dmesg: unknown level 'nope'");
     char line[60];
     snprintf(line, sizeof line, "tell host-2 cat /proc/%u/status",
              component_pid(world, component_find(world, "still")));
-    has(world, line, "State:\tT (stopped)");
-    has(world, "tell host-2 cat /proc/99/status", "No such file or directory");
-    has(world, "tell host-2 grep host-2 /etc/hosts", "10.0.0.2\thost-2");
+    assert_output_has(world, line, "State:\tT (stopped)");
+    assert_output_has(world, "tell host-2 cat /proc/99/status", "No such file or directory");
+    assert_output_has(world, "tell host-2 grep host-2 /etc/hosts", "10.0.0.2\thost-2");
     assert_int_equal(plain_try(world, "tell host-2 cat /proc/vmstat").id, ERROR_TOOL_WORDS);
     assert_int_equal(plain_try(world, "tell host-2 cat /etc/passwd").id, ERROR_TOOL_WORDS);
-    has(world, "tell host-2 systemctl cat redis-server", "\nRestart=no\nRestartSec=");
-    in_order(world, "tell host-2 ls -la /var/log/", " ..\n", " redis\n");
+    assert_output_has(world, "tell host-2 systemctl cat redis-server", "\nRestart=no\nRestartSec=");
+    assert_output_order(world, "tell host-2 ls -la /var/log/", " ..\n", " redis\n");
     assert_string_equal(plain_answer(world, "tell host-2 ls /var/log/redis"), "redis-server.log");
     plain_close(world);
 }
 
-static void logs_have_the_heads_of_their_programs(void **unused)
+static void log_lines_have_the_prefixes_of_their_programs(void **unused)
 {
     struct world *world = four_hosts();
     (void)unused;
@@ -311,20 +324,22 @@ static void logs_have_the_heads_of_their_programs(void **unused)
     run_more_ms(world, 1000);
     plain_say(world, "kill api");
     run_more_ms(world, 10000);
-    has(world, "tell host-2 cat /var/log/cache.log",
-        ":M 01 Jan 2026 00:00:30.000 * Background sav");
-    has(world, "tell host-2 grep disk /var/log/cache.log", ":C 01 Jan 2026 00:00:30.");
-    in_order(world, "tell host-2 tail -1 /var/log/lb.log", "2026-01-01T00:00:3",
-             " host-2 haproxy[");
+    assert_output_has(world, "tell host-2 cat /var/log/cache.log",
+                      ":M 01 Jan 2026 00:00:30.000 * Background sav");
+    assert_output_has(world, "tell host-2 grep disk /var/log/cache.log",
+                      ":C 01 Jan 2026 00:00:30.");
+    assert_output_order(world, "tell host-2 tail -1 /var/log/lb.log", "2026-01-01T00:00:3",
+                        " host-2 haproxy[");
     plain_say(world, "restart still");
-    has(world, "tell host-2 grep just /var/log/still.log", ":C 01 Jan 2026 00:00:00.000 # Redis v");
-    in_order(world, "tell host-2 ls /var/log", "journal", "lb.log");
-    in_order(world, "tell host-2 ls -r /var/log", "lb.log", "journal");
-    in_order(world, "tell host-2 ls -t /var/log", "lb.log", "journal");
-    in_order(world, "tell host-2 ls -ltr /var/log", "redis", "lb.log");
-    in_order(world, "tell host-2 ls -S /var/log", "redis", "lb.log");
-    in_order(world, "tell host-5 systemctl status api",
-             "   Duration: 31s\n    Process: ", "signal=KILL)\n        CPU: ");
+    assert_output_has(world, "tell host-2 grep just /var/log/still.log",
+                      ":C 01 Jan 2026 00:00:00.000 # Redis v");
+    assert_output_order(world, "tell host-2 ls /var/log", "journal", "lb.log");
+    assert_output_order(world, "tell host-2 ls -r /var/log", "lb.log", "journal");
+    assert_output_order(world, "tell host-2 ls -t /var/log", "lb.log", "journal");
+    assert_output_order(world, "tell host-2 ls -ltr /var/log", "redis", "lb.log");
+    assert_output_order(world, "tell host-2 ls -S /var/log", "redis", "lb.log");
+    assert_output_order(world, "tell host-5 systemctl status api",
+                        "   Duration: 31s\n    Process: ", "signal=KILL)\n        CPU: ");
     plain_close(world);
 }
 
@@ -344,29 +359,33 @@ static void info_counts_commands_and_errors(void **unused)
         plain_try(world, line);
     }
     const char *stats = "tell cache INFO commandstats";
-    has(world, stats, "_get:calls=1,usec=1,usec_per_call=1.00,rejected_calls=1,failed_calls=0");
-    has(world, stats, "_incr:calls=1,usec=1,usec_per_call=1.00,rejected_calls=0,failed_calls=1");
-    has(world, stats, "cmdstat_config|get:calls=1,");
-    lacks(world, stats, "cmdstat_config:");
-    in_order(world, "tell cache INFO", "errorstat_ERR:count=4", "errorstat_WRONGTYPE:count=1");
-    has(world, "tell cache INFO stats", "total_error_replies:5");
-    has(world, "tell cache INFO clients", "output_buffer:0\nblocked_clients:0\ntracking_clients:0");
-    lacks(world, "tell cache INFO", "cmdstat");
-    has(world, "tell cache INFO all", "cmdstat_set:calls=1,");
+    assert_output_has(world, stats,
+                      "_get:calls=1,usec=1,usec_per_call=1.00,rejected_calls=1,failed_calls=0");
+    assert_output_has(world, stats,
+                      "_incr:calls=1,usec=1,usec_per_call=1.00,rejected_calls=0,failed_calls=1");
+    assert_output_has(world, stats, "cmdstat_config|get:calls=1,");
+    assert_output_lacks(world, stats, "cmdstat_config:");
+    assert_output_order(world, "tell cache INFO", "errorstat_ERR:count=4",
+                        "errorstat_WRONGTYPE:count=1");
+    assert_output_has(world, "tell cache INFO stats", "total_error_replies:5");
+    assert_output_has(world, "tell cache INFO clients",
+                      "output_buffer:0\nblocked_clients:0\ntracking_clients:0");
+    assert_output_lacks(world, "tell cache INFO", "cmdstat");
+    assert_output_has(world, "tell cache INFO all", "cmdstat_set:calls=1,");
     plain_say(world, "tell cache CONFIG RESETSTAT");
-    lacks(world, "tell cache INFO everything", "errorstat_");
+    assert_output_lacks(world, "tell cache INFO everything", "errorstat_");
     plain_say(world, "add client users on host-1 to=cache op=set rate=100/s arrival=constant");
     run_more_ms(world, 1005);
     uint64_t calls = strtoul(strstr(plain_answer(world, stats), "_set:calls=") + 11, NULL, 10);
     assert_in_range(calls, 99, 101);
     plain_say(world, "tell cache CONFIG SET maxmemory 1");
     run_more_ms(world, 1000);
-    has(world, stats, "rejected_calls=100,failed_calls=0");
-    has(world, "tell cache INFO errorstats", "errorstat_OOM:count=100");
+    assert_output_has(world, stats, "rejected_calls=100,failed_calls=0");
+    assert_output_has(world, "tell cache INFO errorstats", "errorstat_OOM:count=100");
     plain_say(world, "kill users");
     plain_say(world, "restart cache");
     run_more_ms(world, 5000);
-    lacks(world, "tell cache INFO all", "errorstat_OOM");
+    assert_output_lacks(world, "tell cache INFO all", "errorstat_OOM");
     plain_check(world);
     plain_close(world);
 }
@@ -374,13 +393,13 @@ static void info_counts_commands_and_errors(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(they_speak_as_the_real_ones),
+        cmocka_unit_test(the_tools_print_the_same_text_as_the_real_ones),
         cmocka_unit_test(a_machine_has_its_own_processes_and_a_boot),
-        cmocka_unit_test(logs_have_the_heads_of_their_programs),
+        cmocka_unit_test(log_lines_have_the_prefixes_of_their_programs),
         cmocka_unit_test(info_counts_commands_and_errors),
         cmocka_unit_test(curl_follows_a_request),
-        cmocka_unit_test(a_full_accept_queue_drops_who_comes),
-        cmocka_unit_test(ping_sees_the_line_and_leaves_the_world_as_it_is),
+        cmocka_unit_test(a_full_accept_queue_drops_new_connections),
+        cmocka_unit_test(ping_measures_the_link_without_changing_the_world),
         cmocka_unit_test(systemctl_knows_how_a_process_ended),
         cmocka_unit_test(backoffs_are_logged_as_go_durations),
         cmocka_unit_test(iostat_counts_the_last_second)};

@@ -37,7 +37,7 @@ static void connect_all(void)
         do {
             run_more_ms(world, 5);
             assert_true(tcp_receive(world, s->socket, app, &answer));
-        } while (sql_login_step(world, s->socket, app, &answer) == SQL_LOGIN_GOES_ON);
+        } while (sql_login_step(world, s->socket, app, &answer) == SQL_LOGIN_IN_PROGRESS);
     }
 }
 

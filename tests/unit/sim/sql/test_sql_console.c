@@ -39,7 +39,7 @@ static const char *told(struct world *world, const char *sql)
     return plain_answer(world, line);
 }
 
-static void says(struct world *world, const char *sql, const char *part)
+static void assert_sql_output_has(struct world *world, const char *sql, const char *part)
 {
     const char *answer = told(world, sql);
     if (strstr(answer, part) == NULL)
@@ -66,17 +66,22 @@ static void psql_shows_who_waits_for_whom(void **state)
                         "   5 | {4}      | relation\n"
                         "   3 | {5}      | relation\n"
                         "(3 rows)");
-    says(world, "SELECT * FROM pg_stat_activity",
-         "| Lock            | active              | ALTER");
-    says(world,
-         "SELECT now() - xact_start FROM pg_stat_activity WHERE now() - xact_start > "
-         "interval '3 seconds'",
-         " 00:00:04.000\n(1 row)");
-    says(world, "SELECT mode FROM pg_locks WHERE NOT granted AND mode <> 'AccessShareLock'",
-         " AccessExclusiveLock\n(1 row)");
-    says(world, "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type IS NULL", " 1\n");
-    says(world, "SELECT max(pid), sum(pid) FROM pg_locks WHERE granted OR pid < 3", "   4 |   7\n");
-    says(world, "SELECT pid FROM pg_stat_activity ORDER BY pid DESC LIMIT 2", " 6\n   5\n(2 rows)");
+    assert_sql_output_has(world, "SELECT * FROM pg_stat_activity",
+                          "| Lock            | active              | ALTER");
+    assert_sql_output_has(
+        world,
+        "SELECT now() - xact_start FROM pg_stat_activity WHERE now() - xact_start > "
+        "interval '3 seconds'",
+        " 00:00:04.000\n(1 row)");
+    assert_sql_output_has(
+        world, "SELECT mode FROM pg_locks WHERE NOT granted AND mode <> 'AccessShareLock'",
+        " AccessExclusiveLock\n(1 row)");
+    assert_sql_output_has(
+        world, "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type IS NULL", " 1\n");
+    assert_sql_output_has(world, "SELECT max(pid), sum(pid) FROM pg_locks WHERE granted OR pid < 3",
+                          "   4 |   7\n");
+    assert_sql_output_has(world, "SELECT pid FROM pg_stat_activity ORDER BY pid DESC LIMIT 2",
+                          " 6\n   5\n(2 rows)");
     assert_int_equal(plain_try(world, "tell db SELECT count(*) FROM data").id,
                      ERROR_SQL_WOULD_WAIT);
     plain_close(world);
@@ -95,12 +100,15 @@ static void mysql_shows_who_waits(void **state)
                         "|  5 |    3 | Waiting for table metadata lock |\n"
                         "+----+------+---------------------------------+\n"
                         "2 rows in set");
-    says(world, "show full processlist", "6 rows in set");
-    says(world, "SHOW PROCESSLIST\\G", "Command: Sleep\n   Time: 3\n  State: \n   Info: NULL\n");
-    says(world, "SELECT trx_mysql_thread_id, trx_started FROM information_schema.innodb_trx",
-         " 4 | 00:00:01.000 |\n+---------------------+--------------+\n1 row in set");
-    says(world, "SHOW GLOBAL STATUS LIKE 'threads_con%'", "| Threads_connected | 6 ");
-    says(world, "SHOW REPLICA STATUS", "Empty set");
+    assert_sql_output_has(world, "show full processlist", "6 rows in set");
+    assert_sql_output_has(world, "SHOW PROCESSLIST\\G",
+                          "Command: Sleep\n   Time: 3\n  State: \n   Info: NULL\n");
+    assert_sql_output_has(
+        world, "SELECT trx_mysql_thread_id, trx_started FROM information_schema.innodb_trx",
+        " 4 | 00:00:01.000 |\n+---------------------+--------------+\n1 row in set");
+    assert_sql_output_has(world, "SHOW GLOBAL STATUS LIKE 'threads_con%'",
+                          "| Threads_connected | 6 ");
+    assert_sql_output_has(world, "SHOW REPLICA STATUS", "Empty set");
     plain_close(world);
 }
 
@@ -114,11 +122,12 @@ static void a_scan_reports_every_row_that_it_locks(void **state)
     plain_say(world, "add server web on n");
     plain_say(world, "add client users on n to=web route=pay rate=1/s count=1 arrival=constant");
     run_more_ms(world, 2000);
-    says(world, "SELECT trx_rows_locked FROM information_schema.innodb_trx", " 701 |");
+    assert_sql_output_has(world, "SELECT trx_rows_locked FROM information_schema.innodb_trx",
+                          " 701 |");
     plain_close(world);
 }
 
-static void either_of_the_two_can_be_ended(void **state)
+static void either_the_report_or_the_alter_can_be_ended(void **state)
 {
     static const struct {
         const char *kind, *sql;
@@ -155,25 +164,31 @@ static void settings_change_when_the_real_ones_do(void **state)
 {
     struct world *world = open_with("postgres", "");
     (void)state;
-    says(world, "ALTER SYSTEM SET lock_timeout = '120s'; ALTER SYSTEM SET max_connections TO 7",
-         "ALTER SYSTEM\nALTER SYSTEM");
-    says(world, "SHOW lock_timeout", " 0\n");
-    says(world, "SELECT pg_reload_conf(); SHOW lock_timeout", " 2min\n");
-    says(world, "SHOW max_connections", " 100\n");
+    assert_sql_output_has(
+        world, "ALTER SYSTEM SET lock_timeout = '120s'; ALTER SYSTEM SET max_connections TO 7",
+        "ALTER SYSTEM\nALTER SYSTEM");
+    assert_sql_output_has(world, "SHOW lock_timeout", " 0\n");
+    assert_sql_output_has(world, "SELECT pg_reload_conf(); SHOW lock_timeout", " 2min\n");
+    assert_sql_output_has(world, "SHOW max_connections", " 100\n");
     plain_say(world, "restart db");
     run_more_ms(world, 5000);
-    says(world, "SHOW max_connections", " 7\n");
-    says(world, "SELECT setting FROM pg_settings WHERE name = 'max_wal_size'", " 1GB\n");
-    says(world, "ALTER SYSTEM SET fsync = perhaps", "invalid value for parameter \"fsync\"");
+    assert_sql_output_has(world, "SHOW max_connections", " 7\n");
+    assert_sql_output_has(world, "SELECT setting FROM pg_settings WHERE name = 'max_wal_size'",
+                          " 1GB\n");
+    assert_sql_output_has(world, "ALTER SYSTEM SET fsync = perhaps",
+                          "invalid value for parameter \"fsync\"");
     plain_close(world);
     world = open_with("mysql", "");
-    says(world, "SET GLOBAL innodb_lock_wait_timeout=5; SET PERSIST sync_binlog = 0", "Query OK");
-    says(world, "SELECT @@innodb_lock_wait_timeout", " 5 ");
+    assert_sql_output_has(
+        world, "SET GLOBAL innodb_lock_wait_timeout=5; SET PERSIST sync_binlog = 0", "Query OK");
+    assert_sql_output_has(world, "SELECT @@innodb_lock_wait_timeout", " 5 ");
     plain_say(world, "restart db");
     run_more_ms(world, 9000);
-    says(world, "SHOW VARIABLES LIKE 'innodb_lock_wait%'", "| innodb_lock_wait_timeout | 50 ");
-    says(world, "SHOW VARIABLES WHERE Variable_name = 'sync_binlog'", "| sync_binlog   | 0 ");
-    says(world, "SET GLOBAL log_bin = OFF", "ERROR 1238 (HY000)");
+    assert_sql_output_has(world, "SHOW VARIABLES LIKE 'innodb_lock_wait%'",
+                          "| innodb_lock_wait_timeout | 50 ");
+    assert_sql_output_has(world, "SHOW VARIABLES WHERE Variable_name = 'sync_binlog'",
+                          "| sync_binlog   | 0 ");
+    assert_sql_output_has(world, "SET GLOBAL log_bin = OFF", "ERROR 1238 (HY000)");
     plain_close(world);
 }
 
@@ -201,7 +216,7 @@ static void errors_are_the_real_ones(void **state)
     for (int mysql = 0; mysql < 2; mysql++) {
         struct world *world = open_with(mysql ? "mysql" : "postgres", "");
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
-            says(world, cases[i][0], cases[i][1 + mysql]);
+            assert_sql_output_has(world, cases[i][0], cases[i][1 + mysql]);
         assert_int_equal(plain_try(world, "tell db DELETE FROM data").id, ERROR_SQL_NOT_SIMULATED);
         assert_int_equal(plain_try(world, "tell db SELECT coalesce(1, 2)").id,
                          ERROR_SQL_NOT_SIMULATED);
@@ -211,23 +226,26 @@ static void errors_are_the_real_ones(void **state)
     }
 }
 
-static void the_tool_is_refused_like_anybody(void **state)
+static void the_console_is_refused_like_any_other_client(void **state)
 {
     (void)state;
     for (int mysql = 0; mysql < 2; mysql++) {
         struct world *world = open_with(mysql ? "mysql" : "postgres", "max_connections=5");
         for (int i = 0; i < 5 + mysql; i++) {
-            says(world, "SELECT 1", "1 row");
+            assert_sql_output_has(world, "SELECT 1", "1 row");
             plain_say(world, "long-transaction db");
         }
-        says(world, "SELECT 1", mysql ? "ERROR 1040 (HY000): Too many" : "sorry, too many clients");
+        assert_sql_output_has(world, "SELECT 1",
+                              mysql ? "ERROR 1040 (HY000): Too many" : "sorry, too many clients");
         plain_say(world, "kill db");
-        says(world, "SELECT 1", mysql ? "ERROR 2002" : "Is the server running locally");
+        assert_sql_output_has(world, "SELECT 1",
+                              mysql ? "ERROR 2002" : "Is the server running locally");
         assert_non_null(strstr(plain_answer(world, "alter-table db"), "socket"));
         plain_say(world, "start db");
-        says(world, "SELECT 1", mysql ? "ERROR 2002" : "FATAL:  the database system is");
+        assert_sql_output_has(world, "SELECT 1",
+                              mysql ? "ERROR 2002" : "FATAL:  the database system is");
         run_more_ms(world, 9000);
-        says(world, "SELECT 1", "1 row");
+        assert_sql_output_has(world, "SELECT 1", "1 row");
         same(world, "db.connections", 0);
         plain_close(world);
     }
@@ -239,7 +257,7 @@ static void tables_are_counted_altered_and_dropped(void **state)
     (void)state;
     plain_say(world, "add client shop on n to=db op=insert table=orders rate=100/s count=42");
     run_more_ms(world, 2000);
-    says(world, "SELECT count(*) FROM orders", " 42 |");
+    assert_sql_output_has(world, "SELECT count(*) FROM orders", " 42 |");
     plain_say(world, "lock-table db orders for 5s");
     told(world, "SET lock_wait_timeout = 2; ALTER TABLE orders ADD COLUMN c int");
     run_more_ms(world, 2001);
@@ -249,8 +267,8 @@ static void tables_are_counted_altered_and_dropped(void **state)
     same(world, "shop.acked_lost", 0);
     run_more_ms(world, 200);
     same(world, "shop.acked_lost", 42);
-    says(world, "SELECT count(*) FROM orders", "ERROR 1146 (42S02)");
-    says(world, "SHOW TABLES", "| data          |\n+---------------+\n1 row");
+    assert_sql_output_has(world, "SELECT count(*) FROM orders", "ERROR 1146 (42S02)");
+    assert_sql_output_has(world, "SHOW TABLES", "| data          |\n+---------------+\n1 row");
     assert_int_equal(plain_try(world, "alter-table db for 3s").id, ERROR_EXTRA_WORD);
     assert_int_equal(plain_try(world, "long-transaction db op=drop").id, ERROR_NOT_A_CHOICE);
     assert_int_equal(plain_try(world, "lock-table shop").id, ERROR_SQL_NO_DATABASE);
@@ -258,19 +276,22 @@ static void tables_are_counted_altered_and_dropped(void **state)
     plain_close(world);
 }
 
-static void slots_and_standbys_are_seen(void **state)
+static void slots_and_standbys_are_listed(void **state)
 {
     struct world *world = open_with("postgres", "");
     (void)state;
     plain_say(world, "add postgres copy on n replicaof=db");
-    says(world, "SELECT pg_create_physical_replication_slot('old')", " (old,)\n");
-    says(world, "SELECT pg_create_physical_replication_slot('old')", "\"old\" already exists");
+    assert_sql_output_has(world, "SELECT pg_create_physical_replication_slot('old')", " (old,)\n");
+    assert_sql_output_has(world, "SELECT pg_create_physical_replication_slot('old')",
+                          "\"old\" already exists");
     run_more_ms(world, 9000);
-    says(world, "SELECT slot_name, active FROM pg_replication_slots", " old       | f\n");
-    says(world, "SELECT pg_drop_replication_slot('old'); SELECT * FROM pg_replication_slots",
-         "(0 rows)");
-    says(world, "SELECT application_name, state FROM pg_stat_replication",
-         " copy             | streaming");
+    assert_sql_output_has(world, "SELECT slot_name, active FROM pg_replication_slots",
+                          " old       | f\n");
+    assert_sql_output_has(
+        world, "SELECT pg_drop_replication_slot('old'); SELECT * FROM pg_replication_slots",
+        "(0 rows)");
+    assert_sql_output_has(world, "SELECT application_name, state FROM pg_stat_replication",
+                          " copy             | streaming");
     assert_non_null(strstr(plain_answer(world, "tell copy SELECT pg_is_in_recovery()"), " t\n"));
     assert_string_equal(plain_answer(world, "drop-table copy"),
                         "ERROR:  cannot execute DROP TABLE in a read-only transaction");
@@ -280,7 +301,7 @@ static void slots_and_standbys_are_seen(void **state)
     plain_close(world);
 }
 
-static void all_that_help_offers_works(void **state)
+static void every_statement_in_the_help_works(void **state)
 {
     (void)state;
     for (int mysql = 0; mysql < 2; mysql++) {
@@ -399,10 +420,11 @@ static void refused_statements_work_with_a_note(void **state)
     (void)state;
     for (unsigned mariadb = 0; mariadb < 2; mariadb++) {
         struct world *world = open_with(mariadb ? "mariadb" : "mysql", "");
-        says(world, "SELECT @@innodb_log_file_size", mariadb ? "100663296" : "104857600");
+        assert_sql_output_has(world, "SELECT @@innodb_log_file_size",
+                              mariadb ? "100663296" : "104857600");
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
             if (cases[i][1 + mariadb] != NULL)
-                says(world, cases[i][0], cases[i][1 + mariadb]);
+                assert_sql_output_has(world, cases[i][0], cases[i][1 + mariadb]);
             else
                 assert_null(strstr(told(world, cases[i][0]), "ERROR"));
         plain_close(world);
@@ -413,14 +435,15 @@ static void super_read_only_and_read_only_follow_each_other(void **state)
 {
     struct world *world = open_with("mysql", "super_read_only=on");
     (void)state;
-    says(world, "SHOW VARIABLES LIKE 'read_only'", "| ON");
-    says(world, "DROP TABLE data",
-         "ERROR 1290 (HY000): The MySQL server is running with the --super-read-only option");
+    assert_sql_output_has(world, "SHOW VARIABLES LIKE 'read_only'", "| ON");
+    assert_sql_output_has(
+        world, "DROP TABLE data",
+        "ERROR 1290 (HY000): The MySQL server is running with the --super-read-only option");
     told(world, "SET GLOBAL read_only = OFF");
-    says(world, "SHOW VARIABLES LIKE 'super_read_only'", "| OFF");
+    assert_sql_output_has(world, "SHOW VARIABLES LIKE 'super_read_only'", "| OFF");
     plain_say(world, "restart db");
     run_more_ms(world, 5000);
-    says(world, "SHOW VARIABLES LIKE 'super_read_only'", "| ON");
+    assert_sql_output_has(world, "SHOW VARIABLES LIKE 'super_read_only'", "| ON");
     plain_close(world);
 }
 
@@ -432,13 +455,13 @@ int main(void)
         cmocka_unit_test(a_scan_reports_every_row_that_it_locks),
         cmocka_unit_test(refused_statements_work_with_a_note),
         cmocka_unit_test(super_read_only_and_read_only_follow_each_other),
-        cmocka_unit_test(either_of_the_two_can_be_ended),
+        cmocka_unit_test(either_the_report_or_the_alter_can_be_ended),
         cmocka_unit_test(settings_change_when_the_real_ones_do),
         cmocka_unit_test(errors_are_the_real_ones),
-        cmocka_unit_test(the_tool_is_refused_like_anybody),
+        cmocka_unit_test(the_console_is_refused_like_any_other_client),
         cmocka_unit_test(tables_are_counted_altered_and_dropped),
-        cmocka_unit_test(slots_and_standbys_are_seen),
-        cmocka_unit_test(all_that_help_offers_works),
+        cmocka_unit_test(slots_and_standbys_are_listed),
+        cmocka_unit_test(every_statement_in_the_help_works),
         cmocka_unit_test(odd_statements_get_an_answer_or_an_error)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,15 +4,15 @@
 #include "sim/sql/lock_view.h"
 #include "sim/sql/sql.h"
 
-#define SESSIONS 9u
-#define TABLES   2u
-#define KEYS     20u
-#define THINGS   (TABLES * (KEYS + 1)) /* Each table, followed by its rows. */
+#define SESSIONS  9u
+#define TABLES    2u
+#define KEYS      20u
+#define LOCKABLES (TABLES * (KEYS + 1)) /* Each table, followed by its rows. */
 
 struct bench {
     struct world *world;
     uint32_t id;
-    uint8_t has[SESSIONS][THINGS]; /* enum lock_mode */
+    uint8_t has[SESSIONS][LOCKABLES]; /* enum lock_mode */
     struct {
         uint8_t mode; /* 0 if the session is not waiting. */
         uint32_t thing;
@@ -31,7 +31,7 @@ static void bench_open(struct bench *bench, const char *line)
     bench->id = component_find(bench->world, "db");
 }
 
-static void takes(struct bench *bench, uint32_t session, uint32_t thing, uint8_t mode)
+static void record_lock_grant(struct bench *bench, uint32_t session, uint32_t thing, uint8_t mode)
 {
     const bool is_fifo = sql_dialect_of(bench->world, bench->id) != SQL_MYSQL;
     for (uint32_t other = 1; other < SESSIONS; other++) {
@@ -72,7 +72,7 @@ static void wait_ends(struct bench *bench, uint32_t session, enum lock_end end)
 {
     assert_int_not_equal(bench->wants[session].mode, 0);
     if (end == LOCK_GRANTED)
-        takes(bench, session, bench->wants[session].thing, bench->wants[session].mode);
+        record_lock_grant(bench, session, bench->wants[session].thing, bench->wants[session].mode);
     else if (end == LOCK_DEADLOCK)
         assert_true(is_in_cycle(bench, session));
     else if (bench->wants[session].mode == LOCK_ROW &&
@@ -88,7 +88,7 @@ static void wait_ends(struct bench *bench, uint32_t session, enum lock_end end)
 }
 
 /* Advances time for the lock manager only, because the test owns the sessions. */
-static void passes(struct bench *bench, uint64_t ns)
+static void advance_lock_time(struct bench *bench, uint64_t ns)
 {
     struct world *world = bench->world;
     uint64_t until_ns = world->now_ns + ns;
@@ -105,29 +105,30 @@ static void passes(struct bench *bench, uint64_t ns)
     world->now_ns = until_ns;
 }
 
-static bool asks(struct bench *bench, uint32_t session, uint32_t table, uint32_t key, uint8_t mode)
+static bool request_lock(struct bench *bench, uint32_t session, uint32_t table, uint32_t key,
+                         uint8_t mode)
 {
     uint32_t thing = table * (KEYS + 1) + (mode == LOCK_ROW ? 1 + key : 0);
     bench->wants[session].order = ++bench->asked;
     if (mode == LOCK_ROW ? lock_row(bench->world, bench->id, session, table, key)
                          : lock_table(bench->world, bench->id, session, table, mode)) {
-        takes(bench, session, thing, mode);
+        record_lock_grant(bench, session, thing, mode);
         return true;
     }
     bench->wants[session].mode = mode;
     bench->wants[session].thing = thing;
     bench->wants[session].since_ns = bench->world->now_ns;
-    passes(bench, 0);
+    advance_lock_time(bench, 0);
     return false;
 }
 
 static void ends(struct bench *bench, uint32_t session)
 {
     locks_release(bench->world, bench->id, session);
-    memset(bench->has[session], 0, THINGS);
+    memset(bench->has[session], 0, LOCKABLES);
     bench->wants[session].mode = 0;
     bench->must_end[session] = false;
-    passes(bench, 0);
+    advance_lock_time(bench, 0);
 }
 
 static void step(struct bench *bench, struct dice *dice)
@@ -136,15 +137,15 @@ static void step(struct bench *bench, struct dice *dice)
     if (bench->must_end[session] || what < 5) {
         ends(bench, session);
     } else if (what == 5) {
-        locks_give_up(bench->world, bench->id, session);
+        locks_cancel_wait(bench->world, bench->id, session);
         bench->wants[session].mode = 0;
     } else if (bench->wants[session].mode == 0) {
-        asks(bench, session, draw(dice, TABLES), draw(dice, 1 + draw(dice, KEYS)),
-             (uint8_t)(what < 8    ? LOCK_EXCLUSIVE
-                       : what < 18 ? LOCK_READ + what % 2
-                                   : LOCK_ROW));
+        request_lock(bench, session, draw(dice, TABLES), draw(dice, 1 + draw(dice, KEYS)),
+                     (uint8_t)(what < 8    ? LOCK_EXCLUSIVE
+                               : what < 18 ? LOCK_READ + what % 2
+                                           : LOCK_ROW));
     }
-    passes(bench, draw(dice, 300) * MS_NS);
+    advance_lock_time(bench, draw(dice, 300) * MS_NS);
     for (session = 1; session < SESSIONS; session++)
         waiting += bench->wants[session].mode != 0;
     assert_int_equal(sql_of(bench->world, bench->id)->locks.waiting, waiting);
@@ -156,7 +157,7 @@ static void all_finish(struct bench *bench)
 {
     const struct locks *locks = &sql_of(bench->world, bench->id)->locks;
     for (unsigned round = 0; round < 2 * SESSIONS; round++) {
-        passes(bench, SECOND_NS);
+        advance_lock_time(bench, SECOND_NS);
         for (uint32_t session = 1; session < SESSIONS; session++)
             if (bench->wants[session].mode == 0)
                 ends(bench, session);
@@ -207,15 +208,16 @@ static void deadlocks_have_the_measured_victims(void **state)
     for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         bench_open(&bench, cases[i].line);
         for (uint32_t key = 0; key < KEYS && cases[i].heavy != 0; key++)
-            asks(&bench, cases[i].heavy, 1, key, LOCK_ROW);
-        assert_true(asks(&bench, A, 0, 1, LOCK_ROW) && asks(&bench, B, 0, 2, LOCK_ROW));
-        assert_false(asks(&bench, A, 0, 2, LOCK_ROW));
-        passes(&bench, cases[i].later_ms * MS_NS);
-        assert_false(asks(&bench, B, 0, 1, LOCK_ROW));
+            request_lock(&bench, cases[i].heavy, 1, key, LOCK_ROW);
+        assert_true(request_lock(&bench, A, 0, 1, LOCK_ROW) &&
+                    request_lock(&bench, B, 0, 2, LOCK_ROW));
+        assert_false(request_lock(&bench, A, 0, 2, LOCK_ROW));
+        advance_lock_time(&bench, cases[i].later_ms * MS_NS);
+        assert_false(request_lock(&bench, B, 0, 1, LOCK_ROW));
         if (cases[i].after_ms != 0) {
-            passes(&bench, cases[i].after_ms * MS_NS - 1);
+            advance_lock_time(&bench, cases[i].after_ms * MS_NS - 1);
             assert_int_equal(bench.ends[LOCK_DEADLOCK], 0);
-            passes(&bench, 1);
+            advance_lock_time(&bench, 1);
         }
         assert_int_equal(bench.last_end[cases[i].victim], LOCK_DEADLOCK);
         ends(&bench, cases[i].victim);
@@ -231,11 +233,12 @@ static void mysql_lets_a_later_alter_go_first(void **state)
     (void)state;
     for (int mysql = 0; mysql < 2; mysql++) {
         bench_open(&bench, mysql ? "add mysql db on m" : "add postgres db on m");
-        assert_true(asks(&bench, 1, 0, 0, LOCK_READ));
-        assert_false(asks(&bench, 2, 0, 0, LOCK_EXCLUSIVE));
-        assert_false(asks(&bench, 3, 0, 0, LOCK_READ));
-        assert_false(asks(&bench, 4, 0, 0, LOCK_EXCLUSIVE));
-        assert_true(asks(&bench, 1, 0, 0, LOCK_READ) && asks(&bench, 5, 1, 0, LOCK_READ));
+        assert_true(request_lock(&bench, 1, 0, 0, LOCK_READ));
+        assert_false(request_lock(&bench, 2, 0, 0, LOCK_EXCLUSIVE));
+        assert_false(request_lock(&bench, 3, 0, 0, LOCK_READ));
+        assert_false(request_lock(&bench, 4, 0, 0, LOCK_EXCLUSIVE));
+        assert_true(request_lock(&bench, 1, 0, 0, LOCK_READ) &&
+                    request_lock(&bench, 5, 1, 0, LOCK_READ));
         ends(&bench, 2);
         assert_int_equal(bench.last_end[3], mysql ? 0 : LOCK_GRANTED);
         plain_close(bench.world);
@@ -245,19 +248,19 @@ static void mysql_lets_a_later_alter_go_first(void **state)
 static void screens_see_who_waits_for_whom(void **state)
 {
     struct world *world = plain_open();
-    struct lock_line line;
+    struct lock_queue_snapshot line;
     (void)state;
     plain_say(world, "machine m");
     plain_say(world, "add mysql db on m");
     plain_say(world, "add client users on m to=db op=select rate=100/s connections=40");
     uint32_t id = component_find(world, "db");
-    assert_false(lock_view_line(world, component_find(world, "users"), &line));
+    assert_false(lock_view_longest_queue(world, component_find(world, "users"), &line));
     run_more_ms(world, 1000);
     plain_say(world, "long-transaction db for 5s");
     run_more_ms(world, 1000);
     plain_say(world, "alter-table db takes=30ms");
     run_more_ms(world, 900);
-    assert_true(lock_view_line(world, id, &line));
+    assert_true(lock_view_longest_queue(world, id, &line));
     assert_string_equal(line.table, "data");
     assert_true(line.holders == 1 && line.waiters == 41);
     assert_true(line.holder[0].doing == LOCK_DOING_LONG_TRANSACTION &&
@@ -273,7 +276,7 @@ static void screens_see_who_waits_for_whom(void **state)
 
 /* Whatever happens to the process, every lock-holding command ends eventually and leaves no
  * lock. */
-static void people_leave_nothing_behind(void **state)
+static void lock_holding_commands_leave_no_locks_behind(void **state)
 {
     static const char *const kinds[] = {"add postgres db on m", "add mysql db on m",
                                         "add mariadb db on m"};
@@ -320,10 +323,11 @@ static void people_leave_nothing_behind(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(random_sessions_never_share_and_never_hang),
-                                       cmocka_unit_test(deadlocks_have_the_measured_victims),
-                                       cmocka_unit_test(mysql_lets_a_later_alter_go_first),
-                                       cmocka_unit_test(people_leave_nothing_behind),
-                                       cmocka_unit_test(screens_see_who_waits_for_whom)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(random_sessions_never_share_and_never_hang),
+        cmocka_unit_test(deadlocks_have_the_measured_victims),
+        cmocka_unit_test(mysql_lets_a_later_alter_go_first),
+        cmocka_unit_test(lock_holding_commands_leave_no_locks_behind),
+        cmocka_unit_test(screens_see_who_waits_for_whom)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -34,7 +34,7 @@ static int close_world(void **unused)
 }
 
 /* Returns the next message, or one of type 0 if none arrives within `ms`. */
-static struct message hear(uint32_t socket, uint64_t ms)
+static struct message receive_message(uint32_t socket, uint64_t ms)
 {
     struct message answer = {0};
     for (; ms > 0 && !tcp_receive(world, socket, app, &answer); ms--)
@@ -61,8 +61,8 @@ static uint32_t log_in(struct message *last)
                                   &(struct tcp_options){.nodelay = true});
     sql_login_begin(world, socket, app);
     do
-        *last = hear(socket, 100);
-    while (sql_login_step(world, socket, app, last) == SQL_LOGIN_GOES_ON);
+        *last = receive_message(socket, 100);
+    while (sql_login_step(world, socket, app, last) == SQL_LOGIN_IN_PROGRESS);
     return socket;
 }
 
@@ -94,7 +94,7 @@ static void send_to(uint32_t socket, enum sql_type type, unsigned flags, uint64_
 static struct message ask(uint32_t socket, enum sql_type type, unsigned flags, uint64_t key)
 {
     send_to(socket, type, flags, key);
-    return hear(socket, 3000);
+    return receive_message(socket, 3000);
 }
 
 #define ANSWERS(socket, type, flags, key, expected)                                                \
@@ -118,7 +118,7 @@ static void one_connection_too_many_is_refused(void **unused)
     assert_string_equal(refusal(), "1040 Too many connections");
 }
 
-static void postgres_says_why_it_takes_nobody(void **unused)
+static void postgres_says_why_it_refuses_connections(void **unused)
 {
     (void)unused;
     open_with("add postgres db on db-1 recovery_speed=1KB/s");
@@ -138,13 +138,13 @@ static void postgres_says_why_it_takes_nobody(void **unused)
     assert_string_equal(refusal(), "57P03 FATAL:  the database system is shutting down");
     ANSWERS(stays, SQL_SELECT, 0, 1, "OK");
     plain_say(world, "stop db fast");
-    assert_string_equal(words(hear(stays, 10)),
+    assert_string_equal(words(receive_message(stays, 10)),
                         "57P01 FATAL:  terminating connection due to administrator command");
     same(world, "db.rows", 10);
     same(world, "db.rejected_connections", 4);
 }
 
-static void an_error_undoes_all_in_postgres(void **unused)
+static void an_error_aborts_the_whole_transaction_in_postgres(void **unused)
 {
     (void)unused;
     open_with("add postgres db on db-1 lock_timeout=2000");
@@ -183,7 +183,7 @@ static void a_lock_wait_undoes_one_statement_in_innodb(void **unused)
 
 /* Four statements that share two cores take twice as long, and a cancelled statement stops using
  * CPU. */
-static void statements_share_the_cores_until_their_time_is_over(void **unused)
+static void statements_share_the_cores_until_they_time_out(void **unused)
 {
     (void)unused;
     open_with("add postgres db on db-1 statement_cost=600ms statement_timeout=1s");
@@ -192,7 +192,7 @@ static void statements_share_the_cores_until_their_time_is_over(void **unused)
     for (unsigned i = 0; i < 4; i++)
         send_to(all[i], SQL_SELECT, 0, 1);
     for (unsigned i = 0; i < 4; i++)
-        assert_string_equal(words(hear(all[i], 1010)),
+        assert_string_equal(words(receive_message(all[i], 1010)),
                             "57014 ERROR:  canceling statement due to statement timeout");
     uint64_t cpu_ns = component_at(world, component_find(world, "db"))->cpu_ns;
     run_more_ms(world, 1000);
@@ -212,9 +212,9 @@ static void a_statement_outlives_its_connection_but_not_a_cancel(void **unused)
     run_more_ms(world, 1000);
     same(world, "db.waiting", 2);
     send_to(session(), SQL_CANCEL, 0, ready.sql.key);
-    assert_string_equal(words(hear(waits, 10)),
+    assert_string_equal(words(receive_message(waits, 10)),
                         "57014 ERROR:  canceling statement due to user request");
-    assert_string_equal(words(hear(holds, 5000)),
+    assert_string_equal(words(receive_message(holds, 5000)),
                         "25P03 FATAL:  terminating connection due to idle-in-transaction timeout");
     run_more_ms(world, 100);
     assert_int_equal(ask(waits, SQL_SELECT, 0, 1).sql.key, 2);
@@ -231,16 +231,16 @@ static void a_session_keeps_its_settings_and_answers_in_order(void **unused)
     send_to(a, SQL_PREPARE, 0, 0);
     send_to(a, SQL_INSERT, SQL_PREPARED, 0);
     for (unsigned i = 0; i < 3; i++)
-        assert_string_equal(words(hear(a, 5)), "OK");
+        assert_string_equal(words(receive_message(a, 5)), "OK");
     ANSWERS(b, SQL_INSERT, SQL_PREPARED, 0,
             "26000 ERROR:  prepared statement \"s1\" does not exist");
     ANSWERS(a, SQL_RESET, 0, 0, "OK");
     send_to(a, SQL_INSERT, 0, 0);
-    assert_string_equal(words(hear(a, 45)), "nothing");
-    assert_string_equal(words(hear(a, 100)), "OK");
+    assert_string_equal(words(receive_message(a, 45)), "nothing");
+    assert_string_equal(words(receive_message(a, 100)), "OK");
 }
 
-static void a_full_disk_and_a_missing_table_have_their_words(void **unused)
+static void a_full_disk_and_a_missing_table_have_their_own_errors(void **unused)
 {
     (void)unused;
     open_with("add postgres db on db-1");
@@ -278,13 +278,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(one_connection_too_many_is_refused),
-        TEST(postgres_says_why_it_takes_nobody),
-        TEST(an_error_undoes_all_in_postgres),
+        TEST(postgres_says_why_it_refuses_connections),
+        TEST(an_error_aborts_the_whole_transaction_in_postgres),
         TEST(a_lock_wait_undoes_one_statement_in_innodb),
-        TEST(statements_share_the_cores_until_their_time_is_over),
+        TEST(statements_share_the_cores_until_they_time_out),
         TEST(a_statement_outlives_its_connection_but_not_a_cancel),
         TEST(a_session_keeps_its_settings_and_answers_in_order),
-        TEST(a_full_disk_and_a_missing_table_have_their_words),
+        TEST(a_full_disk_and_a_missing_table_have_their_own_errors),
         TEST(checkpoints_bound_the_log),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -108,7 +108,7 @@ static void revive(struct world *world)
         attempt(world, lines[i]);
 }
 
-static void mend(struct world *world)
+static void recover_from_faults(struct world *world)
 {
     revive(world);
     plain_say(world, "set adds rate=0/s");
@@ -164,8 +164,8 @@ static void every_commit_is_accounted_for(void **unused)
                 revive(world);
         }
         world_copy(copy, world);
-        mend(world);
-        mend(copy);
+        recover_from_faults(world);
+        recover_from_faults(copy);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
         account(world, seed);

@@ -8,7 +8,7 @@
 #include "sim/sql/sql.h"
 
 /* Opens `db` on machine a with 100 inserts/s. The machines b, c and vault are empty. */
-static struct world *with(const char *kind_and_name, const char *settings)
+static struct world *open_database_world(const char *kind_and_name, const char *settings)
 {
     char line[200];
     struct world *world = plain_open();
@@ -24,7 +24,7 @@ static struct world *with(const char *kind_and_name, const char *settings)
     return world;
 }
 
-static void after(struct world *world, const char *line, uint64_t ms)
+static void run_command_and_wait(struct world *world, const char *line, uint64_t ms)
 {
     plain_say(world, line);
     run_more_ms(world, ms);
@@ -52,19 +52,19 @@ static bool commits(struct world *world)
     return plain_metric(world, "w.acked") > before;
 }
 
-static void a_late_standby_is_shut_until_it_has_a_copy(void **unused)
+static void a_new_standby_stays_down_until_it_has_a_base_copy(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "");
-    after(world, "cut a b", 3000);
-    after(world, "add postgres copy on b replicaof=db", 1000);
+    struct world *world = open_database_world("postgres db", "");
+    run_command_and_wait(world, "cut a b", 3000);
+    run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
     same(world, "copy.up", 0);
     assert_int_equal(plain_try(world, "promote copy").id, ERROR_COPY_NOT_READY);
-    after(world, "heal all", 8000);
-    after(world, "set w rate=0/s", 100);
+    run_command_and_wait(world, "heal all", 8000);
+    run_command_and_wait(world, "set w rate=0/s", 100);
     same(world, "db.replicas", 1);
     assert_int_equal(rows(world, "copy"), plain_metric(world, "w.acked"));
-    after(world, "add client wrong on app to=copy op=insert rate=10/s", 1000);
+    run_command_and_wait(world, "add client wrong on app to=copy op=insert rate=10/s", 1000);
     same(world, "wrong.acked", 0);
     between(world, "wrong.sql_errors", 1, 30);
     plain_close(world);
@@ -73,20 +73,21 @@ static void a_late_standby_is_shut_until_it_has_a_copy(void **unused)
 static void first_waits_for_the_first_and_any_for_any(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "synchronous_standby_names=\"FIRST 1 (x, y)\"");
+    struct world *world =
+        open_database_world("postgres db", "synchronous_standby_names=\"FIRST 1 (x, y)\"");
     plain_say(world, "add postgres x on b replicaof=db");
-    after(world, "add postgres y on c replicaof=db", 1000);
-    after(world, "cut a b", 100);
+    run_command_and_wait(world, "add postgres y on c replicaof=db", 1000);
+    run_command_and_wait(world, "cut a b", 100);
     assert_false(commits(world));
-    after(world, "set db synchronous_standby_names=\"ANY 1 (x, y)\"", 0);
+    run_command_and_wait(world, "set db synchronous_standby_names=\"ANY 1 (x, y)\"", 0);
     assert_true(commits(world));
-    after(world, "set db synchronous_standby_names=x,y", 100);
+    run_command_and_wait(world, "set db synchronous_standby_names=x,y", 100);
     assert_false(commits(world));
     run_more_ms(world, 61000); /* wal_sender_timeout */
     assert_true(commits(world));
-    after(world, "set db synchronous_standby_names=\"ANY 2 (*)\"", 100);
+    run_command_and_wait(world, "set db synchronous_standby_names=\"ANY 2 (*)\"", 100);
     assert_false(commits(world));
-    after(world, "heal all", 20000);
+    run_command_and_wait(world, "heal all", 20000);
     assert_true(commits(world));
     assert_int_equal(plain_try(world, "set db synchronous_standby_names=\"ANY (x\"").id,
                      ERROR_NOT_A_CHOICE);
@@ -94,17 +95,17 @@ static void first_waits_for_the_first_and_any_for_any(void **unused)
     plain_close(world);
 }
 
-static void a_standby_goes_on_with_the_one_that_was_promoted(void **unused)
+static void a_standby_follows_the_promoted_one(void **unused)
 {
     (void)unused;
-    struct world *world = with("mysql db", "");
+    struct world *world = open_database_world("mysql db", "");
     plain_say(world, "add mysql x on b replicaof=db");
-    after(world, "add mysql y on c replicaof=db", 1000);
-    after(world, "cut a c", 1000);
-    after(world, "destroy a", 100);
+    run_command_and_wait(world, "add mysql y on c replicaof=db", 1000);
+    run_command_and_wait(world, "cut a c", 1000);
+    run_command_and_wait(world, "destroy a", 100);
     plain_say(world, "promote x");
     plain_say(world, "set w to=x");
-    after(world, "set y replicaof=x", 1000);
+    run_command_and_wait(world, "set y replicaof=x", 1000);
     same(world, "x.replicas", 1);
     between(world, "y.replication_lag", 0, 20 * MS_NS);
     same(world, "w.acked_lost", 0);
@@ -112,18 +113,18 @@ static void a_standby_goes_on_with_the_one_that_was_promoted(void **unused)
     plain_close(world);
 }
 
-static void postgres_stops_when_its_standby_has_all(void **unused)
+static void postgres_stops_only_once_its_standby_has_caught_up(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "");
-    after(world, "add postgres copy on b replicaof=db", 1000);
-    after(world, "cut a b", 1000);
-    after(world, "stop db", 3000);
+    struct world *world = open_database_world("postgres db", "");
+    run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
+    run_command_and_wait(world, "cut a b", 1000);
+    run_command_and_wait(world, "stop db", 3000);
     assert_int_equal(plain_try(world, "start db").id, ERROR_IS_UP);
-    after(world, "heal all", 5000);
+    run_command_and_wait(world, "heal all", 5000);
     assert_true(logged(world, "db", "database system is shut down"));
     plain_say(world, "promote copy");
-    after(world, "set w to=copy", 100);
+    run_command_and_wait(world, "set w to=copy", 100);
     same(world, "w.acked_lost", 0);
     plain_close(world);
 }
@@ -131,8 +132,8 @@ static void postgres_stops_when_its_standby_has_all(void **unused)
 static void mariadb_without_a_binary_log_has_no_replica(void **unused)
 {
     (void)unused;
-    struct world *world = with("mariadb db", "");
-    after(world, "add mariadb copy on b replicaof=db", 2000);
+    struct world *world = open_database_world("mariadb db", "");
+    run_command_and_wait(world, "add mariadb copy on b replicaof=db", 2000);
     assert_true(logged(world, "copy", "Binary log is not open"));
     assert_int_equal(rows(world, "copy"), 0);
     plain_close(world);
@@ -142,18 +143,19 @@ static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
 {
     (void)unused;
     for (int slot = 0; slot < 2; slot++) {
-        struct world *world = with("postgres db", "max_wal_size=32MB");
+        struct world *world = open_database_world("postgres db", "max_wal_size=32MB");
         uint32_t db = component_find(world, "db");
-        after(world, "add postgres db-2 on b replicaof=db", 100);
+        run_command_and_wait(world, "add postgres db-2 on b replicaof=db", 100);
         if (slot) {
             assert_int_equal(replication_slot_create(world, db, "db_2"), SLOT_DONE);
             assert_int_equal(replication_slot_drop(world, db, "db_2"), SLOT_ACTIVE);
         }
         plain_say(world, "kill db-2");
-        after(world, "add client big on a to=db op=update value=1MB rate=20/s arrival=constant",
-              3000);
+        run_command_and_wait(
+            world, "add client big on a to=db op=update value=1MB rate=20/s arrival=constant",
+            3000);
         plain_say(world, "set big rate=0/s");
-        after(world, "start db-2", 8000);
+        run_command_and_wait(world, "start db-2", 8000);
         same(world, "db.replicas", slot);
         assert_int_equal(logged(world, "db-2", "has already been removed"), !slot);
         between(world, "db.slot_wal", 0, 1000);
@@ -161,17 +163,17 @@ static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
     }
 }
 
-static void a_restore_passes_over_a_dump_that_is_not_whole(void **unused)
+static void a_restore_skips_an_incomplete_dump(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "");
-    after(world, "add postgres copy on b replicaof=db", 1000);
+    struct world *world = open_database_world("postgres db", "");
+    run_command_and_wait(world, "add postgres copy on b replicaof=db", 1000);
     assert_int_equal(plain_try(world, "restore db from=dump").id, ERROR_COPY_NONE);
-    after(world, "dump db to=vault", 1000);
+    run_command_and_wait(world, "dump db to=vault", 1000);
     plain_say(world, "fill-disk vault");
-    after(world, "dump db to=vault", 1000);
+    run_command_and_wait(world, "dump db to=vault", 1000);
     assert_true(logged(world, "db", "No space left on device"));
-    after(world, "set w rate=0/s", 100);
+    run_command_and_wait(world, "set w rate=0/s", 100);
     assert_int_equal(plain_try(world, "restore copy from=dump").id, ERROR_COPY_IS_STANDBY);
     assert_string_equal(plain_answer(world, "restore db from=dump"),
                         "vault:db-2s.sql: unexpected end of file\nvault:db-1s.sql -> 00:01.000");
@@ -189,29 +191,29 @@ static void a_restore_passes_over_a_dump_that_is_not_whole(void **unused)
 static void a_dump_outlives_its_database(void **unused)
 {
     (void)unused;
-    struct world *world = with("mysql db", "");
+    struct world *world = open_database_world("mysql db", "");
     run_more_ms(world, 2000);
-    after(world, "dump db to=vault", 1000);
+    run_command_and_wait(world, "dump db to=vault", 1000);
     plain_say(world, "add mysql new on b");
     plain_say(world, "set w to=new rate=0/s");
-    after(world, "remove db", 100);
-    after(world, "restore new from=dump on=vault", 1000);
+    run_command_and_wait(world, "remove db", 100);
+    run_command_and_wait(world, "restore new from=dump on=vault", 1000);
     assert_in_range(rows(world, "new"), 199, 201);
     between(world, "w.acked_lost", 99, 101);
     plain_close(world);
 }
 
-static void a_backup_takes_the_time_of_its_line(void **unused)
+static void a_backup_is_limited_by_the_links_bandwidth(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "");
-    after(world, "link a vault bandwidth=80Kbit", 5000);
-    after(world, "dump db to=vault", 7000); /* 80 KB */
+    struct world *world = open_database_world("postgres db", "");
+    run_command_and_wait(world, "link a vault bandwidth=80Kbit", 5000);
+    run_command_and_wait(world, "dump db to=vault", 7000); /* 80 KB */
     assert_int_equal(plain_try(world, "restore db from=dump").id, ERROR_COPY_NONE);
     run_more_ms(world, 2000);
-    after(world, "restore db from=dump", 7000);
+    run_command_and_wait(world, "restore db from=dump", 7000);
     same(world, "db.up", 0);
-    after(world, "power-cut vault", 2000);
+    run_command_and_wait(world, "power-cut vault", 2000);
     assert_true(logged(world, "db", "pg_restore: error"));
     same(world, "db.up", 1);
     same(world, "w.acked_lost", 0);
@@ -222,15 +224,16 @@ static void archive_timeout_bounds_the_loss(void **unused)
 {
     (void)unused;
     struct world *world =
-        with("postgres db", "archive_mode=on archive_to=vault archive_timeout=5s");
-    after(world, "base-backup db", 18000);
+        open_database_world("postgres db", "archive_mode=on archive_to=vault archive_timeout=5s");
+    run_command_and_wait(world, "base-backup db", 18000);
     assert_int_equal(backup_archiver(world, component_find(world, "db")).archived, 3);
-    after(world, "set w rate=0/s", 100);
+    run_command_and_wait(world, "set w rate=0/s", 100);
     plain_say(world, "destroy a");
     plain_say(world, "power-on a");
-    after(world, "restore db from=archive until=7s", 3000);
+    run_command_and_wait(world, "restore db from=archive until=7s", 3000);
     between(world, "w.acked_lost", 1099, 1101);
-    after(world, "restore db from=archive", 3000); /* The first restore went too far back. */
+    run_command_and_wait(world, "restore db from=archive",
+                         3000); /* The first restore went too far back. */
     between(world, "w.acked_lost", 299, 301);
     plain_close(world);
 }
@@ -238,13 +241,13 @@ static void archive_timeout_bounds_the_loss(void **unused)
 static void nightly_dumps_share_their_rows_and_rotate(void **unused)
 {
     (void)unused;
-    struct world *world = with("postgres db", "");
-    after(world, "set w rate=1000/s", 5000);
-    after(world, "set w rate=0/s", 100);
-    after(world, "dump db to=vault", 500);
+    struct world *world = open_database_world("postgres db", "");
+    run_command_and_wait(world, "set w rate=1000/s", 5000);
+    run_command_and_wait(world, "set w rate=0/s", 100);
+    run_command_and_wait(world, "dump db to=vault", 500);
     uint64_t before = world->region.arena_live;
     for (int i = 0; i < 300; i++)
-        after(world, "dump db to=vault", 200);
+        run_command_and_wait(world, "dump db to=vault", 200);
     assert_in_range(world->region.arena_live, 0, before + 100000);
     assert_int_equal(plain_try(world, "restore db from=dump until=50s").id, ERROR_COPY_NONE);
     plain_say(world, "restore db from=dump until=60s");
@@ -254,15 +257,15 @@ static void nightly_dumps_share_their_rows_and_rotate(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_late_standby_is_shut_until_it_has_a_copy),
+        cmocka_unit_test(a_new_standby_stays_down_until_it_has_a_base_copy),
         cmocka_unit_test(first_waits_for_the_first_and_any_for_any),
-        cmocka_unit_test(a_standby_goes_on_with_the_one_that_was_promoted),
-        cmocka_unit_test(postgres_stops_when_its_standby_has_all),
+        cmocka_unit_test(a_standby_follows_the_promoted_one),
+        cmocka_unit_test(postgres_stops_only_once_its_standby_has_caught_up),
         cmocka_unit_test(mariadb_without_a_binary_log_has_no_replica),
         cmocka_unit_test(only_a_slot_keeps_the_log_for_a_standby_that_is_away),
-        cmocka_unit_test(a_restore_passes_over_a_dump_that_is_not_whole),
+        cmocka_unit_test(a_restore_skips_an_incomplete_dump),
         cmocka_unit_test(a_dump_outlives_its_database),
-        cmocka_unit_test(a_backup_takes_the_time_of_its_line),
+        cmocka_unit_test(a_backup_is_limited_by_the_links_bandwidth),
         cmocka_unit_test(archive_timeout_bounds_the_loss),
         cmocka_unit_test(nightly_dumps_share_their_rows_and_rotate),
     };

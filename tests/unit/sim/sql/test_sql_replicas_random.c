@@ -163,7 +163,7 @@ static uint32_t database(const struct world *world, unsigned i)
 
 /* Asserts that each write for which the database is responsible is lost if and only if its log
  * has no such row. */
-static void ledger_meets_log(struct world *world, uint64_t seed, uint32_t id)
+static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     bool *has = calloc(world->writes + 1, sizeof *has), dropped[4] = {0};
@@ -209,34 +209,36 @@ static void all_start(struct world *world, unsigned from)
 }
 
 /* Promotes one database and rebuilds the others as its replicas. Returns its number. */
-static unsigned mend(struct world *world, unsigned heir)
+static unsigned recover_from_faults(struct world *world, unsigned promoted)
 {
     if (safe)
         try(world, "destroy m0");
     all_start(world, safe);
     if (safe)
-        heir = 1u + (relay_received(world, database(world, 2), NULL) >
-                     relay_received(world, database(world, 1), NULL));
-    try(world, "set d%u replicaof=\"\"", heir);
-    point(world, heir);
+        promoted = 1u + (relay_received(world, database(world, 2), NULL) >
+                         relay_received(world, database(world, 1), NULL));
+    try(world, "set d%u replicaof=\"\"", promoted);
+    point(world, promoted);
     all_start(world, 0);
-    for (unsigned s = 0; s < 600 && sql_of(world, database(world, heir))->replication.standby; s++)
+    for (unsigned s = 0; s < 600 && sql_of(world, database(world, promoted))->replication.standby;
+         s++)
         run_more_ms(world, 1000); /* It applies its relay log first. */
     for (unsigned i = 0; i < DATABASES; i++) {
-        if (i == heir)
+        if (i == promoted)
             continue;
-        try(world, "set d%u replicaof=d%u", i, heir);
+        try(world, "set d%u replicaof=d%u", i, promoted);
         try(world, "restore d%u from=primary", i);
     }
-    try(world, "set d%u synchronous_standby_names=*", heir);
+    try(world, "set d%u synchronous_standby_names=*", promoted);
     run_more_ms(world, 10000);
     try(world, "set rows rate=0/s");
     try(world, "set bank rate=0/s");
     try(world, "set users rate=0/s");
     run_more_ms(world, 130000); /* Let TCP retransmit what a partition held back. */
-    for (unsigned s = 0; s < 600 && replication_lag(world, database(world, heir)).bytes != 0; s++)
+    for (unsigned s = 0; s < 600 && replication_lag(world, database(world, promoted)).bytes != 0;
+         s++)
         run_more_ms(world, 1000); /* A MySQL replica on a slow disk is still catching up. */
-    return heir;
+    return promoted;
 }
 
 static int64_t rows_of(struct world *world, uint32_t id, const char *table)
@@ -245,7 +247,7 @@ static int64_t rows_of(struct world *world, uint32_t id, const char *table)
 }
 
 /* Counts the rows that exist twice because their write was retried. */
-static int64_t rows_again(struct world *world, uint32_t id, const char *table)
+static int64_t count_duplicate_rows(struct world *world, uint32_t id, const char *table)
 {
     const struct sql *db = sql_of(world, id);
     bool *has = calloc(world->writes + 1, sizeof *has);
@@ -267,7 +269,7 @@ static void rows_add_up(struct world *world, uint64_t seed, uint32_t id, const c
                         const char *writer)
 {
     uint32_t client = component_find(world, writer);
-    int64_t acked = 0, rows = rows_of(world, id, table) - rows_again(world, id, table);
+    int64_t acked = 0, rows = rows_of(world, id, table) - count_duplicate_rows(world, id, table);
     struct ledger_life life;
     for (uint64_t write = 1; ledger_of(world, write, &life); write++)
         acked += life.client == client && life.outcome == LEDGER_ACKED;
@@ -279,15 +281,16 @@ static void rows_add_up(struct world *world, uint64_t seed, uint32_t id, const c
     assert_int_equal(ledger_unreachable(world, client), 0);
 }
 
-static void account(struct world *world, uint64_t seed, unsigned heir)
+static void account(struct world *world, uint64_t seed, unsigned promoted)
 {
     static const char *const tables[] = {"data", "orders", "accounts"};
-    uint32_t id = database(world, heir);
+    uint32_t id = database(world, promoted);
     if (replication_replicas(world, id) != DATABASES - 1 || replication_lag(world, id).bytes != 0)
         fail_msg("seed %u: %u follow d%u, %u bytes behind", (unsigned)seed,
-                 replication_replicas(world, id), heir, (unsigned)replication_lag(world, id).bytes);
+                 replication_replicas(world, id), promoted,
+                 (unsigned)replication_lag(world, id).bytes);
     for (unsigned i = 0; i < DATABASES; i++) {
-        ledger_meets_log(world, seed, database(world, i));
+        assert_ledger_matches_log(world, seed, database(world, i));
         for (unsigned t = 0; t < 3; t++) {
             int64_t lacks =
                 rows_of(world, id, tables[t]) - rows_of(world, database(world, i), tables[t]);
@@ -320,16 +323,16 @@ static void no_commit_is_unaccounted_for(void **unused)
             break_something(world);
             plain_check(world);
             for (unsigned d = 0; d < DATABASES; d++)
-                ledger_meets_log(world, seed, database(world, d));
+                assert_ledger_matches_log(world, seed, database(world, d));
         }
         unsigned wish = (unsigned)draw(DATABASES);
         world_copy(copy, world);
-        unsigned heir = mend(world, wish);
-        mend(copy, wish);
+        unsigned promoted = recover_from_faults(world, wish);
+        recover_from_faults(copy, wish);
         plain_check(world);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
-        account(world, seed, heir);
+        account(world, seed, promoted);
         acked += plain_metric(world, "rows.acked");
         lost += plain_metric(world, "rows.acked_lost");
         plain_close(world);

@@ -58,7 +58,7 @@ static const char *const ways[] = {"print cache.at_risk_power",
                                    "rewind here",
                                    "rewind -5s"};
 
-static void no_way_gives_the_second_lessons_answer_away(void **state)
+static void nothing_reveals_the_second_lessons_answer(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_KO, 2);
@@ -86,7 +86,7 @@ static void no_way_gives_the_second_lessons_answer_away(void **state)
     close_lab(lab);
 }
 
-static void a_shared_run_holds_no_answer(void **state)
+static void a_shared_run_does_not_contain_the_answer(void **state)
 {
     (void)state;
     char path[] = "/tmp/outage-share-XXXXXX", line[300], grouped[40], plain[40], text[8192];
@@ -113,8 +113,8 @@ static void a_shared_run_holds_no_answer(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_way_gives_the_second_lessons_answer_away),
-        cmocka_unit_test(a_shared_run_holds_no_answer),
+        cmocka_unit_test(nothing_reveals_the_second_lessons_answer),
+        cmocka_unit_test(a_shared_run_does_not_contain_the_answer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -24,7 +24,7 @@ static void assert_fields(struct lab *lab, const char *a, const char *b, const c
     assert_string_equal(rounds_guess(&lab->model, 2)->field.text, c);
 }
 
-static void each_form_gives_choices(void **state)
+static void each_chat_format_yields_choices(void **state)
 {
     (void)state;
     struct lab *lab = at_the_guess_of("09-connections");
@@ -51,7 +51,7 @@ static void each_form_gives_choices(void **state)
     close_lab(lab);
 }
 
-static void each_form_gives_guesses_and_takeaways(void **state)
+static void each_chat_format_yields_guesses_and_takeaways(void **state)
 {
     (void)state;
     struct lab *lab = at_the_guess_of("01-plug");
@@ -214,8 +214,8 @@ static void a_similar_name_may_be_somebody_else(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_form_gives_guesses_and_takeaways),
-        cmocka_unit_test(each_form_gives_choices),
+        cmocka_unit_test(each_chat_format_yields_guesses_and_takeaways),
+        cmocka_unit_test(each_chat_format_yields_choices),
         cmocka_unit_test(a_click_on_the_button_uses_the_guesses),
         cmocka_unit_test(a_chat_between_the_fields_presses_no_key),
         cmocka_unit_test(a_similar_name_may_be_somebody_else),

@@ -31,7 +31,7 @@ static void the_prompt_is_left_and_a_path_is_found(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
-    char source[PLACE_BYTES];
+    char source[CONTENT_PATH_BYTES];
     assert_non_null(realpath(getenv("OUTAGE_SOURCE"), source));
     assert_int_equal(setenv("HOME", source, 1), 0);
     type(lab, "o");

@@ -39,7 +39,7 @@ static void the_skeleton_is_played_to_its_end(void **state)
 
 /* While a guess is open, the output of the world's own lines is suppressed, but the run
  * continues. */
-static void a_worlds_own_lines_do_not_tell_and_do_not_stop(void **state)
+static void a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run(void **state)
 {
     (void)state;
     struct folder folder = folder_open();
@@ -84,7 +84,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_skeleton_is_played_to_its_end),
         cmocka_unit_test(an_answer_counts_from_the_mark),
-        cmocka_unit_test(a_worlds_own_lines_do_not_tell_and_do_not_stop),
+        cmocka_unit_test(a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -114,7 +114,7 @@ static void a_picture_of_packets_shows_those_of_its_row(void **state)
     close_lab(lab);
 }
 
-static void real_lines_have_a_column_or_stand_beside_the_verdict(void **state)
+static void real_lines_have_a_column_or_appear_beside_the_verdict(void **state)
 {
     (void)state;
     remove_lines("real ");
@@ -439,7 +439,7 @@ int main(void)
         ON_SKELETON(the_code_in_a_missed_goal_is_marked),
         ON_SKELETON(the_default_moment_is_that_of_watch),
         ON_SKELETON(a_picture_of_packets_shows_those_of_its_row),
-        ON_SKELETON(real_lines_have_a_column_or_stand_beside_the_verdict),
+        ON_SKELETON(real_lines_have_a_column_or_appear_beside_the_verdict),
         ON_SKELETON(the_bars_keep_the_scale_of_no_change),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_tries_the_next_option_until_one_passes),

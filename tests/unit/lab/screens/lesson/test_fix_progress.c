@@ -157,7 +157,7 @@ static void the_rows_of_a_released_file_are_the_same_options_today(void **state)
 }
 
 /* 0.7.0 stored option numbers, which may mean other options now. */
-static void of_the_rows_of_0_7_0_the_typed_ones_come_back(void **state)
+static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
 {
     struct where place = place_make();
     struct lab *lab = open_with_progress(&place);
@@ -177,7 +177,7 @@ static void of_the_rows_of_0_7_0_the_typed_ones_come_back(void **state)
     place_remove(&place);
 }
 
-static void an_own_fix_outlives_the_attempt(void **state)
+static void a_custom_fix_outlives_the_attempt(void **state)
 {
     struct where place = place_make();
     struct lab *lab = open_with_progress(&place);
@@ -263,8 +263,8 @@ int main(void)
         ON_SKELETON(tried_rows_come_back_and_stored_commands_still_add_up),
         ON_SKELETON(a_stored_row_never_comes_back_as_another_option),
         ON_SKELETON(a_named_option_outlasts_a_change_of_its_commands),
-        ON_SKELETON(of_the_rows_of_0_7_0_the_typed_ones_come_back),
-        ON_SKELETON(an_own_fix_outlives_the_attempt),
+        ON_SKELETON(only_the_typed_rows_of_0_7_0_are_restored),
+        ON_SKELETON(a_custom_fix_outlives_the_attempt),
         ON_SKELETON(plain_prints_the_real_lines),
         ON_SKELETON(plain_combines_options_and_stores_its_rows),
         ON_SKELETON(plain_explains_a_refused_option_as_the_screen_does),

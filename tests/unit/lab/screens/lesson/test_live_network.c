@@ -18,7 +18,7 @@ static void the_ports_run_out(struct lab *lab)
     assert_draws_metric(lab, "visitor.failed", "failed");
 }
 
-static void tcp_handshakes(void **state)
+static void the_tcp_handshake_pictures_match_the_run(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 7);
@@ -61,7 +61,7 @@ static void the_header_saves_no_handshake(struct lab *lab)
     assert_int_equal(times_drawn(lab, "↑ 500 ms"), 2);
 }
 
-static void http_keep_alive(void **state)
+static void the_keep_alive_pictures_match_the_run(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
@@ -141,8 +141,8 @@ static void a_response_takes_two_round_trips(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(tcp_handshakes),
-        cmocka_unit_test(http_keep_alive),
+        cmocka_unit_test(the_tcp_handshake_pictures_match_the_run),
+        cmocka_unit_test(the_keep_alive_pictures_match_the_run),
         cmocka_unit_test(a_lost_fin_is_drawn_after_the_response),
         cmocka_unit_test(the_side_that_closed_first_keeps_its_socket),
         cmocka_unit_test(a_response_takes_two_round_trips),

@@ -65,7 +65,7 @@ static void the_queue_grows(struct lab *lab)
     assert_in_range(large_number(lab), 850, 1100);
 }
 
-static void connection_limits(void **state)
+static void the_connection_limit_pictures_match_the_run(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 9);
@@ -91,7 +91,7 @@ static void one_phone_shows_what_the_metrics_count(void **state)
                                         "set riders mode=ws retry=unlimited"};
     for (size_t i = 0; i < sizeof modes / sizeof *modes; i++) {
         struct lab *lab = scenario_open(&polling);
-        const struct phone_sight *phone = &lab->model.look.crowd.phone;
+        const struct phone_snapshot *phone = &lab->model.look.crowd.phone;
         watch_until(lab, 0);
         command(lab, modes[i]);
         watch_until(lab, 18000);
@@ -180,7 +180,7 @@ static void a_deployment_empties_one_server(struct lab *lab)
     assert_draws(lab, "2,000 users");
 }
 
-static void scaling_out(void **state)
+static void the_scale_out_pictures_match_the_run(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 11);
@@ -403,10 +403,10 @@ static void producers_hold_the_messages_while_kafka_is_down(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(connection_limits),
+        cmocka_unit_test(the_connection_limit_pictures_match_the_run),
         cmocka_unit_test(one_phone_shows_what_the_metrics_count),
         cmocka_unit_test(polling_is_late_skips_and_costs_traffic),
-        cmocka_unit_test(scaling_out),
+        cmocka_unit_test(the_scale_out_pictures_match_the_run),
         cmocka_unit_test(a_message_that_may_still_arrive_is_not_missed),
         cmocka_unit_test(a_third_server_and_a_larger_room_are_drawn),
         cmocka_unit_test(health_checks_notice_a_dead_server),

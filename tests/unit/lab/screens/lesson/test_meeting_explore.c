@@ -18,7 +18,7 @@ static struct lab *start_meeting(const struct where *place, const char *ids)
 static void wait_for_table(struct lab *lab)
 {
     wait_for_result(lab);
-    TELL_LISTENERS(&lab->model, tick, &lab->model);
+    NOTIFY_LISTENERS(&lab->model, tick, &lab->model);
 }
 
 static void finish_tour(struct lab *lab)

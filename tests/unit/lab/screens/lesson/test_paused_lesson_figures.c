@@ -32,7 +32,7 @@ static int64_t large_number(struct lab *lab)
 }
 
 /* Does some work without finishing a frame, and then pauses the clock with Space. */
-static void stop_soon(struct lab *lab)
+static void pause_mid_frame(struct lab *lab)
 {
     for (int i = 0; i < SLICES && drive_moving(&lab->model.drive); i++) {
         drive_time(&lab->model, FRAME_NS);
@@ -43,7 +43,7 @@ static void stop_soon(struct lab *lab)
 }
 
 /* Returns the writes that the fault would lose now, by injecting it into a copy of the world. */
-static int64_t taken_by(struct lab *lab, uint32_t variant, const char *const *fault)
+static int64_t writes_lost_by_fault(struct lab *lab, uint32_t variant, const char *const *fault)
 {
     struct error error;
     struct value lost = {0};
@@ -58,10 +58,10 @@ static int64_t taken_by(struct lab *lab, uint32_t variant, const char *const *fa
     return lost.number;
 }
 
-#define UNDER_WAY 3 /* OKs still in flight, which arrive after the fault. */
-#define BACK      "run until orders.unreachable == 0 max 1min"
+#define IN_FLIGHT_ACKS 3 /* OKs still in flight, which arrive after the fault. */
+#define BACK           "run until orders.unreachable == 0 max 1min"
 
-static void the_orders_at_risk_are_those_that_the_fault_takes(void **state)
+static void the_orders_at_risk_are_those_that_the_fault_loses(void **state)
 {
     (void)state;
     static const char *const power_cut[] = {"power-cut redis-1", "power-on redis-1", BACK, NULL};
@@ -71,14 +71,14 @@ static void the_orders_at_risk_are_those_that_the_fault_takes(void **state)
         for (uint64_t ms = 3100; ms < fault_ms; ms += fault_ms / 5) {
             run_to(lab, ms);
             int64_t shown = large_number(lab);
-            assert_in_range(taken_by(lab, 0, power_cut), shown, shown + UNDER_WAY);
+            assert_in_range(writes_lost_by_fault(lab, 0, power_cut), shown, shown + IN_FLIGHT_ACKS);
         }
         close_lab(lab);
     }
 }
 
 /* The losses stay on the screen from the fault on, although only a restarted Redis reports them. */
-static void the_count_is_never_zero_while_the_store_loads(void **state)
+static void the_count_is_never_zero_while_redis_loads(void **state)
 {
     (void)state;
     struct lab *lab = watch(3, 1);
@@ -91,15 +91,15 @@ static void the_count_is_never_zero_while_the_store_loads(void **state)
 
 /* Pauses and jumps must not produce a sample that is longer than the others. The load is
  * 1,000/s. */
-static void a_stop_makes_no_peak(void **state)
+static void a_pause_causes_no_spike(void **state)
 {
     (void)state;
     struct lab *lab = watch(3, 1);
     for (int i = 0; now_ns(lab) < 29 * SECOND_NS; i++) {
-        stop_soon(lab);
+        pause_mid_frame(lab);
         if (i % 2)
             drive_rush(&lab->model, now_ns(lab) + 130 * MS_NS);
-        stop_soon(lab);
+        pause_mid_frame(lab);
         drive_rush(&lab->model, flow_of(&lab->model)->script.fault_ns - SECOND_NS);
     }
     const struct look *look = &lab->model.look;
@@ -127,21 +127,21 @@ static void an_outage_does_not_look_calm(void **state)
     assert_true(model_command(&lab->model, "run 3s"));
     pass_all(lab);
     const struct part *orders = look_part(&lab->model.look, "orders");
-    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_WELL);
+    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_OK);
     assert_shows(lab, "Requests are succeeding.");
     assert_hides(lab, " sent)");
     assert_true(model_command(&lab->model, "set cache appendfsync=always"));
     assert_true(model_command(&lab->model, "run 5s"));
     pass_all(lab);
     orders = look_part(&lab->model.look, "orders");
-    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_DARK);
+    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_UNAVAILABLE);
     assert_hides(lab, "Requests are succeeding.");
     assert_shows(lab, " sent)");
     close_lab(lab);
 }
 
 /* Each OK waits for its fsync, so the power cut loses only unacknowledged writes. */
-static void no_loss_is_told_where_nobody_lost_a_write(void **state)
+static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
 {
     (void)state;
     static const char script[] =
@@ -165,7 +165,7 @@ static void no_loss_is_told_where_nobody_lost_a_write(void **state)
 }
 
 /* With three variants, the goal reports the worst one. */
-static void a_goal_says_what_the_worst_variant_has(void **state)
+static void a_goal_reports_the_worst_variant(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -297,15 +297,15 @@ static void the_timeline_is_amber_for_a_fault_that_users_do_not_notice(void **st
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_orders_at_risk_are_those_that_the_fault_takes),
-        cmocka_unit_test(the_count_is_never_zero_while_the_store_loads),
-        cmocka_unit_test(a_stop_makes_no_peak),
+        cmocka_unit_test(the_orders_at_risk_are_those_that_the_fault_loses),
+        cmocka_unit_test(the_count_is_never_zero_while_redis_loads),
+        cmocka_unit_test(a_pause_causes_no_spike),
         cmocka_unit_test(the_timeline_is_red_only_for_an_outage_that_has_happened),
         cmocka_unit_test(the_status_bar_names_each_of_three_cases),
         cmocka_unit_test(why_marks_the_data_loss_window_of_each_case),
         cmocka_unit_test(an_outage_does_not_look_calm),
-        cmocka_unit_test(no_loss_is_told_where_nobody_lost_a_write),
-        cmocka_unit_test(a_goal_says_what_the_worst_variant_has),
+        cmocka_unit_test(no_loss_is_reported_if_no_acknowledged_write_was_lost),
+        cmocka_unit_test(a_goal_reports_the_worst_variant),
         cmocka_unit_test(the_timeline_is_red_until_sentinel_replaces_a_dead_master),
         cmocka_unit_test(the_timeline_is_amber_for_a_fault_that_users_do_not_notice),
     };

@@ -40,7 +40,7 @@ static const char *variant_of(const struct stage *stage, unsigned side)
 
 /* --- Callouts --------------------------------------------------------------------------------- */
 
-static void callouts_stand_under_their_parts(void **state)
+static void callouts_appear_under_their_regions(void **state)
 {
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
@@ -89,7 +89,7 @@ static void two_cases_are_drawn_only_if_both_are_named(void **state)
     close_lab(lab);
 }
 
-static void a_missing_part_is_reported_and_keeps_its_sentence(void **state)
+static void a_missing_region_is_reported_and_keeps_its_sentence(void **state)
 {
     (void)state;
     struct lab *lab = lab_at(PLUG, 0, AT_RESULT);
@@ -192,7 +192,7 @@ static void cases_that_look_alike_are_drawn_once(void **state)
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_GUESS);
     struct stage *stage = current_stage(lab);
-    stage_take_twins(stage);
+    stage_init_comparison(stage);
     assert_int_equal(stage->sides, 2);
     assert_true(picture_cases_look_alike(stage));
     assert_int_equal(picture_draw_guess(stage, &canvas, canvas_open(&large)), 5);
@@ -229,9 +229,9 @@ static void a_master_that_restarted_empty_says_so(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(callouts_stand_under_their_parts),
+        cmocka_unit_test(callouts_appear_under_their_regions),
         cmocka_unit_test(two_cases_are_drawn_only_if_both_are_named),
-        cmocka_unit_test(a_missing_part_is_reported_and_keeps_its_sentence),
+        cmocka_unit_test(a_missing_region_is_reported_and_keeps_its_sentence),
         cmocka_unit_test(a_power_cut_empties_both_layers_at_once),
         cmocka_unit_test(red_amounts_are_compared),
         cmocka_unit_test(a_worse_amount_is_red_and_dots_keep_their_scale),

@@ -15,7 +15,7 @@ static const int sizes[][2] = {{23, 80}, {PHONE_ROWS, PHONE_COLUMNS}, {40, 120}}
 
 /* Appends the text without spaces, style marks and borders, so that wrapped text can still be
  * found. */
-static void add_signs(char *to, size_t *used, const char *text)
+static void append_visible_characters(char *to, size_t *used, const char *text)
 {
     for (; *text; text++)
         if (strncmp(text, "│", 3) == 0)
@@ -33,10 +33,10 @@ static bool shows_prose(struct lab *lab, const char *prose)
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
-        add_signs(screen, &used, row);
+        append_visible_characters(screen, &used, row);
     }
     prose_add(&TEXT(filled), &lab->model, prose);
-    add_signs(wanted, &wanted_used, filled);
+    append_visible_characters(wanted, &wanted_used, filled);
     return strstr(screen, wanted) != NULL;
 }
 

@@ -117,7 +117,7 @@ static void a_rate_that_only_stops_the_load_is_not_offered(void **state)
     close_lab(lab);
 }
 
-static void own_values_stand_beside_the_lesson(void **state)
+static void custom_values_appear_beside_the_lesson(void **state)
 {
     (void)state;
     struct lab *lab = lab_in_lesson(3);
@@ -148,7 +148,7 @@ static void own_values_stand_beside_the_lesson(void **state)
     close_lab(lab);
 }
 
-static void own_values_stand_beside_a_numeric_guess(void **state)
+static void custom_values_appear_beside_a_numeric_guess(void **state)
 {
     (void)state;
     struct lab *lab = lab_in_lesson(1);
@@ -172,10 +172,10 @@ int main(void)
         cmocka_unit_test(a_chart_with_a_limit_is_on_a_large_first_page),
         cmocka_unit_test(a_collision_has_its_minor_steps_and_times_in_the_detail),
         cmocka_unit_test(a_rate_that_only_stops_the_load_is_not_offered),
-        cmocka_unit_test(own_values_stand_beside_the_lesson),
+        cmocka_unit_test(custom_values_appear_beside_the_lesson),
         cmocka_unit_test(a_caption_has_the_count_of_the_picture),
         cmocka_unit_test(a_preview_skips_the_setup_in_every_loop),
-        cmocka_unit_test(own_values_stand_beside_a_numeric_guess),
+        cmocka_unit_test(custom_values_appear_beside_a_numeric_guess),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
