@@ -2,7 +2,7 @@
 #include "lab/cli/outputs.h"
 
 #include "lab/output/export/disk_files.h"
-#include "lab/base/files/folder.h"
+#include "lab/base/files/export_folder.h"
 #include "lab/base/files/output_file.h"
 
 /* Commits the file, or discards it if the run did not complete. */

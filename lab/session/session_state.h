@@ -430,7 +430,8 @@ bool act_words(struct session *session, struct call *call);
 bool act_experiment_line(struct session *session, struct call *call); /* It only refuses. */
 bool act_author(struct session *session, struct call *call); /* an incident's: passed over */
 
-/* --- inputs.c: apps outside --------------------------------------------------------------------
+/* --- external_input.c: apps outside
+ * --------------------------------------------------------------------
  */
 void app_moved(struct session *session); /* the worlds stand elsewhere, where it never was */
 

@@ -358,7 +358,8 @@ uint32_t request_pop(struct world *world, struct row_list *queue);
 /* Takes one that stands in the queue out of it, wherever. */
 void request_take(struct world *world, struct row_list *queue, uint32_t request);
 
-/* --- nodes.c: the targets of a client, and the slots of a cluster ----------------------------- */
+/* --- redis_cluster.c: the targets of a client, and the slots of a cluster
+ * ----------------------------- */
 static inline struct target *target_at(const struct world *world, const struct client *c,
                                        uint32_t target)
 {

@@ -32,7 +32,7 @@ enum amqp_type {
     AMQP_ACK,
     AMQP_CLOSE, /* channel.close, and also its reply. */
     AMQP_HEARTBEAT,
-    /* Messages between the nodes of a cluster (sim/rabbitmq/mesh.c, tables.c, raft.c). */
+    /* Messages between the nodes of a cluster (sim/rabbitmq/mesh.c, mnesia_tables.c, raft.c). */
     /* key: enum broker_state, with the number of clients in the high 32 bits. write: 1 if the
      * sender's tables list the classic queue. body_bytes: 1 for the first message on a
      * connection. tag: the nodes that the sender saw go down. */

@@ -138,7 +138,7 @@ enum alarm { ALARM_MEMORY = 1, ALARM_DISK = 2 };
 enum broker_state {
     BROKER_DOWN,
     BROKER_BOOTING,
-    BROKER_WAITING, /* Waiting for its Mnesia tables (tables.c). */
+    BROKER_WAITING, /* Waiting for its Mnesia tables (mnesia_tables.c). */
     BROKER_UP,
     BROKER_STOPPING,
     BROKER_PAUSED /* RabbitMQ is stopped, but its Erlang node keeps running. */
@@ -190,7 +190,7 @@ struct broker {
     uint32_t home;   /* A socket to the broker that hosts the queue, or 0. */
     struct rows passed;
 
-    /* tables.c */
+    /* mnesia_tables.c */
     uint32_t listed; /* 1 if this node's tables list the classic queue. */
     uint32_t alone;  /* 1 if the node may start from the tables on its own disk. */
     /* 1 after force_boot, which lets the next start use its own tables regardless. This is
@@ -393,7 +393,8 @@ void remote_connection_abandoned(struct world *world, uint32_t id, uint32_t sock
 bool remote_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void remote_forget(struct world *world, uint32_t id); /* Called when the process has exited. */
 
-/* --- tables.c: the Mnesia tables that a cluster shares ---------------------------------------- */
+/* --- mnesia_tables.c: the Mnesia tables that a cluster shares
+ * ---------------------------------------- */
 
 void tables_open(struct world *world, uint32_t id); /* Called when RabbitMQ starts. */
 /* Called when the boot reaches the point where it needs the tables. */

@@ -3,8 +3,9 @@
  *
  * Messages published here are forwarded to the queue's broker, and their confirms are relayed back.
  * A consumer here becomes a consumer there, and its deliveries and acks pass through this broker.
- * While the queue's broker is down, the queue is missing from this node's tables (tables.c), so
- * publishes are confirmed and then discarded, and consumers are refused (rabbit.classic-cluster.1).
+ * While the queue's broker is down, the queue is missing from this node's tables (mnesia_tables.c),
+ * so publishes are confirmed and then discarded, and consumers are refused
+ * (rabbit.classic-cluster.1).
  */
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"

@@ -27,7 +27,8 @@ struct mesh_peer {
     /* 1 once this node has learned, since it started, whether the peer is reachable. */
     uint32_t known;
     uint32_t listed; /* 1 if the peer's tables list the classic queue. */
-    /* 1 if the peer went down while this node was running. This is stored on disk (tables.c). */
+    /* 1 if the peer went down while this node was running. This is stored on disk
+     * (mnesia_tables.c). */
     uint32_t parted;
     uint32_t clients;
     uint64_t unseen; /* The nodes from which the peer is partitioned (partition.c). */

@@ -182,7 +182,8 @@ uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_comman
 void raft_process_pending(struct world *world, uint32_t id);
 void raft_removed(struct world *world, uint32_t id);
 
-/* --- raft_copy.c: log replication ------------------------------------------------------------- */
+/* --- raft_replication.c: log replication
+ * ------------------------------------------------------------- */
 
 struct message raft_make_message(enum amqp_type type, uint64_t key, uint64_t write, uint64_t body,
                                  uint64_t tag);

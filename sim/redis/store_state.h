@@ -16,7 +16,7 @@
 #include "sim/net/resp.h"
 #include "sim/redis/replication/repl.h"
 #include "sim/redis/store.h"
-#include "sim/redis/tools.h"
+#include "sim/redis/admin_state.h"
 #include "sim/redis/commands/client_state.h"
 
 /* Events of the kind `store`. */

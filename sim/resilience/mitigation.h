@@ -85,7 +85,7 @@ struct mitigations {
     struct mitigation_rules rules;
     struct stream jitter;
     struct vector gates, calls;
-    struct vector failures;      /* Failed requests that no gate has counted (descriptions.c). */
+    struct vector failures;      /* Failed requests that no gate has counted (exceptions.c). */
     struct row_list ready, free; /* Lists of entries in `calls`. */
     uint16_t first, first_retry;
     uint8_t event, on;

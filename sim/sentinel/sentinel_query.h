@@ -8,7 +8,7 @@
 #ifndef SIM_SENTINEL_SENTINEL_QUERY_H
 #define SIM_SENTINEL_SENTINEL_QUERY_H
 
-#include "sim/net/listen.h"
+#include "sim/net/pubsub_subscriptions.h"
 #include "sim/sentinel/sentinel_state.h"
 
 /* An accepted connection from an application, another Sentinel or a simulated client. */

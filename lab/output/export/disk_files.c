@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/files/folder.h"
+#include "lab/base/files/export_folder.h"
 #include "lab/tui/term/wall_clock.h"
 #include "sim/redis/journal/journal.h"
 #include "sim/redis/real_files.h"

@@ -137,7 +137,7 @@ enum spof_step spof_search_step(struct spof_search *search, uint64_t budget, str
 uint32_t spof_search_runs(const struct spof_search *search, uint32_t *done);
 void spof_search_close(struct spof_search *search);
 
-/* Equal searches are made once: spof_memory.c; from any thread.  spof_recall fills a zeroed `spof`;
+/* Equal searches are made once: spof_cache.c; from any thread.  spof_recall fills a zeroed `spof`;
  * false: this search is not among the last few. */
 bool spof_recall(struct spof *spof, const char *script, size_t bytes,
                  const struct spof_options *options);

@@ -6,7 +6,7 @@
 #ifndef SIM_REDIS_COMMANDS_CLIENT_STATE_H
 #define SIM_REDIS_COMMANDS_CLIENT_STATE_H
 
-#include "sim/net/listen.h"
+#include "sim/net/pubsub_subscriptions.h"
 #include "sim/net/message.h"
 #include "sim/net/redis_string.h"
 #include "sim/redis/object/object.h"
@@ -140,7 +140,8 @@ uint32_t shards_deliver(struct world *world, uint32_t id, struct string channel,
 void shards_slot_left(struct world *world, uint32_t id, uint32_t slot);
 void shards_leave(struct world *world, uint32_t id);
 
-/* --- events.c: keyspace notifications ----------------------------------------------------------
+/* --- keyspace_notifications.c: keyspace notifications
+ * ----------------------------------------------------------
  */
 #define EVENT_FLAGS_BYTES 20u
 /* Parses a notify-keyspace-events value into the form that CONFIG GET shows. Returns NULL or an

@@ -16,7 +16,8 @@ struct member_view {
     void (*reply_value)(struct query *query, const struct object *object, uint32_t i);
 };
 
-/* --- scans.c -----------------------------------------------------------------------------------
+/* --- member_scan.c
+ * -----------------------------------------------------------------------------------
  */
 
 /* Implements HSCAN key cursor [MATCH pattern] [COUNT count]. A large object's members must be in

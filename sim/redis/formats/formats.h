@@ -24,7 +24,8 @@ char *writing_buffer(struct writing *writing, uint32_t bytes);
 /* A part_writer that writes a whole snapshot. `what` is a struct writing. */
 void snapshot_write(struct output *output, void *what);
 
-/* --- packed.c: RDB encodings of values -------------------------------------------------------- */
+/* --- rdb_values.c: RDB encodings of values
+ * -------------------------------------------------------- */
 void rdb_length(struct output *output, uint64_t length);
 void rdb_raw(struct output *output, struct string word);
 /* Uses the shorter integer encoding where possible. */

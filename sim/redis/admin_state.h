@@ -2,8 +2,8 @@
  * State for Redis's administrative features: long-running operations (CLIENT PAUSE, FAILOVER, and
  * `tell` commands that have to wait), SLOWLOG, LATENCY and command statistics.
  */
-#ifndef SIM_REDIS_TOOLS_H
-#define SIM_REDIS_TOOLS_H
+#ifndef SIM_REDIS_ADMIN_STATE_H
+#define SIM_REDIS_ADMIN_STATE_H
 
 #include "sim/net/message.h"
 #include "sim/net/redis_string.h"
@@ -135,7 +135,8 @@ void pause_begin(struct world *world, uint32_t id, uint64_t ms, bool all);
 void pause_end(struct world *world, uint32_t id);  /* CLIENT UNPAUSE */
 void pause_cron(struct world *world, uint32_t id); /* Ends the pause if it has expired. */
 
-/* --- calls.c ---------------------------------------------------------------------------------- */
+/* --- command_stats.c
+ * ---------------------------------------------------------------------------------- */
 struct query;
 /* Records a parsed command that ran for `ns` or was rejected. Its reply starts at offset
  * `begun`. */
@@ -174,7 +175,8 @@ void latency_wait_ends(struct world *world, uint32_t id, enum latency_event even
 const struct latency *latency_of(const struct world *world, uint32_t id, enum latency_event event);
 void latency_forget(struct world *world, uint32_t id, enum latency_event event);
 
-/* --- replication/takeover.c ------------------------------------------------------------------- */
+/* --- replication/failover_command.c
+ * ------------------------------------------------------------------- */
 /* Checks whether the replica has caught up or the timeout has expired (beforeSleep,
  * replicationCron). */
 void takeover_check(struct world *world, uint32_t id);

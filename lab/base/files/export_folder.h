@@ -4,8 +4,8 @@
  * Files are written to a `.part` subfolder and moved into place at the end. A README marks the
  * folder as created by this program, so the next export may replace its contents.
  */
-#ifndef LAB_BASE_FILES_FOLDER_H
-#define LAB_BASE_FILES_FOLDER_H
+#ifndef LAB_BASE_FILES_EXPORT_FOLDER_H
+#define LAB_BASE_FILES_EXPORT_FOLDER_H
 
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* Writes an export folder through a staging subfolder, and replaces an earlier export. */
-#include "lab/base/files/folder.h"
+#include "lab/base/files/export_folder.h"
 
 #include <dirent.h>
 #include <errno.h>

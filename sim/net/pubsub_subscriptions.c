@@ -1,5 +1,5 @@
 /* Manages a connection's Pub/Sub subscriptions and builds the messages that it receives. */
-#include "sim/net/listen.h"
+#include "sim/net/pubsub_subscriptions.h"
 
 #include <string.h>
 

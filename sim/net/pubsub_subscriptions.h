@@ -2,8 +2,8 @@
  * The Pub/Sub channels and patterns that an app's connection subscribes to on Redis or a Sentinel,
  * and the messages that it receives (pubsub.c of Redis 7.0).
  */
-#ifndef SIM_NET_LISTEN_H
-#define SIM_NET_LISTEN_H
+#ifndef SIM_NET_PUBSUB_SUBSCRIPTIONS_H
+#define SIM_NET_PUBSUB_SUBSCRIPTIONS_H
 
 #include "sim/net/reply.h"
 
