@@ -87,7 +87,7 @@ class Verdicts(unittest.TestCase):
         for lease in ("3s", "10min"):
             row = self.expect("broken", f"lock x in redis lease={lease}; {RACY}; unlock x", invariant="t.lost_updates == 0")
             self.assertIn("W", row["shortest_broken"])
-        self.expect("broken", f"ok = set redis x = 1 nx ttl=3s; if ok == 0 return busy; {RACY}; del redis x", invariant="t.lost_updates == 0")
+        self.expect("broken", f"ok = set redis x = 1 nx ttl=3s; if ok == 0 return busy; {RACY}; delete redis x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis; {RACY}; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis lease=3s; {RACY} where value == n; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis lease=3s; {RACY}; unlock x", invariant="t.lost_updates == 0", setup="no-stalls")

@@ -232,7 +232,7 @@ static void count_tick(struct limit_worker *worker)
     }
     if (!worker->setup->goals.count)
         goals_workers_sample(&worker->count, world_of(worker->session));
-    if (worker->step.purpose == LIMIT_FOR_SEARCH)
+    if (worker->step.purpose == LIMIT_FOR_SEARCH || worker->step.is_soak)
         growth_sample(&worker->growth, worker->setup, world_of(worker->session),
                       verdict->counted_ns);
     bool over = ends_early(worker);

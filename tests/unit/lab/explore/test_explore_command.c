@@ -113,7 +113,7 @@ static void plain_plays_the_stepper_and_names_an_impossible_move(void **state)
     assert_int_equal(
         sh("printf 'code=share\\np\\n' | $O --lang ko explore coupons --plain | tr -s ' '"), 0);
     assert_output_contains("* FOR SHARE 34 0 24\n");
-    assert_output_contains("데드락으로");
+    assert_output_contains("데드락이 나서 재시도가 필요합니다");
 }
 
 static void plain_asks_with_the_facts_and_the_code_of_the_question(void **state)

@@ -152,7 +152,7 @@ static void an_included_question_carries_its_numbers_and_returns_to_its_parent(v
     assert_shows(lab, "100 MB");
     assert_true(open_link(lab, "#explore=persistence,question=size,ram=1GiB&step=tradeoffs"));
     finish_frame(lab);
-    assert_shows(lab, "RAM이 더 큰 서버를 쓰거나");
+    assert_shows(lab, "RAM 1 GiB에 들어가지 않습니다");
     assert_false(open_link(lab, "#explore=persistence,question=size,ram=1TB&step=tradeoffs"));
     assert_false(open_link(lab, "#explore=persistence,question=cost"));
     close_lab(lab);
@@ -164,7 +164,7 @@ static void chat_verdicts_come_before_the_limits(void **state)
     (void)state;
     assert_true(open_link(lab, "#explore=websocket,question=chat,online=200,every=1s,write=40ms,"
                                "room=2&step=tradeoffs"));
-    while (!shows(lab, "give the server more handler threads") && update_work(&lab->model))
+    while (!shows(lab, "raise two STOMP settings") && update_work(&lab->model))
         continue;
     assert_shows(lab, "× messages pile up");
     assert_true(explore_is_computing(explore_get_state(&lab->model)));
