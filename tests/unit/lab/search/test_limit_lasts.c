@@ -16,7 +16,7 @@ static char answer[1024];
 
 static const struct limit_result *run_search(const char *script, uint32_t seeds)
 {
-    const struct limit_options options = {.seeds = seeds, .no_way_back = true};
+    const struct limit_options options = {.seeds = seeds, .walls = 1, .no_way_back = true};
     struct limit_trouble trouble;
     limit_close(search);
     search = limit_open(script, strlen(script), &options, &trouble);
