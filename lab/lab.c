@@ -9,16 +9,13 @@
 #include "lab/base/words/printable.h"
 #include "lab/page_bridge.h"
 #include "lab/open.h"
-#include "lab/review/report.h"
 #include "lab/screens.h"
-#include "lab/subcommands/subcommands.h"
 #include "lab/screens/serve/serving.h"
 #include "lab/tui/term/host.h"
 #include "lab/tui/term/wall_clock.h"
 #include "lab/app/building/building.h"
 #include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/on_call/on_call.h"
-#include "lab/course/brief/brief.h"
 #include "lab/app/plain/plain.h"
 #include "lab/serve/serve.h"
 #include "lab/session/link.h"
@@ -119,36 +116,6 @@ static void on_updated(struct screen_loop *screen)
     serve_follow(app);
 }
 
-static int print_review(const char *folder, enum language language)
-{
-    struct review *review =
-        review_open(&(struct review_options){.language = language, .folder = folder});
-    if (!review)
-        return 2;
-    review_run(review, NULL, NULL);
-    review_write_text(review, stdout, false);
-    review_close(review);
-    return 0;
-}
-
-/* An incident, a brief or a project as lines has a program of its own.  False: the word names none.
- */
-static bool call_as_lines(const struct lab_options *options, int *status)
-{
-    char *path = options->plain && options->file ? open_path_of(options->file) : NULL;
-    char *words[] = {"on-call", path, "--plain", NULL};
-    bool incident = path && incident_is_folder(path), brief = path && brief_is_folder(path);
-    bool project = path && open_is_project(path);
-    if (incident)
-        *status = on_call_command(3, words, options->language);
-    else if (brief)
-        *status = brief_command(3, words, options->language);
-    else if (project)
-        *status = print_review(path, options->language);
-    free(path);
-    return incident || brief || project;
-}
-
 static void on_ended(void *user)
 {
     struct app *app = app_of(user);
@@ -213,8 +180,6 @@ static bool open_first(struct model *model, const struct lab_options *options,
 static int lab_run(const struct lab_options *options, const struct address *address)
 {
     int status = 2;
-    if (call_as_lines(options, &status))
-        return status;
     struct app *app = calloc(1, sizeof *app);
     if (!app)
         return 2;

@@ -187,13 +187,13 @@ static int lab(int argc, char **argv, struct told told)
         return batch_misuse(ERROR_NO_SCREEN, NULL, NULL, "", language);
     if (!plain && !isatty(STDIN_FILENO))
         return batch_misuse(ERROR_NO_KEYS, NULL, NULL, "", language);
-    return lab_main(&(struct lab_options){.file = argc > 1 ? argv[1] : NULL,
-                                          .finding = finding,
-                                          .language = language,
-                                          .language_told = told.language_told,
-                                          .plain = plain,
-                                          .ascii = ascii,
-                                          .no_mouse = no_mouse});
+    return open_name_command(&(struct lab_options){.file = argc > 1 ? argv[1] : NULL,
+                                              .finding = finding,
+                                              .language = language,
+                                              .language_told = told.language_told,
+                                              .plain = plain,
+                                              .ascii = ascii,
+                                              .no_mouse = no_mouse});
 }
 
 int main(int argc, char **argv)

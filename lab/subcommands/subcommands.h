@@ -12,6 +12,11 @@
 /* Prints one line for each named item, with its kind, name and title. */
 int list_command(int argc, char **argv, enum language language);
 
+struct lab_options;
+
+/* Opens what `options->file` names, or the home screen. Returns the exit status. */
+int open_name_command(const struct lab_options *options);
+
 enum list_style {
     LIST_UNIQUE_NAMES, /* The kind, and a name that `outage NAME` opens. */
     LIST_SHORT_NAMES   /* The name that the shelf's own subcommand takes. */

@@ -4,6 +4,7 @@
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
+#include "lab/app/explore/shared_keys.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture.h"
@@ -348,19 +349,8 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
 static const struct action no_keys[] = {{0}};
 
 static const struct action live_picture_keys[] = {
-    {"Enter",
-     IN_HELP,
-     {"press the main button", "다음 단계 실행"},
-     .call = explore_press_main_button},
-    {"Down",
-     ON_LINE,
-     {"value", "값"},
-     .step = screen_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓",
-     .useful = has_multiple_setting_values},
-    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    EXPLORE_KEY_MAIN_BUTTON(explore_press_main_button),
+    EXPLORE_KEYS_SELECT_ROW("value", "값", .shown = "↑↓", .useful = has_multiple_setting_values),
     {"->",
      ON_LINE,
      {"setting", "설정"},
@@ -378,20 +368,11 @@ static const struct action live_picture_keys[] = {
      .here = has_picture_items},
     {"Shift Tab", UNLISTED, .step = cycle_selected_picture_item, .by = -1,
      .here = has_picture_items},
-    {"]",
-     ON_LINE,
-     {"skip to the question", "질문으로 건너뛰기"},
-     .call = explore_skip_to_next_step,
-     .here = can_skip_to_question,
-     .listed = get_skip_key_hint_placement},
+    EXPLORE_KEY_SKIP(.here = can_skip_to_question, .listed = get_skip_key_hint_placement),
     {.also = tradeoffs_entry_keys},
     {.also = no_keys, .also_listed_by = explore_list_fault_keys},
     {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
-    {"T",
-     IN_HELP,
-     {"take the tour", "둘러보기"},
-     .call = explore_start_tour,
-     .here = explore_can_start_tour},
+    EXPLORE_KEY_TOUR,
     {"Space",
      IF_ROOM,
      {"play on", "계속 실행"},
@@ -410,22 +391,18 @@ static const struct action live_picture_keys[] = {
      .listed = explore_get_optional_key_hint_placement,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
-    {"Y",
-     IF_ROOM,
-     {"copy table", "표 복사"},
-     .call = explore_copy_markdown,
-     .here = explore_shows_table,
-     .listed = explore_get_optional_key_hint_placement},
-    {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = explore_copy_link},
+    EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy table", .here = explore_shows_table,
+                           .listed = explore_get_optional_key_hint_placement),
+    EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),
     {"s",
      IF_ROOM,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
      .here = is_wide_enough_for_sandbox,
      .listed = explore_get_optional_key_hint_placement},
-    {"u", IN_HELP, {"undo", "되돌리기"}, .call = explore_undo, .here = explore_can_undo},
+    EXPLORE_KEY_UNDO(IN_HELP, .here = explore_can_undo),
     {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
-    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu},
+    EXPLORE_KEY_MENU(NULL),
     {0}};
 
 static bool shows_live_picture(const struct model *model)

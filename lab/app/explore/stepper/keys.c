@@ -3,6 +3,7 @@
 
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/stepper/stepper.h"
+#include "lab/app/explore/shared_keys.h"
 #include "lab/app/input/keys.h"
 #include "lab/search/interleavings/stall.h"
 
@@ -292,10 +293,7 @@ static enum listing get_stepper_skip_key_hint_placement(const struct model *mode
 static const struct action no_move_keys[] = {{0}};
 
 static const struct action order_keys[] = {
-    {"Enter",
-     IN_HELP,
-     {"press the main button", "다음 단계 실행"},
-     .call = stepper_press_main_button},
+    EXPLORE_KEY_MAIN_BUTTON(stepper_press_main_button),
     {"<-",
      IN_HELP,
      {"run A's next line", "A의 다음 줄 실행"},
@@ -308,16 +306,9 @@ static const struct action order_keys[] = {
      .step = run_next_request_line,
      .by = 1,
      .second = 'b'},
-    {"u", ON_LINE, {"undo", "되돌리기"}, .call = explore_undo, .useful = explore_can_undo},
-    {"Down",
-     ON_LINE,
-     {"another row", "다른 행"},
-     .step = screen_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓",
-     .useful = shows_multiple_table_rows},
-    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    EXPLORE_KEY_UNDO(ON_LINE, .useful = explore_can_undo),
+    EXPLORE_KEYS_SELECT_ROW("another row", "다른 행", .shown = "↑↓",
+                            .useful = shows_multiple_table_rows),
     {"Tab",
      ON_LINE,
      {"other settings", "다른 설정"},
@@ -326,12 +317,7 @@ static const struct action order_keys[] = {
      .here = shows_multiple_setting_tabs},
     {"Shift Tab", UNLISTED, .step = explore_cycle_tab, .by = -1,
      .here = shows_multiple_setting_tabs},
-    {"]",
-     ON_LINE,
-     {"skip to the question", "질문으로 건너뛰기"},
-     .call = explore_skip_to_next_step,
-     .here = explore_has_next_step,
-     .listed = get_stepper_skip_key_hint_placement},
+    EXPLORE_KEY_SKIP(.here = explore_has_next_step, .listed = get_stepper_skip_key_hint_placement),
     {.also = no_move_keys, .also_listed_by = list_move_keys},
     {"W",
      IN_HELP,
@@ -356,23 +342,11 @@ static const struct action order_keys[] = {
      {"all orders", "모든 순서"},
      .call = toggle_execution_orders_table,
      .here = can_switch_to_table},
-    {"T",
-     IN_HELP,
-     {"take the tour", "둘러보기"},
-     .call = explore_start_tour,
-     .here = explore_can_start_tour},
-    {"y",
-     IF_ROOM,
-     {"copy a link", "링크 복사"},
-     .call = explore_copy_link,
-     .listed = explore_get_optional_key_hint_placement},
-    {"Y",
-     IF_ROOM,
-     {"copy the table", "표 복사"},
-     .call = explore_copy_markdown,
-     .here = explore_shows_table,
-     .listed = explore_get_optional_key_hint_placement},
-    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu, .here = explore_is_phone_sized},
+    EXPLORE_KEY_TOUR,
+    EXPLORE_KEY_COPY_LINK(IF_ROOM, .listed = explore_get_optional_key_hint_placement),
+    EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy the table", .here = explore_shows_table,
+                           .listed = explore_get_optional_key_hint_placement),
+    EXPLORE_KEY_MENU(explore_is_phone_sized),
     {0}};
 
 const struct action stepper_keys[] = {

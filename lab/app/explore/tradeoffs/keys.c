@@ -1,4 +1,5 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
+#include "lab/app/explore/shared_keys.h"
 #include "lab/app/messenger/share_text.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
@@ -225,14 +226,7 @@ const struct action tradeoffs_keys[] = {
      IN_HELP,
      {"press the main button", "보라색 버튼 누르기"},
      .call = press_tradeoffs_button},
-    {"Down",
-     ON_LINE,
-     {"select", "선택"},
-     .step = screen_step,
-     .by = 1,
-     .second = 'j',
-     .shown = "↑↓←→"},
-    {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
+    EXPLORE_KEYS_SELECT_ROW("select", "선택", .shown = "↑↓←→"),
     {"->", UNLISTED, .step = select_adjacent_column, .by = 1},
     {"<-", UNLISTED, .step = select_adjacent_column, .by = -1},
     {"PgDn",
@@ -264,9 +258,9 @@ const struct action tradeoffs_keys[] = {
      {"next page", "다음 페이지"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step},
-    {"Y", ON_LINE, {"copy the table", "표 복사"}, .call = explore_copy_markdown},
-    {"y", IF_ROOM, {"copy a link", "링크 복사"}, .call = explore_copy_link},
-    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu, .here = explore_is_phone_sized},
+    EXPLORE_KEY_COPY_TABLE(ON_LINE, "copy the table", .here = NULL),
+    EXPLORE_KEY_COPY_LINK(IF_ROOM, .here = NULL),
+    EXPLORE_KEY_MENU(explore_is_phone_sized),
     {0}};
 
 const struct action tradeoffs_entry_keys[] = {{"]",
