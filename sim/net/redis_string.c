@@ -135,7 +135,8 @@ static bool class_has(const char **pattern, const char *end, char c)
     bool not = p < end && *p == '^', has = false;
     for (p += not ; p < end && *p != ']'; p++) {
         if (*p == '\\' && p + 1 < end) {
-            has = has || *++p == c;
+            p++;
+            has = has || *p == c;
         } else if (p + 2 < end && p[1] == '-') {
             int low = p[0] < p[2] ? p[0] : p[2], high = p[0] < p[2] ? p[2] : p[0];
             has = has || (c >= low && c <= high);
