@@ -82,7 +82,7 @@ export default {
     await host.shows(AT_HOME);
     await host.press('g', AT_AGENDA);
     await host.press('y', '#meeting=');
-    const guest = await open(await copied(host, '#meeting='), await profile(allowed));
+    const guest = await open((await copied(host, '#meeting=')).match(/#meeting=\S+/)[0], await profile(allowed));
     await guest.shows('What is your name?');
     await guest.page.keyboard.type('A');
     await guest.press('Enter', AT_GUESS);
@@ -91,8 +91,7 @@ export default {
     await guest.press('y');
     const line = await copied(guest, 'outage guess | A | 01-plug |');
     await host.press('Escape', AT_AGENDA);
-    await host.press('Enter', AT_TOUR);
-    await host.press(']', AT_GROUP_GUESS);
+    await host.press('Enter', AT_GROUP_GUESS);
     await host.page.evaluate((text) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', text);

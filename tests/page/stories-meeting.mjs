@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {PHONE, until} from './browser.mjs';
 import {FIRST_LESSON} from './lessons.mjs';
-import {AT_GROUP_GUESS, AT_HOME, AT_TOUR} from './stories-lab.mjs';
+import {AT_GROUP_GUESS, AT_HOME} from './stories-lab.mjs';
 import {readState, tapWords} from './touch.mjs';
 
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
@@ -35,7 +35,7 @@ export default {
     await click(host, 'Study group');
     await host.shows('Start the meeting');
     await click(host, 'Copy a link');
-    const hash = await copied(host, '#meeting=');
+    const [hash] = (await copied(host, '#meeting=')).match(/#meeting=\S+/);
     await click(host, 'Esc close');
 
     const phone = await open(hash, await profile({...PHONE, ...CLIPBOARD, viewport: {width: 390, height: 844}}));
@@ -44,8 +44,6 @@ export default {
     const second = await guessAs(await open(hash, await profile(CLIPBOARD)), click, 'Jiyeong', '1500');
 
     await click(host, 'Start the meeting');
-    await host.shows(AT_TOUR);
-    await click(host, AT_TOUR);
     await host.shows(AT_GROUP_GUESS);
     await host.page.evaluate(text => navigator.clipboard.writeText(text), `${first}\n${second}\nHajun: 700\nHajun: lol`);
     await host.press('ControlOrMeta+v', 'From the chat');
@@ -59,8 +57,6 @@ export default {
   async 'on a phone, the input of a meeting covers only its own field'({open, profile}) {
     const host = await open('#list=meeting', await profile(PHONE));
     await tapWords(host, 'Start');
-    await tapWords(host, '···');
-    await tapWords(host, 'Skip to the question');
     await host.page.locator('#field input').waitFor();
     const {field} = await readState(host), cell = await host.size(), box = await host.page.locator('#field').boundingBox();
     assert.deepEqual([box.width / cell.width, box.height / cell.height].map(Math.round), [field.columns, 1]);
@@ -77,12 +73,11 @@ export default {
       await host.press('Enter');
     };
     await host.shows('Start the meeting');
-    await host.press('Enter', AT_TOUR);
-    await host.press(']', AT_GROUP_GUESS);
+    await host.press('Enter', AT_GROUP_GUESS);
     await paste('Minsu: 40000\nJiyeong: 1500\nHajun: 700');
     await host.shows(FIRST_LESSON.questions.at(-1).button);
-    await host.press('Enter', 'See why');
-    await host.press('Enter', 'More detail');
+    await host.press('Enter', 'See the answer');
+    await host.press('Enter', 'Watch out');
     await host.press('f', 'Next person');
     await paste('Minsu: Check the volume\nJiyeong: SIGTERM is not a crash\nHajun: Test a restart');
     await host.shows('See the summary');
