@@ -43,8 +43,9 @@ static bool send_raft_snapshot(struct world *world, uint32_t id, struct mesh_pee
     return true;
 }
 
-/* Sends the peer's next entries. An empty message only carries the commit index. While the
- * leader does not know where the logs diverge, it sends one message at a time. */
+/* Sends the peer's next entries. An empty message still carries the commit index, and checks that
+ * the logs match. While the leader does not know where the logs diverge, it sends one message at a
+ * time. */
 static bool send_append_entries(struct world *world, uint32_t id, struct mesh_peer *peer)
 {
     struct raft *r = raft_of(world, id);

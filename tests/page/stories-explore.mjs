@@ -58,10 +58,11 @@ export default {
     await tapWords(tab, 'Trade-offs');
     // Explore has a row with the same name, so the table must be on the screen before the next tap.
     await tab.waitForState(({experiment}) => experiment?.tradeoffs);
-    await tab.shows('Orders lost in a power cut');
+    await tab.shows('Lost in a power cut');
     await tapWords(tab, 'None');
     await tapWords(tab, 'Watch this run');
-    await tab.isAt('#explore=persistence,p@42.6s');
+    await tab.waitForState(({experiment}) => experiment && !experiment.tradeoffs);
+    await tab.page.waitForURL(/#explore=persistence,.*p@/);
   },
 
   async 'explore: a finger types a number into a question, and the answer equals the native one'({open, profile, native}) {

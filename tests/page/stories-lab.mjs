@@ -114,7 +114,7 @@ export default {
     await tab.page.click('#home');
     await tab.shows(AT_HOME);
     await tab.press('g', AT_AGENDA);
-    await tab.press('Enter', 'question 1 of 3');
+    await tab.press('Enter', 'question 1 of 4');
   },
 
   async 'a bad address says so, as text, and leads home'({open}) {

@@ -54,12 +54,13 @@ bool share_text_append_link(struct text *to, const char *address)
     return page && !link_is_page_local();
 }
 
-void share_text_link(struct model *model, const char *words, const char *address)
+static void show_and_copy_link(struct model *model, const char *words, const char *address,
+                               bool is_invitation)
 {
     struct text answer = answer_begin(model, LINK, words);
     const char *copied = answer.at + answer.used;
     /* Recipients get only the copied text, so it must include the instructions. */
-    if (link_is_page_local())
+    if (is_invitation && link_is_page_local())
         text_add(&answer,
                  tr(model->language,
                     "Open outage.html (I will send the file if you do not have it), and paste "
@@ -69,6 +70,16 @@ void share_text_link(struct model *model, const char *words, const char *address
     shown_link_of(model)->at = answer.used;
     share_text_append_link(&answer, address);
     host_copy(copied);
+}
+
+void share_text_link(struct model *model, const char *words, const char *address)
+{
+    show_and_copy_link(model, words, address, false);
+}
+
+void share_text_invitation(struct model *model, const char *words, const char *address)
+{
+    show_and_copy_link(model, words, address, true);
 }
 
 void share_text_line(struct model *model, const char *words, const char *line)

@@ -10,6 +10,8 @@
 /* Shows and copies the link for an address, which is given without its `#`. If there is no web
  * page, it uses a command instead. */
 void share_text_link(struct model *model, const char *words, const char *address);
+/* The same for guests.  A link that only outage.html can open comes with instructions. */
+void share_text_invitation(struct model *model, const char *words, const char *address);
 /* Appends that link or command, and returns true if it is a URL. */
 bool share_text_append_link(struct text *to, const char *address);
 /* Shows and copies a line. */

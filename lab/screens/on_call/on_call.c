@@ -45,7 +45,7 @@ void on_call_copy_link(struct model *model, const char *id, uint64_t seed)
 {
     char address[LINE_BYTES];
     text_printf(&TEXT(address), "%s&seed=%" PRIu64, id, seed);
-    share_text_link(
+    share_text_invitation(
         model,
         tr(model->language,
            "Everyone who opens this link gets the same incident. In the retrospective, each person "

@@ -24,13 +24,14 @@ void meeting_share_link(struct model *model)
             tr(model->language, "The agenda has no question to share.", "공유할 질문이 없습니다."));
         return;
     }
-    share_text_link(model,
-                    tr(model->language,
-                       "Everyone who opens this link answers the same questions and gets a message "
-                       "to post in the chat. Paste them all into the Guess step.",
-                       "링크를 열고 같은 질문에 예측을 입력하면 채팅용 메시지가 나옵니다. 각자의 "
-                       "메시지를 예측 단계에 붙여 넣으세요."),
-                    address);
+    share_text_invitation(
+        model,
+        tr(model->language,
+           "Everyone who opens this link answers the same questions and gets a message "
+           "to post in the chat. Paste them all into the Guess step.",
+           "링크를 열고 같은 질문에 예측을 입력하면 채팅용 메시지가 나옵니다. 각자의 "
+           "메시지를 예측 단계에 붙여 넣으세요."),
+        address);
 }
 
 /* A guest may use the other language, so the guess may end in that language's unit, which is
