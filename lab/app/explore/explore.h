@@ -306,7 +306,7 @@ bool explore_shows_table(const struct model *model);
 void explore_copy_markdown(struct model *model);
 void explore_open_sandbox(struct model *model);
 
-/* --- Drawing (draw.c, frame.c) and --plain (plain.c) ------------------------------------------ */
+/* --- Drawing (draw.c, picture_state.c) and --plain (plain.c) ------------------------------------------ */
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Draws only the picture, for home's card. */

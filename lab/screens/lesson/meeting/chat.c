@@ -7,7 +7,7 @@
 #include "lab/base/paste/answers.h"
 #include "lab/base/paste/choices.h"
 #include "lab/course/lesson/run.h"
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/session/share/result_line.h"
 

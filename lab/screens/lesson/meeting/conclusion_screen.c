@@ -1,7 +1,7 @@
 /* Shows the trade-off table that ends a meeting's topic, and keeps it for the summary. */
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
-#include "lab/screens/lesson/meeting/pending_tables.h"
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/steps/screen.h"
 
 void meeting_record_conclusion(struct model *model)

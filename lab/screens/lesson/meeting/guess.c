@@ -1,5 +1,5 @@
 /* Implements the Guess screen of a meeting: its keys and its instructions to the group. */
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* Draws Guess for a group: the lesson's card, with one field for each person. */
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 
 #include <string.h>
 

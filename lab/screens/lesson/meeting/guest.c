@@ -14,7 +14,7 @@
 #include "lab/app/view/text_field.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/guest_storage.h"
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 #include "lab/screens/lesson/steps/screen.h"
 #include "lab/tui/term/host.h"
 

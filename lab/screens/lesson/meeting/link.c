@@ -6,7 +6,7 @@
 
 #include "lab/app/messenger/share_text.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 
 /* The link names only the lessons that are still to come. */
 void meeting_share_link(struct model *model)

@@ -9,9 +9,9 @@
 #include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/guest.h"
-#include "lab/screens/lesson/meeting/pending_tables.h"
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/meeting/records.h"
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/tui/ui/text.h"
 

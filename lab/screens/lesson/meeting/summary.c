@@ -11,7 +11,7 @@
 #include "lab/app/view/page.h"
 #include "lab/base/errors.h"
 #include "lab/course/progress/retro.h"
-#include "lab/screens/lesson/meeting/pending_tables.h"
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 #include "lab/screens/lesson/steps/markdown_file.h"
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"

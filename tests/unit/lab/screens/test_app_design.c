@@ -1,5 +1,5 @@
 /* Tests design briefs, driven only by keys and starting from the home screen. */
-#include "tests/unit/fixtures/design_fixture.h"
+#include "tests/unit/fixtures/design_screen_fixture.h"
 #include "tests/unit/fixtures/progress_fixture.h"
 
 #include "lab/app/clock/task.h"

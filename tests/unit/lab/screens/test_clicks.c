@@ -5,7 +5,7 @@
 
 #include "lab/app/view/page.h"
 #include "lab/screens/lesson/meeting/scenarios.h"
-#include "lab/screens/lesson/meeting/rounds.h"
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 
 static void paste_text(struct lab *lab, const char *text)
 {

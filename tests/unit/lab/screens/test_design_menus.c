@@ -2,7 +2,7 @@
  * A brief accepts whatever its menus offer, and the menus can build each of its passing designs.
  * No trial runs here, because `outage check` verifies those designs.
  */
-#include "tests/unit/fixtures/design_fixture.h"
+#include "tests/unit/fixtures/design_screen_fixture.h"
 
 #include "lab/app/open/open.h"
 #include "lab/world_edit/plan.h"

@@ -1,5 +1,5 @@
-/* Turns trade-off tables into a meeting's conclusions. See pending_tables.h. */
-#include "lab/screens/lesson/meeting/pending_tables.h"
+/* Turns trade-off tables into a meeting's conclusions. See pending_conclusions.h. */
+#include "lab/screens/lesson/meeting/pending_conclusions.h"
 
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/update.h"

@@ -1,5 +1,5 @@
-/* Implements the two rounds in which a group enters its guesses. See rounds.h. */
-#include "lab/screens/lesson/meeting/rounds.h"
+/* Implements the two rounds in which a group enters its guesses. See guess_rounds.h. */
+#include "lab/screens/lesson/meeting/guess_rounds.h"
 
 #include <string.h>
 

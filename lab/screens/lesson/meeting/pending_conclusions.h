@@ -1,7 +1,7 @@
 /* Keeps a topic's table for the summary. If the group moves on before the table is complete, a
  * second model without a screen computes the rest. */
-#ifndef LAB_SCREENS_LESSON_MEETING_PENDING_TABLES_H
-#define LAB_SCREENS_LESSON_MEETING_PENDING_TABLES_H
+#ifndef LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
+#define LAB_SCREENS_LESSON_MEETING_PENDING_CONCLUSIONS_H
 
 #include "lab/screens/lesson/meeting/meeting.h"
 

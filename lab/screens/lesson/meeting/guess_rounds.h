@@ -2,8 +2,8 @@
  * A group guesses in two rounds. In the first, each guess is locked and stored as it is entered.
  * After a discussion, the same fields can be edited until the group starts the run.
  */
-#ifndef LAB_SCREENS_LESSON_MEETING_ROUNDS_H
-#define LAB_SCREENS_LESSON_MEETING_ROUNDS_H
+#ifndef LAB_SCREENS_LESSON_MEETING_GUESS_ROUNDS_H
+#define LAB_SCREENS_LESSON_MEETING_GUESS_ROUNDS_H
 
 #include "lab/screens/lesson/meeting/meeting.h"
 
