@@ -17,11 +17,11 @@ static bool is_hidden(void *user, const char *metric)
 }
 
 /* Draws the status bar and copies its text, so that the chart and the screen always agree. */
-static void chart_copy_status_text(struct chart_world *to, struct stage *stage)
+static void chart_copy_status_text(struct chart_world *to, struct frame_context *frame)
 {
     static const enum status_field fields[CHART_VITALS] = {STATUS_LOST, STATUS_LATENCY,
                                                            STATUS_THROUGHPUT};
-    const struct status_bar bar = status_bar_of(stage);
+    const struct status_bar bar = status_bar_of(frame);
     struct canvas row;
     if (!canvas_init(&row, 1, VITAL_COLUMNS))
         return;
@@ -37,29 +37,29 @@ static void chart_copy_status_text(struct chart_world *to, struct stage *stage)
     canvas_release(&row);
 }
 
-static void chart_draw_status_and_map(struct chart_world *to, struct stage *stage, int rows)
+static void chart_draw_status_and_map(struct chart_world *to, struct frame_context *frame, int rows)
 {
     const struct map_options options = {.hosts = true};
-    chart_copy_status_text(to, stage);
-    if (canvas_init(&to->parts, map_height(stage, CHART_WORLD_COLUMNS, rows, &options),
+    chart_copy_status_text(to, frame);
+    if (canvas_init(&to->parts, map_height(frame, CHART_WORLD_COLUMNS, rows, &options),
                     CHART_WORLD_COLUMNS))
-        map_show(stage, &to->parts, ui_whole(&to->parts), &options);
+        map_show(frame, &to->parts, ui_whole(&to->parts), &options);
 }
 
 static void chart_capture_world(struct chart_world *to, struct world *world, enum language language,
                                 const struct session *hides, int rows)
 {
     struct model *model = xcalloc(1, sizeof *model);
-    struct stage *stage = xmalloc(sizeof *stage);
+    struct frame_context *frame = xmalloc(sizeof *frame);
     model->language = language;
     keepers_init(model);
     look_take(&model->look, world, is_hidden, &hides);
-    stage_init(stage, model);
+    frame_context_init(frame, model);
     if (look_has_process(&model->look))
-        chart_draw_status_and_map(to, stage, rows);
+        chart_draw_status_and_map(to, frame, rows);
     look_release(&model->look);
     keepers_release(model);
-    free(stage);
+    free(frame);
     free(model);
 }
 

@@ -15,7 +15,7 @@
 static int print_incident_list(enum language language)
 {
     static struct oncall_offer offers[LISTED_INCIDENTS_MAX];
-    uint32_t count = oncall_offers(offers, LISTED_INCIDENTS_MAX);
+    uint32_t count = oncall_list_incidents(offers, LISTED_INCIDENTS_MAX);
     for (uint32_t i = 0; i < count; i++)
         printf("%u  %s%s%s\n", offers[i].number, offers[i].sentence[language],
                offers[i].own ? "  " : "",

@@ -18,7 +18,7 @@ void autoscaler_sample_metrics(struct world *world, const struct fleet *fleet)
         struct pod *pod = pod_at(world, fleet, i);
         const struct component *server = component_at(world, pod->server);
         struct value requests;
-        if (pod->state != POD_RUNS || !server->up ||
+        if (pod->state != POD_RUNNING || !server->up ||
             !metric_read(world, pod->server, row, &requests)) {
             pod->window_ns = pod->read_life = 0;
             continue;

@@ -108,7 +108,7 @@ struct fleet *fleet_need(struct world *world, uint32_t server)
         return NULL;
     made.now.number = 1;
     memcpy(made.settings, defaults, sizeof defaults);
-    *pod = (struct pod){.server = server, .version = 1, .state = POD_RUNS, .listed = 1};
+    *pod = (struct pod){.server = server, .version = 1, .state = POD_RUNNING, .listed = 1};
     pod->made_ns = world->now_ns;
     pod->ready_ns = pod_is_ready(world, pod) ? first->restart.started_ns : TIME_NEVER;
     fleet = vector_push(&world->region, &world->fleets, sizeof *fleet);
@@ -187,7 +187,7 @@ bool fleet_read_old(struct world *world, uint32_t id, struct value *value)
 bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *value)
 {
     const struct fleet *fleet = fleet_with(world, id);
-    const struct pod alone = {.server = id, .state = POD_RUNS};
+    const struct pod alone = {.server = id, .state = POD_RUNNING};
     int64_t missing =
         fleet == NULL
             ? !pod_is_ready(world, &alone) || !pod_is_listening(world, &alone)

@@ -19,7 +19,7 @@
 enum pod_state {
     POD_VACANT,
     POD_PENDING, /* Its machine is being created and its image pulled. */
-    POD_RUNS,
+    POD_RUNNING,
     POD_ENDS, /* It is terminating (preStop, SIGTERM, SIGKILL) and no longer counts. */
     POD_ENDED /* It has exited, and its machine is sending the remaining data. */
 };
@@ -93,7 +93,7 @@ static inline struct pod *pod_at(const struct world *world, const struct fleet *
 }
 static inline bool pod_counts(const struct pod *pod)
 {
-    return (pod->state == POD_PENDING || pod->state == POD_RUNS) && !pod->returns;
+    return (pod->state == POD_PENDING || pod->state == POD_RUNNING) && !pod->returns;
 }
 
 /* --- fleet.c --- */

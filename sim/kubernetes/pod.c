@@ -28,7 +28,7 @@ bool pod_is_listening(const struct world *world, const struct pod *pod)
  * the load balancer's health check. */
 bool pod_is_ready(const struct world *world, const struct pod *pod)
 {
-    return pod->state == POD_RUNS && !pod->lost && component_is_ready(world, pod->server) &&
+    return pod->state == POD_RUNNING && !pod->lost && component_is_ready(world, pod->server) &&
            (component_at(world, pod->server)->restart.in_deployment ||
             pod_is_listening(world, pod));
 }
@@ -273,13 +273,13 @@ static void running_step(struct world *world, struct fleet *fleet, struct pod *p
 void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
 {
     const struct component *server = component_at(world, pod->server);
-    if (server->kind == KIND_NONE && (pod->state == POD_PENDING || pod->state == POD_RUNS)) {
+    if (server->kind == KIND_NONE && (pod->state == POD_PENDING || pod->state == POD_RUNNING)) {
         pod->state = POD_ENDS;
         pod->returns = 0;
     }
     if (pod->state != POD_VACANT && pod->state != POD_ENDED)
         node_watch(world, pod);
-    if (pod->state == POD_RUNS && pod->lost && world->now_ns >= pod_node_deadline(fleet, pod)) {
+    if (pod->state == POD_RUNNING && pod->lost && world->now_ns >= pod_node_deadline(fleet, pod)) {
         component_log(world, pod->server,
                       fleet->is_group ? "autoscaling: replacing the unhealthy instance"
                                       : "taint-eviction-controller: Marking for deletion Pod");
@@ -288,11 +288,11 @@ void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
         return;
     }
     if (pod->state == POD_PENDING && world->now_ns >= pod->due_ns) {
-        pod->state = POD_RUNS;
+        pod->state = POD_RUNNING;
         if (!server->up && component_at(world, server->machine)->up)
             component_signal(world, pod->server, SIGNAL_START);
     }
-    if (pod->state == POD_RUNS) {
+    if (pod->state == POD_RUNNING) {
         running_step(world, fleet, pod);
     } else if (pod->state == POD_ENDS) {
         ending_step(world, fleet, pod);

@@ -54,10 +54,10 @@ uint32_t backup_file(struct world *world, uint32_t id, const struct job *job)
                                        .database_kind = component_at(world, id)->kind,
                                        .member = db->member,
                                        .tip = job->kind == JOB_ARCHIVE ? (struct tip){0} : job->tip,
-                                       .first_lsn = copies_of(world, id)->archiver.lsn,
+                                       .first_lsn = replication_state_of(world, id)->archiver.lsn,
                                        .bytes = job->kind == JOB_ARCHIVE ? 0 : job->bytes,
                                        .began_ns = world->now_ns,
-                                       .system = copies_of(world, id)->lineage.system};
+                                       .system = replication_state_of(world, id)->lineage.system};
     uint32_t file = file_create(world, job->machine, job->name);
     if (file != 0) {
         backup_label_put(world, file, &label);
@@ -70,7 +70,7 @@ uint32_t backup_visible_position(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     uint32_t position = db->log.records.count;
-    if (db->replication.standby && copies_of(world, id)->running)
+    if (db->replication.standby && replication_state_of(world, id)->running)
         return db->log.replayed;
     while (position != 0 && (sql_record(world, db, position)->flags & RECORD_SHOWN) == 0)
         position--;
@@ -81,7 +81,8 @@ uint32_t backup_visible_position(const struct world *world, uint32_t id)
 
 static struct job *job_at(const struct world *world, uint32_t id, uint32_t i)
 {
-    return vector_at_sized(&world->region, &copies_of(world, id)->jobs, i, sizeof(struct job));
+    return vector_at_sized(&world->region, &replication_state_of(world, id)->jobs, i,
+                           sizeof(struct job));
 }
 
 static void job_begin(struct world *world, uint32_t id, uint32_t i)
@@ -96,7 +97,7 @@ static void job_begin(struct world *world, uint32_t id, uint32_t i)
 
 void job_add(struct world *world, uint32_t id, const struct job *job)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t i = 0;
     while (i < c->jobs.count && job_at(world, id, i)->kind != JOB_FREE)
         i++;
@@ -110,14 +111,14 @@ void job_add(struct world *world, uint32_t id, const struct job *job)
 
 void jobs_start(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+    for (uint32_t i = 0; i < replication_state_of(world, id)->jobs.count; i++)
         if (job_at(world, id, i)->kind != JOB_FREE)
             job_begin(world, id, i);
 }
 
 bool backup_is_restoring(const struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+    for (uint32_t i = 0; i < replication_state_of(world, id)->jobs.count; i++)
         if (job_at(world, id, i)->kind == JOB_RESTORE)
             return true;
     return false;
@@ -150,7 +151,7 @@ static void job_end(struct world *world, uint32_t id, uint32_t i, const char *fa
 
 void jobs_gone(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < copies_of(world, id)->jobs.count; i++)
+    for (uint32_t i = 0; i < replication_state_of(world, id)->jobs.count; i++)
         if (job_at(world, id, i)->begun)
             job_end(world, id, i, "server closed the connection unexpectedly");
 }

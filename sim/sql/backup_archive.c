@@ -19,12 +19,12 @@ uint32_t backup_archive_machine(const struct world *world, uint32_t id)
 
 struct archiver_row backup_archiver(const struct world *world, uint32_t id)
 {
-    return copies_of(world, id)->archiver.counts;
+    return replication_state_of(world, id)->archiver.counts;
 }
 
 void archive_ended(struct world *world, uint32_t id, const struct job *job, bool succeeded)
 {
-    struct archiver *archiver = &copies_of(world, id)->archiver;
+    struct archiver *archiver = &replication_state_of(world, id)->archiver;
     struct backup_label label;
     archiver->busy = 0;
     if (!succeeded) {
@@ -33,7 +33,7 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
         archiver->retry_ns =
             world->now_ns +
             (++archiver->tries % ARCHIVE_TRIES == 0 ? ARCHIVE_BACKOFF_NS : SECOND_NS);
-        if (copies_of(world, id)->running)
+        if (replication_state_of(world, id)->running)
             component_log_often(world, id, "LOG:  archive command failed with exit code 1");
         return;
     }
@@ -54,7 +54,7 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
 static bool choose_archive_file(struct world *world, uint32_t id, struct job *job)
 {
     const struct sql *db = sql_of(world, id);
-    uint64_t lsn = copies_of(world, id)->archiver.lsn;
+    uint64_t lsn = replication_state_of(world, id)->archiver.lsn;
     struct text name = TEXT(job->name);
     struct backup_label label;
     for (uint32_t file = 0; (file = backup_next(world, job->machine, file, &label)) != 0;) {
@@ -78,7 +78,7 @@ static bool choose_archive_file(struct world *world, uint32_t id, struct job *jo
 static uint32_t segment_due(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    const struct archiver *archiver = &copies_of(world, id)->archiver;
+    const struct archiver *archiver = &replication_state_of(world, id)->archiver;
     uint32_t end = sql_log_shippable(world, id);
     uint64_t lsn = sql_lsn(world, db, end), timeout_ns = db->set.archive_timeout_ns;
     if (lsn <= archiver->lsn)
@@ -97,7 +97,7 @@ static uint32_t segment_due(const struct world *world, uint32_t id)
 void archive_poll(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    struct archiver *archiver = &copies_of(world, id)->archiver;
+    struct archiver *archiver = &replication_state_of(world, id)->archiver;
     if (!db->set.archive_mode || db->replication.standby || db->phase != SQL_UP || archiver->busy ||
         world->now_ns < archiver->retry_ns)
         return;

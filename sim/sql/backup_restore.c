@@ -201,7 +201,7 @@ void restore_begin(struct world *world, uint32_t id, const struct job *job)
  * statements. */
 static void update_lineage_after_restore(struct world *world, uint32_t id, const struct job *job)
 {
-    struct lineage *lineage = &copies_of(world, id)->lineage;
+    struct lineage *lineage = &replication_state_of(world, id)->lineage;
     if (job->plain_bytes == 0) {
         lineage->loaded_ns = world->now_ns;
         return;
@@ -214,7 +214,7 @@ static void update_lineage_after_restore(struct world *world, uint32_t id, const
 void restore_ended(struct world *world, uint32_t id, const struct job *job, const char *failure)
 {
     const struct sql *db = sql_of(world, id);
-    bool opens = copies_of(world, id)->running && db->phase == SQL_SHUT;
+    bool opens = replication_state_of(world, id)->running && db->phase == SQL_SHUT;
     if (failure == NULL && !opens)
         failure = "server closed the connection unexpectedly";
     if (failure != NULL) {

@@ -81,7 +81,7 @@ static uint32_t vault_branch_ending_at(struct world *world, struct tip tip)
 
 struct tip vault_keep(struct world *world, uint32_t id, uint32_t count)
 {
-    struct tip *kept = &copies_of(world, id)->kept;
+    struct tip *kept = &replication_state_of(world, id)->kept;
     kept->count = vault_common_with_log(world, *kept, id);
     if (count <= kept->count)
         return (struct tip){kept->line, count};

@@ -47,7 +47,8 @@ struct endpoint_node *failover_candidate(const struct world *world, uint32_t id,
         struct receiver_row row;
         if (database == 0 || !node->healthy || node->rejoining ||
             is_target(world, id, node->name) || (name[0] != 0 && strcmp(name, node->name) != 0) ||
-            !failover_covers(world, id, database) || copies_of(world, database)->receiver.bare ||
+            !failover_covers(world, id, database) ||
+            replication_state_of(world, database)->receiver.bare ||
             !replication_receiver(world, database, &row))
             continue;
         if (best == NULL || row.received_lsn > max_lsn) {
@@ -62,7 +63,7 @@ bool failover_is_wiped(const struct world *world, uint32_t id, const struct endp
 {
     const uint32_t database = endpoint_database(world, node);
     if (database == 0 || !is_target(world, id, node->name) ||
-        node->system == copies_of(world, database)->lineage.system ||
+        node->system == replication_state_of(world, database)->lineage.system ||
         parameter_get(world, id, ENDPOINT_FAILOVER_AFTER) == UINT64_MAX)
         return false;
     const struct endpoint_node *heir = failover_candidate(world, id, "");
@@ -114,12 +115,12 @@ static void repoint(struct world *world, uint32_t id, struct endpoint_node *node
 
 static void rejoin(struct world *world, uint32_t id, struct endpoint_node *node, uint32_t database)
 {
-    const struct receiver *receiver = &copies_of(world, database)->receiver;
+    const struct receiver *receiver = &replication_state_of(world, database)->receiver;
     if (receiver->streams) {
         node->rejoining = 0;
     } else if (!receiver->anew && receiver->refusal != COPY_FINE &&
                receiver->refusal != COPY_NO_BINLOG &&
-               node->system == copies_of(world, dns_target(world, id))->lineage.system) {
+               node->system == replication_state_of(world, dns_target(world, id))->lineage.system) {
         log_about(world, id, "{0} cannot follow {1}; reinitializing it from a full copy",
                   node->name);
         backup_reinitialize_standby(world, database);
@@ -183,8 +184,8 @@ void failover_responded(struct world *world, uint32_t id, struct endpoint_node *
     const uint32_t database = endpoint_database(world, node);
     if (database == 0)
         return;
-    if (node->system == 0 || copies_of(world, database)->receiver.streams)
-        node->system = copies_of(world, database)->lineage.system;
+    if (node->system == 0 || replication_state_of(world, database)->receiver.streams)
+        node->system = replication_state_of(world, database)->lineage.system;
     if (endpoint->phase == ENDPOINT_WATCHING) {
         if (node->repoint)
             repoint(world, id, node, database);

@@ -12,14 +12,14 @@
 event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum copy_event what,
                     uint64_t number)
 {
-    const struct payload payload = {.u64 = {number, 0, 0, copies_of(world, id)->era}};
+    const struct payload payload = {.u64 = {number, 0, 0, replication_state_of(world, id)->era}};
     return world_after(world, delay_ns, id, (uint8_t)what, &payload);
 }
 
 void copy_work(struct world *world, uint32_t id, uint64_t cost_ns, enum copy_event what,
                uint64_t number)
 {
-    const struct payload payload = {.u64 = {number, 0, 0, copies_of(world, id)->era}};
+    const struct payload payload = {.u64 = {number, 0, 0, replication_state_of(world, id)->era}};
     cpu_run(world, id, cost_ns + 1, (uint8_t)what, &payload);
 }
 
@@ -81,7 +81,7 @@ static uint32_t count_retained_records(const struct world *world, const struct s
 /* Resets the state that refers to log positions which may no longer exist. */
 static void reset_log_positions(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const struct sql_log *log = &sql_of(world, id)->log;
     world_cancel_timer(world, &c->waits.timer);
     c->waits = (struct sync_replication_waits){0};
@@ -95,7 +95,7 @@ static void reset_log_positions(struct world *world, uint32_t id)
 
 static void schedule_replication_tick(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     world_cancel_timer(world, &c->tick);
     c->tick = copy_after(world, id, SECOND_NS, COPY_EVENT_TICK, 0);
 }
@@ -103,7 +103,7 @@ static void schedule_replication_tick(struct world *world, uint32_t id)
 void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t base,
                   enum ledger_cause cause)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct sql *db = sql_of(world, id);
     senders_close(world, id);
     jobs_gone(world, id);
@@ -149,7 +149,7 @@ bool replication_check_source(struct world *world, uint32_t id, const char *name
 
 void copy_promoted(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct sql *db = sql_of(world, id);
     char number[24];
     c->replay.promoting = 0;
@@ -182,13 +182,13 @@ static void demote(struct world *world, uint32_t id)
  * needs a base backup. */
 static void prepare_initial_sync(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t source = replication_source(world, id);
     if (source == 0 || sql_of(world, id)->log.records.count != 0 ||
-        c->lineage.system == copies_of(world, source)->lineage.system)
+        c->lineage.system == replication_state_of(world, source)->lineage.system)
         return;
     if (sql_of(world, source)->log.records.count == 0) {
-        c->lineage = copies_of(world, source)->lineage;
+        c->lineage = replication_state_of(world, source)->lineage;
         ledger_join(world, id, source);
         senders_close(world, id);
     } else if (sql_of(world, id)->phase == SQL_UP) {
@@ -199,7 +199,7 @@ static void prepare_initial_sync(struct world *world, uint32_t id)
 
 void copy_follow(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct sql *db = sql_of(world, id);
     const char *name = sql_text(world, id, SQL_REPLICAOF);
     if (strcmp(name, c->receiver.source) == 0 || backup_is_restoring(world, id))
@@ -228,7 +228,7 @@ void copy_follow(struct world *world, uint32_t id)
 
 void replication_set_running(struct world *world, uint32_t id, bool io, bool sql, bool running)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     if (io && !running) {
         if (r->streams)
             trace(world, id, TRACE_LINK_LOST, replication_source(world, id), 0);
@@ -270,7 +270,7 @@ bool replication_promote(struct world *world, uint32_t id)
 /* Starts a new system identifier and timeline, as initdb does. */
 static void init_lineage(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     c->disk_gone_ns = file_gone_ns(world, id);
     c->lineage = (struct lineage){
         .system = c->disk_gone_ns << 16 ^ (component_at(world, id)->order + 1), .timeline = 1};
@@ -281,7 +281,7 @@ static void init_lineage(struct world *world, uint32_t id)
 void replication_init(struct world *world, uint32_t id)
 {
     struct replication *replication = &sql_of(world, id)->replication;
-    replication->state = arena_take(&world->region, sizeof(struct copies));
+    replication->state = arena_take(&world->region, sizeof(struct replication_state));
     replication->standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
     if (replication->state != 0)
         init_lineage(world, id);
@@ -289,7 +289,8 @@ void replication_init(struct world *world, uint32_t id)
 
 static bool replication_is_running(const struct world *world, uint32_t id)
 {
-    return sql_of(world, id)->replication.state != 0 && copies_of(world, id)->running != 0;
+    return sql_of(world, id)->replication.state != 0 &&
+           replication_state_of(world, id)->running != 0;
 }
 
 void replication_start(struct world *world, uint32_t id)
@@ -297,7 +298,7 @@ void replication_start(struct world *world, uint32_t id)
     struct sql *db = sql_of(world, id);
     if (db->replication.state == 0)
         return;
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     bool standby = *sql_text(world, id, SQL_REPLICAOF) != 0;
     if (c->disk_gone_ns != file_gone_ns(world, id))
         init_lineage(world, id);
@@ -321,7 +322,7 @@ void replication_gone(struct world *world, uint32_t id)
 {
     if (!replication_is_running(world, id))
         return;
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     c->running = 0;
     c->era++;
     senders_close(world, id);
@@ -338,9 +339,9 @@ void replication_removed(struct world *world, uint32_t id)
     if (replication->state == 0)
         return;
     replication_cut(world, id, LOST_COMMAND);
-    vector_clear(&world->region, &copies_of(world, id)->senders);
-    vector_clear(&world->region, &copies_of(world, id)->jobs);
-    arena_give(&world->region, replication->state, sizeof(struct copies));
+    vector_clear(&world->region, &replication_state_of(world, id)->senders);
+    vector_clear(&world->region, &replication_state_of(world, id)->jobs);
+    arena_give(&world->region, replication->state, sizeof(struct replication_state));
     replication->state = 0;
 }
 
@@ -369,7 +370,7 @@ void replication_logged(struct world *world, uint32_t id)
 
 static void tick(struct world *world, uint32_t id)
 {
-    copies_of(world, id)->tick = 0;
+    replication_state_of(world, id)->tick = 0;
     schedule_replication_tick(world, id);
     senders_tick(world, id);
     receiver_tick(world, id);
@@ -382,7 +383,7 @@ static void tick(struct world *world, uint32_t id)
 void replication_answered(struct world *world, uint32_t id, uint32_t session,
                           const struct message *answer)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const bool expected = is_postgres(world, id) || c->replay.session == session;
     const struct payload payload = {.u64 = {0, answer->type, answer->sql.error, c->era}};
     if (expected && (answer->flags & SQL_FATAL) != 0)
@@ -394,7 +395,7 @@ void replication_answered(struct world *world, uint32_t id, uint32_t session,
 void replication_event(struct world *world, uint32_t id, const struct event *event)
 {
     const uint64_t *numbers = event->payload.u64;
-    if (!replication_is_running(world, id) || numbers[3] != copies_of(world, id)->era)
+    if (!replication_is_running(world, id) || numbers[3] != replication_state_of(world, id)->era)
         return;
     switch ((enum copy_event)event_what(event)) {
     case COPY_EVENT_TICK:

@@ -68,7 +68,7 @@ static bool depends(const struct world *world, const struct relay *relay, uint32
 
 static void session_close(struct world *world, uint32_t id)
 {
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     const uint32_t session = replay->session;
     replay->session = 0;
     if (session != 0)
@@ -82,7 +82,7 @@ static void statement_send(struct world *world, uint32_t id)
                                      [CHANGE_UPDATE] = SQL_UPDATE,
                                      [CHANGE_ALTER] = SQL_ALTER,
                                      [CHANGE_DROP] = SQL_DROP};
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     const struct sql_record *record = relay_record(world, &c->relay, c->replay.statement);
     struct message statement =
         sql_message(sql_dialect_of(world, id), (enum sql_type)types[record->change]);
@@ -102,7 +102,7 @@ static void statement_send(struct world *world, uint32_t id)
 /* Returns false if the next transaction has to wait for a worker to finish. */
 static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const uint32_t first = c->relay.dispatched + 1, last = transaction_end(world, &c->relay, first);
     bool alone = false;
     if (errant_is_own(world, id, relay_record(world, &c->relay, first)))
@@ -131,7 +131,7 @@ static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
  * ones are in the log. */
 static void skip_own(struct world *world, uint32_t id, uint32_t received)
 {
-    struct relay *relay = &copies_of(world, id)->relay;
+    struct relay *relay = &replication_state_of(world, id)->relay;
     while (relay->records.count != 0 && relay->dispatched < received &&
            errant_is_own(world, id, relay_record(world, relay, relay->dispatched + 1)) &&
            relay_committed(world, id) == relay->dispatched &&
@@ -143,7 +143,7 @@ static void skip_own(struct world *world, uint32_t id, uint32_t received)
 
 static void parse(struct world *world, uint32_t id, uint32_t received)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint64_t bytes = 0;
     uint32_t last = c->relay.parsed;
     while (last < received && bytes < REPLAY_STEP_BYTES)
@@ -157,7 +157,7 @@ static void parse(struct world *world, uint32_t id, uint32_t received)
 void apply_next(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const uint32_t received = relay_received(world, id, NULL);
     if (db->log.errant.count != 0 && !c->replay.stopped && sql_serves(db))
         skip_own(world, id, received);
@@ -188,7 +188,7 @@ void apply_next(struct world *world, uint32_t id)
 
 void apply_executed(struct world *world, uint32_t id, uint32_t last)
 {
-    const struct relay *relay = &copies_of(world, id)->relay;
+    const struct relay *relay = &replication_state_of(world, id)->relay;
     relay_record(world, relay, last)->flags |= EXECUTED;
     for (uint32_t position; (position = relay_committed(world, id)) < relay->dispatched;) {
         const uint32_t end = transaction_end(world, relay, position + 1);
@@ -203,7 +203,7 @@ void apply_executed(struct world *world, uint32_t id, uint32_t last)
 
 static void stop_with_error(struct world *world, uint32_t id, enum sql_error error)
 {
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     char words[160];
     replay->stopped = 1;
     replay->error = error;
@@ -214,7 +214,7 @@ static void stop_with_error(struct world *world, uint32_t id, enum sql_error err
 
 void apply_error_add(struct text *text, const struct world *world, uint32_t id)
 {
-    const struct replay *replay = &copies_of(world, id)->replay;
+    const struct replay *replay = &replication_state_of(world, id)->replay;
     if (replay->error != SQL_FINE)
         sql_error_add(text, world, sql_dialect_of(world, id), (enum sql_error)replay->error,
                       replay->error_table);
@@ -222,7 +222,7 @@ void apply_error_add(struct text *text, const struct world *world, uint32_t id)
 
 void apply_answered(struct world *world, uint32_t id, bool failed, enum sql_error error)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     if (c->replay.statement == 0)
         return;
     if (failed) {
@@ -250,7 +250,7 @@ void apply_answered(struct world *world, uint32_t id, bool failed, enum sql_erro
 /* Like STOP REPLICA, this lets the workers finish the transactions that they have. */
 void apply_set_running(struct world *world, uint32_t id, bool running)
 {
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     replay->stopped = !running;
     if (running)
         replay->error = replay->retries = 0;

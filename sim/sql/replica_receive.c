@@ -14,7 +14,7 @@
 
 void receiver_close(struct world *world, uint32_t id)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     if (r->socket != 0 && sql_of(world, id)->phase != SQL_DOWN)
         tcp_close(world, r->socket, id);
     if (r->copying)
@@ -26,7 +26,7 @@ void receiver_close(struct world *world, uint32_t id)
 /* Both databases reconnect at once when a stream breaks, and then at intervals. */
 static void receiver_retry(struct world *world, uint32_t id)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     uint64_t delay_ns =
         is_postgres(world, id) ? POSTGRES_RETRY_NS : sql_of(world, id)->set.connect_retry_ns;
     if (r->streams) {
@@ -40,7 +40,7 @@ static void receiver_retry(struct world *world, uint32_t id)
 
 static void handle_connection_failure(struct world *world, uint32_t id)
 {
-    const struct receiver *r = &copies_of(world, id)->receiver;
+    const struct receiver *r = &replication_state_of(world, id)->receiver;
     if (r->streams)
         copy_log(world, id,
                  "FATAL:  could not receive data from WAL stream: server closed the connection "
@@ -58,7 +58,7 @@ static void handle_connection_failure(struct world *world, uint32_t id)
 
 void receiver_connect(struct world *world, uint32_t id)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     if (r->socket != 0 || r->copying || r->stopped || *r->source == 0)
         return;
     world_cancel_timer(world, &r->retry);
@@ -72,7 +72,7 @@ void receiver_connect(struct world *world, uint32_t id)
 
 static void start_send(struct world *world, uint32_t id)
 {
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     struct message message = copy_message(COPY_START, 120);
     struct copy_start *start = payload_write(world, &message, sizeof *start);
     if (start == NULL)
@@ -85,7 +85,7 @@ static void start_send(struct world *world, uint32_t id)
 
 static void status_send(struct world *world, uint32_t id, bool force)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     const struct sql_log *log = &sql_of(world, id)->log;
     /* MySQL reports only the position of its relay log. */
     bool all = is_postgres(world, id);
@@ -106,13 +106,13 @@ static void status_send(struct world *world, uint32_t id, bool force)
 
 void receiver_report_progress(struct world *world, uint32_t id)
 {
-    if (copies_of(world, id)->receiver.streams)
+    if (replication_state_of(world, id)->receiver.streams)
         status_send(world, id, false);
 }
 
 void receiver_tick(struct world *world, uint32_t id)
 {
-    const struct receiver *r = &copies_of(world, id)->receiver;
+    const struct receiver *r = &replication_state_of(world, id)->receiver;
     if (r->socket == 0)
         return;
     if (world->now_ns - r->heard_ns >= TIMEOUT_NS) {
@@ -145,7 +145,7 @@ static const char *const mysql_refusals[] = {
 
 const char *receiver_error(const struct world *world, uint32_t id)
 {
-    const struct receiver *r = &copies_of(world, id)->receiver;
+    const struct receiver *r = &replication_state_of(world, id)->receiver;
     if (r->refusal != COPY_FINE)
         return (is_postgres(world, id) ? postgres_refusals : mysql_refusals)[r->refusal];
     if (!r->failed)
@@ -173,7 +173,7 @@ static void fork_log(struct world *world, uint32_t id, uint32_t timeline)
     text_add(&text, "LOG:  new timeline ");
     text_printf(&text,
                 "%u forked off current database system timeline %u before current recovery point ",
-                timeline, copies_of(world, id)->lineage.timeline);
+                timeline, replication_state_of(world, id)->lineage.timeline);
     lsn_add(&text, sql_of(world, id)->log.end);
     component_log_often(world, id, line);
 }
@@ -182,7 +182,7 @@ static void fork_log(struct world *world, uint32_t id, uint32_t timeline)
 static void handle_primary_rejection(struct world *world, uint32_t id,
                                      const struct message *message)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     if (c->receiver.refusal != message->wal.state)
         trace(world, id, TRACE_SQL_CANNOT_FOLLOW, replication_source(world, id), 0);
     c->receiver.refusal = message->wal.state;
@@ -208,7 +208,7 @@ static void copy_failed(struct world *world, uint32_t id, bool full)
 
 static void receive_base_backup_chunk(struct world *world, uint32_t id, const struct message *piece)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct receiver *r = &c->receiver;
     uint32_t file =
         r->copying ? file_find(world, id, COPY_INCOMING) : file_create(world, id, COPY_INCOMING);
@@ -231,7 +231,7 @@ static void receive_base_backup_chunk(struct world *world, uint32_t id, const st
 
 void receiver_copied(struct world *world, uint32_t id, bool failed)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct receiver *r = &c->receiver;
     if (r->copying != 2)
         return;
@@ -255,9 +255,10 @@ void receiver_copied(struct world *world, uint32_t id, bool failed)
 void backup_reinitialize_standby(struct world *world, uint32_t id)
 {
     receiver_close(world, id);
-    copies_of(world, id)->receiver.anew = 1;
-    copies_of(world, id)->receiver.stopped = 0;
-    copies_of(world, id)->receiver.retry = copy_after(world, id, 0, COPY_EVENT_CONNECT, 0);
+    replication_state_of(world, id)->receiver.anew = 1;
+    replication_state_of(world, id)->receiver.stopped = 0;
+    replication_state_of(world, id)->receiver.retry =
+        copy_after(world, id, 0, COPY_EVENT_CONNECT, 0);
 }
 
 /* --- Streaming -------------------------------------------------------------------------------- */
@@ -265,7 +266,7 @@ void backup_reinitialize_standby(struct world *world, uint32_t id)
 static void stream_began(struct world *world, uint32_t id, const struct message *message)
 {
     const struct lineage *lineage = payload_of(world, message);
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     struct receiver *r = &c->receiver;
     uint32_t source = tcp_peer(world, r->socket, id);
     char words[80];
@@ -297,14 +298,15 @@ static void receive_log_records(struct world *world, uint32_t id, const struct m
     } else if (!relay_append(world, id, records, count)) {
         copy_log(world, id, NULL, "[ERROR] Replica I/O: Relay log write failure", NULL);
         trace(world, id, TRACE_LINK_LOST, replication_source(world, id), 0);
-        copies_of(world, id)->receiver.streams = 0; /* An immediate retry would fail again. */
+        replication_state_of(world, id)->receiver.streams =
+            0; /* An immediate retry would fail again. */
         receiver_retry(world, id);
     }
 }
 
 static void receiver_read(struct world *world, uint32_t id)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     const struct sql *db = sql_of(world, id);
     uint32_t received_before = relay_received(world, id, NULL);
     struct message message;
@@ -332,7 +334,7 @@ static void receiver_read(struct world *world, uint32_t id)
 
 void receiver_socket(struct world *world, uint32_t id, enum socket_event what)
 {
-    struct receiver *r = &copies_of(world, id)->receiver;
+    struct receiver *r = &replication_state_of(world, id)->receiver;
     if (what == SOCKET_FAILED || what == SOCKET_RESET)
         r->socket = 0;
     if (what == SOCKET_CONNECTED)

@@ -17,7 +17,7 @@ uint32_t relay_committed(const struct world *world, uint32_t id)
 
 uint32_t relay_received(const struct world *world, uint32_t id, struct sql_record *last)
 {
-    const struct relay *relay = &copies_of(world, id)->relay;
+    const struct relay *relay = &replication_state_of(world, id)->relay;
     const uint32_t count = relay->records.count;
     const uint32_t position = count != 0 ? relay->base + count : relay_committed(world, id);
     if (last != NULL)
@@ -40,7 +40,7 @@ uint32_t replication_received(const struct world *world, uint32_t id, uint32_t s
 bool relay_append(struct world *world, uint32_t id, const struct sql_record *records,
                   uint32_t count)
 {
-    struct relay *relay = &copies_of(world, id)->relay;
+    struct relay *relay = &replication_state_of(world, id)->relay;
     uint64_t written, bytes = 0;
     uint32_t file = file_find(world, id, RELAY_FILE);
     for (uint32_t i = 0; i < count; i++)
@@ -66,7 +66,7 @@ bool relay_append(struct world *world, uint32_t id, const struct sql_record *rec
 
 void relay_purge(struct world *world, uint32_t id)
 {
-    struct relay *relay = &copies_of(world, id)->relay;
+    struct relay *relay = &replication_state_of(world, id)->relay;
     const struct sql *db = sql_of(world, id);
     if (relay->records.count == 0)
         return;
@@ -91,7 +91,7 @@ void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     if (sql_of(world, id)->replication.state == 0 || is_postgres(world, id))
         return;
-    struct relay *relay = &copies_of(world, id)->relay;
+    struct relay *relay = &replication_state_of(world, id)->relay;
     const uint32_t file = file_find(world, id, RELAY_FILE), committed = relay_committed(world, id);
     uint64_t kept = cause == LOST_KILL || cause == LOST_SHUTDOWN ? relay->file_bytes : 0;
     if (cause == LOST_POWER && file != 0)

@@ -22,7 +22,7 @@ static bool needs_table_lock(const struct sql_record *record)
 static bool prunes(const struct world *world, uint32_t id, const struct sql_record *record)
 {
     return record->change == CHANGE_UPDATE && !sql_of(world, id)->set.standby_feedback &&
-           record->time_ns >= copies_of(world, id)->replay.pruned_ns + PRUNE_NS;
+           record->time_ns >= replication_state_of(world, id)->replay.pruned_ns + PRUNE_NS;
 }
 
 /* Applications read with READ COMMITTED, but an admin session's transaction keeps its first
@@ -72,7 +72,7 @@ static bool lock_waits(struct world *world, uint32_t id, const struct sql_record
 static bool must_wait(struct world *world, uint32_t id, const struct sql_record *record)
 {
     const struct sql *db = sql_of(world, id);
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     uint64_t delay_ns = db->set.standby_delay_ns;
     uint64_t waited_ns = world->now_ns - replay->receipt_ns;
     bool waits = needs_table_lock(record) && lock_waits(world, id, record, waited_ns >= delay_ns);
@@ -127,7 +127,7 @@ static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *confl
 void replay_next(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     if (!is_postgres(world, id)) {
         if (db->replication.standby)
             apply_next(world, id);
@@ -164,7 +164,7 @@ void replay_next(struct world *world, uint32_t id)
 
 void replay_resume(struct world *world, uint32_t id)
 {
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     if (replay->conflict == 0)
         return;
     world_cancel_timer(world, &replay->conflict);
@@ -186,12 +186,12 @@ static void wal_apply(struct world *world, uint32_t id, uint32_t end)
 
 void replay_done(struct world *world, uint32_t id, uint64_t number)
 {
-    struct replay *replay = &copies_of(world, id)->replay;
+    struct replay *replay = &replication_state_of(world, id)->replay;
     if (is_postgres(world, id))
         wal_apply(world, id, (uint32_t)number);
-    else if (number > copies_of(world, id)->relay.parsed &&
+    else if (number > replication_state_of(world, id)->relay.parsed &&
              number <= relay_received(world, id, NULL))
-        copies_of(world, id)->relay.parsed = (uint32_t)number;
+        replication_state_of(world, id)->relay.parsed = (uint32_t)number;
     replay->busy = 0;
     if ((number & PRUNES) != 0)
         replay->horizon_ns = world->now_ns;

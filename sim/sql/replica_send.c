@@ -21,7 +21,7 @@ static void sender_close(struct world *world, uint32_t id, struct sender *sender
 
 void senders_close(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     for (uint32_t i = 0; i < c->senders.count; i++)
         sender_close(world, id, sender_at(world, c, i));
 }
@@ -40,7 +40,7 @@ static void lineage_add(struct world *world, uint32_t id, struct message *messag
 {
     struct lineage *lineage = payload_write(world, message, sizeof *lineage);
     if (lineage != NULL)
-        *lineage = copies_of(world, id)->lineage;
+        *lineage = replication_state_of(world, id)->lineage;
     /* The database may be removed while this message is in transit. */
     message->wal.state = sql_of(world, id)->member;
 }
@@ -94,7 +94,7 @@ static void reject_standby(struct world *world, uint32_t id, struct sender *send
 {
     struct message message = copy_message(COPY_REFUSED, 120);
     message.wal.state = why;
-    message.wal.first = copies_of(world, id)->lineage.timeline;
+    message.wal.first = replication_state_of(world, id)->lineage.timeline;
     tcp_send(world, sender->socket, id, &message);
     sender_close(world, id, sender);
 }
@@ -122,14 +122,14 @@ static void sender_send(struct world *world, uint32_t id, struct sender *sender)
 
 void senders_send(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     for (uint32_t i = 0; i < c->senders.count; i++)
         sender_send(world, id, sender_at(world, c, i));
 }
 
 void senders_tick(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const struct message alive = copy_message(COPY_KEEPALIVE, FRAME_BYTES);
     for (uint32_t i = 0; i < c->senders.count; i++) {
         struct sender *sender = sender_at(world, c, i);
@@ -148,7 +148,7 @@ void senders_tick(struct world *world, uint32_t id)
 
 bool replication_delays_shutdown(const struct world *world, uint32_t id)
 {
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     for (uint32_t i = 0; i < c->senders.count && is_postgres(world, id); i++) {
         const struct sender *sender = sender_at(world, c, i);
         if (sender->state == SENDER_STREAMING && sender->has[1] < sql_log_shippable(world, id))
@@ -165,7 +165,7 @@ static enum copy_refusal check_replication_start(const struct world *world, uint
     const struct sql *db = sql_of(world, id);
     if (!is_postgres(world, id) && !db->set.log_bin)
         return COPY_NO_BINLOG;
-    if (start->lineage.system != copies_of(world, id)->lineage.system &&
+    if (start->lineage.system != replication_state_of(world, id)->lineage.system &&
         (start->count != 0 || db->log.records.count != 0))
         return COPY_FOREIGN;
     if (start->count > db->log.records.count ||
@@ -181,13 +181,14 @@ static bool needs_copy(const struct world *world, uint32_t id, const struct copy
         return false;
     if (why == COPY_FOREIGN && start->count == 0)
         return true;
-    return start->anew || (why != COPY_FINE && why != COPY_FOREIGN &&
-                           start->lineage.loaded_ns < copies_of(world, id)->lineage.loaded_ns);
+    return start->anew ||
+           (why != COPY_FINE && why != COPY_FOREIGN &&
+            start->lineage.loaded_ns < replication_state_of(world, id)->lineage.loaded_ns);
 }
 
 static void stream_begin(struct world *world, uint32_t id, struct sender *sender, uint32_t count)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const struct sql *db = sql_of(world, id);
     struct message answer = copy_message(COPY_STREAMS, FRAME_BYTES);
     lineage_add(world, id, &answer);
@@ -226,7 +227,7 @@ static void handle_replication_start(struct world *world, uint32_t id, struct se
 /* Returns the index of a free sender, after closing any earlier connection of the same standby. */
 static uint32_t allocate_sender(struct world *world, uint32_t id, uint32_t peer)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t position = c->senders.count;
     for (uint32_t i = c->senders.count; i-- > 0;) {
         struct sender *sender = sender_at(world, c, i);
@@ -243,7 +244,7 @@ static uint32_t allocate_sender(struct world *world, uint32_t id, uint32_t peer)
 void replication_accept(struct world *world, uint32_t id, uint32_t socket,
                         const struct message *first)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t peer = tcp_peer(world, socket, id);
     bool accepts = c->running && sql_of(world, id)->phase == SQL_UP && first->type == COPY_START &&
                    component_is_process(world, peer);
@@ -266,7 +267,7 @@ void replication_accept(struct world *world, uint32_t id, uint32_t socket,
 static void handle_standby_status(struct world *world, uint32_t id, struct sender *sender,
                                   const struct message *status)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     if (sender->state < SENDER_CATCHUP)
         return;
     sender->has[0] = status->wal.written;
@@ -281,7 +282,7 @@ static void handle_standby_status(struct world *world, uint32_t id, struct sende
 
 void senders_socket(struct world *world, uint32_t id, uint32_t i, enum socket_event what)
 {
-    struct sender *sender = sender_at(world, copies_of(world, id), i);
+    struct sender *sender = sender_at(world, replication_state_of(world, id), i);
     struct message message;
     if (what == SOCKET_RESET)
         sender->socket = 0;

@@ -4,7 +4,7 @@
  */
 #include "sim/sql/replica_state.h"
 
-uint32_t slot_of_standby(const struct copies *c, const char *name)
+uint32_t slot_of_standby(const struct replication_state *c, const char *name)
 {
     for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
         if (*c->slots[i].name != 0 && text_same_key(c->slots[i].name, name))
@@ -12,7 +12,7 @@ uint32_t slot_of_standby(const struct copies *c, const char *name)
     return 0;
 }
 
-static bool is_active(const struct world *world, const struct copies *c, uint32_t slot)
+static bool is_active(const struct world *world, const struct replication_state *c, uint32_t slot)
 {
     for (uint32_t i = 0; i < c->senders.count; i++)
         if (sender_at(world, c, i)->slot == slot)
@@ -22,7 +22,7 @@ static bool is_active(const struct world *world, const struct copies *c, uint32_
 
 enum slot_result replication_slot_create(struct world *world, uint32_t id, const char *name)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     size_t length = 0;
     while (name[length] != 0 && strchr("abcdefghijklmnopqrstuvwxyz0123456789_", name[length]))
         length++;
@@ -45,7 +45,7 @@ enum slot_result replication_slot_create(struct world *world, uint32_t id, const
 
 enum slot_result replication_slot_drop(struct world *world, uint32_t id, const char *name)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t slot = slot_of_standby(c, name);
     if (slot == 0)
         return SLOT_UNKNOWN;
@@ -73,7 +73,7 @@ static bool is_removed(const struct world *world, uint32_t id, const struct slot
 
 void slots_tick(struct world *world, uint32_t id)
 {
-    struct slot *slots = copies_of(world, id)->slots;
+    struct slot *slots = replication_state_of(world, id)->slots;
     for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++) {
         if (*slots[i].name == 0 || slots[i].lost || !is_removed(world, id, &slots[i]))
             continue;
@@ -87,7 +87,7 @@ void slots_tick(struct world *world, uint32_t id)
 
 bool replication_slot_row(const struct world *world, uint32_t id, uint32_t i, struct slot_row *row)
 {
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     const struct sql *db = sql_of(world, id);
     for (uint32_t at = 0; at < REPLICATION_SLOTS_MAX; at++) {
         const struct slot *slot = &c->slots[at];
@@ -118,14 +118,14 @@ uint64_t replication_slot_bytes(const struct world *world, uint32_t id)
 {
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < REPLICATION_SLOTS_MAX; i++)
-        bytes =
-            larger(bytes, slot_retained_bytes(sql_of(world, id), &copies_of(world, id)->slots[i]));
+        bytes = larger(bytes, slot_retained_bytes(sql_of(world, id),
+                                                  &replication_state_of(world, id)->slots[i]));
     return bytes;
 }
 
 uint64_t replication_retained_bytes(const struct world *world, uint32_t id)
 {
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     const struct sql *db = sql_of(world, id);
     uint64_t bytes = replication_slot_bytes(world, id);
     if (db->set.archive_mode && !db->replication.standby)

@@ -157,7 +157,7 @@ struct archiver {
     uint32_t busy, tries;
 };
 
-struct copies {
+struct replication_state {
     struct lineage lineage;
     struct vector senders, jobs;
     struct slot slots[REPLICATION_SLOTS_MAX];
@@ -172,11 +172,11 @@ struct copies {
     event_id tick;
 };
 
-static inline struct copies *copies_of(const struct world *world, uint32_t id)
+static inline struct replication_state *replication_state_of(const struct world *world, uint32_t id)
 {
     return arena_at(&world->region, sql_of(world, id)->replication.state);
 }
-static inline struct sender *sender_at(const struct world *world, const struct copies *c,
+static inline struct sender *sender_at(const struct world *world, const struct replication_state *c,
                                        uint32_t i)
 {
     return vector_at_sized(&world->region, &c->senders, i, sizeof(struct sender));
@@ -271,9 +271,9 @@ void standby_locks_recover(struct world *world, uint32_t id);
 void waits_changed(struct world *world, uint32_t id);
 void waits_standby_progressed(struct world *world, uint32_t id);
 void waits_timer(struct world *world, uint32_t id);
-bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t sender);
+bool waits_is_sync(const struct world *world, const struct replication_state *c, uint32_t sender);
 /* Returns the index + 1, or 0. */
-uint32_t slot_of_standby(const struct copies *c, const char *name);
+uint32_t slot_of_standby(const struct replication_state *c, const char *name);
 void slots_tick(struct world *world, uint32_t id);
 
 /* --- backup_vault.c --------------------------------------------------------------------------- */

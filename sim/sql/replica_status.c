@@ -6,7 +6,7 @@
 
 uint32_t replication_replicas(const struct world *world, uint32_t id)
 {
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     uint32_t count = 0;
     for (uint32_t i = 0; i < c->senders.count; i++)
         count += sender_at(world, c, i)->state >= SENDER_CATCHUP;
@@ -60,7 +60,8 @@ struct replication_lag replication_lag(const struct world *world, uint32_t id)
     return worst;
 }
 
-static const char *sync_state(const struct world *world, const struct copies *c, uint32_t i)
+static const char *sync_state(const struct world *world, const struct replication_state *c,
+                              uint32_t i)
 {
     if (sender_at(world, c, i)->priority == 0)
         return "async";
@@ -72,7 +73,7 @@ static const char *sync_state(const struct world *world, const struct copies *c,
 bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct replica_row *row)
 {
     static const char *const states[] = {"", "backup", "catchup", "streaming"};
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     const struct sql *db = sql_of(world, id);
     for (uint32_t at = 0; at < c->senders.count; at++) {
         const struct sender *sender = sender_at(world, c, at);
@@ -95,9 +96,9 @@ bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct 
 
 bool replication_receiver(const struct world *world, uint32_t id, struct receiver_row *row)
 {
-    const struct receiver *r = &copies_of(world, id)->receiver;
+    const struct receiver *r = &replication_state_of(world, id)->receiver;
     const struct sql *db = sql_of(world, id);
-    const struct copies *c = copies_of(world, id);
+    const struct replication_state *c = replication_state_of(world, id);
     struct sql_record received, shown = {0};
     if (!db->replication.standby)
         return false;

@@ -83,7 +83,7 @@ static bool is_sync_candidate(const struct sender *sender)
     return sender->state == SENDER_STREAMING && sender->priority != 0;
 }
 
-bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t sender)
+bool waits_is_sync(const struct world *world, const struct replication_state *c, uint32_t sender)
 {
     const struct sender *own = sender_at(world, c, sender);
     uint32_t before = 0;
@@ -97,7 +97,8 @@ bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t s
 
 /* Returns the last position that enough synchronous standbys have reached, or 0 if no new
  * position qualifies. */
-static uint32_t quorum_position(const struct world *world, const struct copies *c, unsigned stage)
+static uint32_t quorum_position(const struct world *world, const struct replication_state *c,
+                                unsigned stage)
 {
     uint32_t best = 0;
     for (uint32_t i = 0; i < c->senders.count; i++) {
@@ -122,15 +123,15 @@ static bool semi_sync_is_set(const struct sql *db)
 bool replication_semi_sync(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    return semi_sync_is_set(db) && copies_of(world, id)->running &&
-           !copies_of(world, id)->waits.alone;
+    return semi_sync_is_set(db) && replication_state_of(world, id)->running &&
+           !replication_state_of(world, id)->waits.alone;
 }
 
 /* Updates the confirmed position, and returns whether it advanced. Semi-sync switches back on
  * when a replica has caught up. */
 static bool semi_sync_update(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     uint32_t before = c->waits.confirmed[0];
     for (uint32_t i = 0; i < c->senders.count; i++) {
         const struct sender *sender = sender_at(world, c, i);
@@ -148,7 +149,7 @@ static bool semi_sync_update(struct world *world, uint32_t id)
 void waits_timer(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    struct sync_replication_waits *waits = &copies_of(world, id)->waits;
+    struct sync_replication_waits *waits = &replication_state_of(world, id)->waits;
     uint64_t since_ns = waits->oldest_ns;
     world_cancel_timer(world, &waits->timer);
     if (waits->oldest <= waits->confirmed[0] || !replication_semi_sync(world, id))
@@ -171,7 +172,7 @@ void waits_timer(struct world *world, uint32_t id)
 
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position)
 {
-    struct sync_replication_waits *waits = &copies_of(world, id)->waits;
+    struct sync_replication_waits *waits = &replication_state_of(world, id)->waits;
     if (is_postgres(world, id))
         return waits->wanted == 0 || level < SQL_LEVEL_REMOTE_WRITE ||
                position <= waits->confirmed[level - SQL_LEVEL_REMOTE_WRITE];
@@ -189,7 +190,7 @@ bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint
 
 void waits_standby_progressed(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     bool advanced = semi_sync_is_set(sql_of(world, id)) && semi_sync_update(world, id);
     for (unsigned stage = 0; stage < 3 && c->waits.wanted != 0; stage++) {
         uint32_t reached = quorum_position(world, c, stage);
@@ -204,7 +205,7 @@ void waits_standby_progressed(struct world *world, uint32_t id)
 
 void waits_changed(struct world *world, uint32_t id)
 {
-    struct copies *c = copies_of(world, id);
+    struct replication_state *c = replication_state_of(world, id);
     const char *words = is_postgres(world, id) ? sql_text(world, id, SQL_STANDBY_NAMES) : "";
     struct standby_names names;
     names_read(words, "", &names);

@@ -151,15 +151,15 @@ void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder
     to->requests = duplicate(live->requests, live->requests != NULL, sizeof *live->requests);
 }
 
-void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage)
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct frame_context *frame)
 {
-    stage->recorded = true;
-    stage->looks[0] = &snapshot->look;
-    stage->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
-    stage->news = snapshot->news;
-    stage->news_count = snapshot->news_count;
-    stage->capture = snapshot->capture;
-    stage->requests = snapshot->requests;
+    frame->recorded = true;
+    frame->looks[0] = &snapshot->look;
+    frame->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
+    frame->news = snapshot->news;
+    frame->news_count = snapshot->news_count;
+    frame->capture = snapshot->capture;
+    frame->requests = snapshot->requests;
 }
 
 void trial_snapshot_free(struct trial_snapshot *snapshot)

@@ -39,8 +39,8 @@ void recorder_on_trace_record(struct recorder *recorder, struct world *world,
 void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
                          struct session *session, uint32_t variant);
 /* Makes the stage show the snapshot, in place of the model's session. */
-struct stage;
-void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage);
+struct frame_context;
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct frame_context *frame);
 void trial_snapshot_free(struct trial_snapshot *snapshot); /* Accepts NULL. */
 
 #endif

@@ -178,7 +178,7 @@ static void append_first_figure(struct text *to, const struct caption_source *so
 
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
     const struct live_row *row = explore->player.rows[0];
     const struct caption_source source = {explore, &row->shown, EXPERIMENT_NONE, model->language,
@@ -196,9 +196,9 @@ void explore_make_running_caption(struct explore_caption *caption, const struct 
                     downtime);
         append_total_downtime(&headline, &row->shown.result, model->language);
         text_add(&headline, ".");
-    } else if (explore_prepare_stage_from_snapshot(&stage, model)) {
+    } else if (explore_prepare_stage_from_snapshot(&frame, model)) {
         const struct system_caption system =
-            caption_of_system(&stage, 0, RUNNING_CAPTION_COLUMNS, false);
+            caption_of_system(&frame, 0, RUNNING_CAPTION_COLUMNS, false);
         ui_unstyled(caption->headline, sizeof caption->headline, system.headline);
         ui_unstyled(caption->detail, sizeof caption->detail, system.detail);
     }

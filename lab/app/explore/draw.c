@@ -155,12 +155,12 @@ void explore_format_caption(struct text *to, const struct model *model, const st
 }
 
 /* The picture's own targets, such as a handshake, come first. */
-static void mark_component_target(const struct stage *stage, struct canvas *canvas,
+static void mark_component_target(const struct frame_context *frame, struct canvas *canvas,
                                   const struct ui_part *part)
 {
     const struct part *component =
-        part->box.component ? look_part(stage->looks[0], part->box.component) : NULL;
-    if (!component || !explore_has_component_menu(explore_get_state(stage->model), component->id))
+        part->box.component ? look_part(frame->looks[0], part->box.component) : NULL;
+    if (!component || !explore_has_component_menu(explore_get_state(frame->model), component->id))
         return;
     for (int row = part->area.row; row < part->area.row + part->area.rows; row++)
         for (int column = part->area.column; column < part->area.column + part->area.columns;
@@ -171,7 +171,8 @@ static void mark_component_target(const struct stage *stage, struct canvas *canv
                     (struct spot){SPOT_ITEM, EXPLORE_FIRST_COMPONENT + (int32_t)component->id});
 }
 
-static void draw_stage_picture_in_area(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_stage_picture_in_area(struct frame_context *frame, struct canvas *canvas,
+                                       struct rect area)
 {
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
@@ -179,9 +180,9 @@ static void draw_stage_picture_in_area(struct stage *stage, struct canvas *canva
     struct ui_parts parts = {.keeps_legends = true};
     part.parts = &parts;
     part.origin_row = part.origin_column = 0;
-    picture_draw_stage(stage, &part);
+    picture_draw_stage(frame, &part);
     for (int i = parts.count; i-- > 0;)
-        mark_component_target(stage, &part, &parts.list[i]);
+        mark_component_target(frame, &part, &parts.list[i]);
     ui_part_end(&part, canvas, area);
 }
 
@@ -207,17 +208,17 @@ static void draw_button_row(const struct model *model, struct canvas *canvas, st
 
 void explore_draw_preview(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct stepper *stepper = explore_get_state(model)->stepper;
     if (stepper && !stepper->error.id)
         stepper_draw_requests(model, canvas, ui_whole(canvas), NULL);
-    else if (explore_prepare_stage_from_snapshot(&stage, model))
-        picture_draw_stage(&stage, canvas);
+    else if (explore_prepare_stage_from_snapshot(&frame, model))
+        picture_draw_stage(&frame, canvas);
 }
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
     struct rect areas[EXPLORE_PARTS];
@@ -240,8 +241,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
-    if (explore_prepare_stage_from_snapshot(&stage, model))
-        draw_stage_picture_in_area(&stage, canvas, areas[EXPLORE_PICTURE]);
+    if (explore_prepare_stage_from_snapshot(&frame, model))
+        draw_stage_picture_in_area(&frame, canvas, areas[EXPLORE_PICTURE]);
     if (rows[EXPLORE_TIMELINE])
         explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);
     if (!hides_charts(explore))

@@ -17,7 +17,7 @@
 #define EXPLORE_LABEL_BYTES 256
 #define EXPLORE_TABLE_BYTES 32768 /* Any table fits, as text or as Markdown. */
 
-struct stage;
+struct frame_context;
 struct stepper;
 
 struct explore_host {
@@ -306,14 +306,15 @@ bool explore_shows_table(const struct model *model);
 void explore_copy_markdown(struct model *model);
 void explore_open_sandbox(struct model *model);
 
-/* --- Drawing (draw.c, picture_state.c) and --plain (plain.c) ------------------------------------------ */
+/* --- Drawing (draw.c, picture_state.c) and --plain (plain.c)
+ * ------------------------------------------ */
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Draws only the picture, for home's card. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
 bool explore_counts_orders(const struct look *look);
 /* Returns false before the first frame, and for the stepper. */
-bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model *model);
+bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const struct model *model);
 
 /* Appends the selected setting, then the other changed settings and the faults, on one line. */
 void explore_append_heading(struct text *to, const struct explore *explore, enum language language);

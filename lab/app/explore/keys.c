@@ -131,10 +131,10 @@ static bool has_other_tabs(const struct model *model)
 
 static unsigned count_picture_items(const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct picture *picture = explore_get_current_picture(explore_get_state(model));
-    return picture->count_items && explore_prepare_stage_from_snapshot(&stage, model)
-               ? picture->count_items(&stage)
+    return picture->count_items && explore_prepare_stage_from_snapshot(&frame, model)
+               ? picture->count_items(&frame)
                : 0;
 }
 

@@ -18,28 +18,28 @@ static const char *choose_stage_unit(const struct picture *picture, const struct
     return figures_users_write(look) ? "writes" : "requests";
 }
 
-bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model *model)
+bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     const struct player *player = &explore->player;
     const struct trial_snapshot *snapshot = player->snapshot;
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    stage_init(stage, model);
+    frame_context_init(frame, model);
     if (!snapshot)
         return false;
-    trial_snapshot_show(snapshot, stage);
-    stage->picture = explore_get_current_picture(explore);
-    stage->unit = choose_stage_unit(stage->picture, &snapshot->look);
-    stage->exploring = true;
+    trial_snapshot_show(snapshot, frame);
+    frame->picture = explore_get_current_picture(explore);
+    frame->unit = choose_stage_unit(frame->picture, &snapshot->look);
+    frame->exploring = true;
     const struct experiment_plan *past = &player->rows[0]->shown.plan;
     uint64_t beats =
         model->reduces_motion ? 0 : player->pace.played_ns * BEATS_PER_SECOND / SECOND_NS;
-    stage->beat = player->is_playing ? 1 + (unsigned)beats : 0;
-    stage->fault_ns = past->fault_count ? past->faults[0].time_ns : 0;
-    stage->span_ns = player->clip_ns ? player->clip_ns : explore->experiment->length_ns / 2;
-    stage->previous_span_ns = explore->previous_span_ns;
-    stage->max_at_risk = live_chart_find_max_at_risk(explore);
-    stage->selected = explore->selected;
-    stage->detail = stop && !explore->selected ? stop->detail : NULL;
+    frame->beat = player->is_playing ? 1 + (unsigned)beats : 0;
+    frame->fault_ns = past->fault_count ? past->faults[0].time_ns : 0;
+    frame->span_ns = player->clip_ns ? player->clip_ns : explore->experiment->length_ns / 2;
+    frame->previous_span_ns = explore->previous_span_ns;
+    frame->max_at_risk = live_chart_find_max_at_risk(explore);
+    frame->selected = explore->selected;
+    frame->detail = stop && !explore->selected ? stop->detail : NULL;
     return true;
 }

@@ -181,10 +181,10 @@ void explore_copy_markdown(struct model *model)
 
 static struct kept_picture capture_picture_for_sandbox(const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
-    explore_prepare_stage_from_snapshot(&stage, model);
-    return (struct kept_picture){explore_get_current_picture(explore_get_state(model)), stage.unit,
-                                 .exploring = true, stage.span_ns, stage.max_at_risk};
+    static struct frame_context frame; /* It is too large for the stack. */
+    explore_prepare_stage_from_snapshot(&frame, model);
+    return (struct kept_picture){explore_get_current_picture(explore_get_state(model)), frame.unit,
+                                 .exploring = true, frame.span_ns, frame.max_at_risk};
 }
 
 void explore_open_sandbox(struct model *model)

@@ -8,7 +8,7 @@
 #include "lab/app/model/model.h"
 
 struct canvas;
-struct stage;
+struct frame_context;
 
 enum guided_run {
     GUIDED_NONE,         /* The user controls the clock. */
@@ -46,7 +46,7 @@ struct guide {
      * single letters are not answers there. Returns true if the guide handled the line. */
     bool (*answers)(struct model *model, const char *line, bool letters);
     /* Fills in the stage with the guide's own picture. */
-    void (*take_stage)(struct stage *stage, const struct model *model);
+    void (*take_stage)(struct frame_context *frame, const struct model *model);
     void (*keep_moving)(struct model *model); /* Prepares the lesson for home's card. */
 };
 

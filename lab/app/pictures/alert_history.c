@@ -36,8 +36,8 @@ const struct chart *alert_history_find_states(const struct look *look)
 }
 
 /* The caller chooses the indent that aligns the axis with the timeline below the picture. */
-static struct history_axis make_history_axis(const struct stage *stage, const struct look *look,
-                                             struct rect area, int indent)
+static struct history_axis make_history_axis(const struct frame_context *stage,
+                                             const struct look *look, struct rect area, int indent)
 {
     uint64_t interval_ns = look_setting(look, chain_first(look, KIND_MONITOR), "scrape_interval");
     uint64_t span_ns = stage->span_ns ? stage->span_ns : USUAL_SCRAPES * interval_ns;
@@ -68,8 +68,8 @@ static void draw_scrape_results(const struct look *look, struct canvas *canvas, 
                         0, failures ? STYLE_BAD | STYLE_BOLD : STYLE_GOOD, failures ? "0" : "1");
 }
 
-static void draw_alert_state_bar(struct stage *stage, struct canvas *canvas, struct rect bar,
-                                 int64_t state, uint64_t length_ns)
+static void draw_alert_state_bar(struct frame_context *stage, struct canvas *canvas,
+                                 struct rect bar, int64_t state, uint64_t length_ns)
 {
     const char *length = PRINT("%d s", "%d초", (int)((length_ns + SECOND_NS / 2) / SECOND_NS));
     if (state == ALERT_FIRING)
@@ -77,14 +77,15 @@ static void draw_alert_state_bar(struct stage *stage, struct canvas *canvas, str
                        &(struct bar_style){STYLE_BAD, STYLE_BASE | STYLE_BOLD, STYLE_BAD, "█"},
                        "firing");
     else
-        shape_fill_bar(
-            canvas, bar.row, bar.column, bar.columns, &bar_waiting,
-            UI_FIT(bar.columns, stage_print(stage, "pending %s", length), "pending", length));
+        shape_fill_bar(canvas, bar.row, bar.column, bar.columns, &bar_waiting,
+                       UI_FIT(bar.columns, frame_context_print(stage, "pending %s", length),
+                              "pending", length));
 }
 
 /* A callout that names the alert points at its first bar. */
-static void draw_alert_states(struct stage *stage, const struct look *look, struct canvas *canvas,
-                              int row, const struct history_axis *axis, const struct chart *states)
+static void draw_alert_states(struct frame_context *stage, const struct look *look,
+                              struct canvas *canvas, int row, const struct history_axis *axis,
+                              const struct chart *states)
 {
     int now = convert_time_to_history_column(axis, look->now_ns);
     ui_repeat(canvas, row, axis->first, now + 1 - axis->first, STYLE_LINE, "─");
@@ -105,15 +106,15 @@ static void draw_alert_states(struct stage *stage, const struct look *look, stru
 }
 
 /* The labels are written after all markers, on whichever side has room. */
-static void draw_notifications(struct stage *stage, unsigned side, struct canvas *canvas, int row,
-                               const struct history_axis *axis)
+static void draw_notifications(struct frame_context *stage, unsigned side, struct canvas *canvas,
+                               int row, const struct history_axis *axis)
 {
     for (int labels = 0; labels < 2; labels++)
         for (const struct news *news = stage->news; news < stage->news + stage->news_count;
              news++) {
             bool pages = news->what == TRACE_PAGED;
-            if ((!pages && news->what != TRACE_RESOLVED) || !stage_has_news(stage, side, news) ||
-                news->time_ns < axis->start_ns)
+            if ((!pages && news->what != TRACE_RESOLVED) ||
+                !frame_context_has_news(stage, side, news) || news->time_ns < axis->start_ns)
                 continue;
             int column = convert_time_to_history_column(axis, news->time_ns);
             enum style style = (pages ? STYLE_BAD : STYLE_TEXT) | STYLE_BOLD;
@@ -128,8 +129,8 @@ static void draw_notifications(struct stage *stage, unsigned side, struct canvas
         }
 }
 
-void alert_history_draw(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area,
-                        const struct chart *states)
+void alert_history_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
+                        struct rect area, const struct chart *states)
 {
     const struct look *look = stage->looks[side];
     /* A phone's timeline has no clock before it, so there each label goes above its row. */

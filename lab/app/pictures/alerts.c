@@ -22,9 +22,10 @@ struct monitoring {
 /* The target is the first process that is down, or else the one in the rule, or else the one
  * that the client calls. Several rules may name different ones, so in that case it is the
  * server. */
-static bool read_monitoring(const struct stage *stage, unsigned side, struct monitoring *monitoring)
+static bool read_monitoring(const struct frame_context *frame, unsigned side,
+                            struct monitoring *monitoring)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct look_alert *alert = &look->waits.alert;
     const struct part *client = look_user(look), *named = look_part_of(look, alert->expression);
     *monitoring =
@@ -37,69 +38,70 @@ static bool read_monitoring(const struct stage *stage, unsigned side, struct mon
     for (uint32_t i = 0; i < look->part_count && !monitoring->down; i++) {
         const struct part *part = &look->parts[i];
         monitoring->down = catalog[part->kind]->process && part != monitoring->monitor &&
-                           stage_is_dead(stage, side, part);
+                           frame_context_is_dead(frame, side, part);
         if (monitoring->down)
             monitoring->target = part;
     }
-    for (uint32_t i = 0; i < stage->news_count; i++) {
-        const struct news *news = &stage->news[i];
+    for (uint32_t i = 0; i < frame->news_count; i++) {
+        const struct news *news = &frame->news[i];
         if ((news->what == TRACE_PAGED || news->what == TRACE_RESOLVED) &&
-            stage_has_news(stage, side, news)) {
+            frame_context_has_news(frame, side, news)) {
             monitoring->previous = monitoring->last;
             monitoring->last = news;
         }
     }
-    monitoring->hidden = stage->open && (stage->before[side] || monitoring->down);
+    monitoring->hidden = frame->open && (frame->before[side] || monitoring->down);
     return monitoring->monitor && monitoring->target && alert->name[0];
 }
 
-static struct ui_node target_node(struct stage *stage, unsigned side,
+static struct ui_node target_node(struct frame_context *frame, unsigned side,
                                   const struct monitoring *monitoring)
 {
     const struct part *target = monitoring->target;
-    struct ui_node node = chain_node(stage, side, target, "target",
+    struct ui_node node = chain_node(frame, side, target, "target",
                                      target->kind == KIND_STORE ? "Redis" : target->name, 19);
-    node.box.lines[0] = monitoring->down ? chain_tr(stage, UI_BAD_BOLD("down"), UI_BAD_BOLD("다운"))
-                                         : chain_tr(stage, UI_GOOD("up"), UI_GOOD("정상"));
+    node.box.lines[0] = monitoring->down ? chain_tr(frame, UI_BAD_BOLD("down"), UI_BAD_BOLD("다운"))
+                                         : chain_tr(frame, UI_GOOD("up"), UI_GOOD("정상"));
     node.drop_order = DELAYS + 1;
     return node;
 }
 
-static const char *notification(struct stage *stage, const struct news *news, bool with_time)
+static const char *notification(struct frame_context *frame, const struct news *news,
+                                bool with_time)
 {
     const char *text = news->what == TRACE_PAGED ? UI_BAD_BOLD("FIRING") : UI_STRONG("RESOLVED");
     int seconds = (int)((news->time_ns + SECOND_NS / 2) / SECOND_NS);
     return !with_time ? text
-           : stage->model->language == LANGUAGE_KO
-               ? stage_print(stage, "%d초에 %s", seconds, text)
-               : stage_print(stage, "%s at %d s", text, seconds);
+           : frame->model->language == LANGUAGE_KO
+               ? frame_context_print(frame, "%d초에 %s", seconds, text)
+               : frame_context_print(frame, "%s at %d s", text, seconds);
 }
 
-static struct ui_node phone_node(struct stage *stage, unsigned side,
+static struct ui_node phone_node(struct frame_context *frame, unsigned side,
                                  const struct monitoring *monitoring, bool with_times)
 {
     const struct news *last = monitoring->hidden ? NULL : monitoring->last;
     bool recent = last && monitoring->look->now_ns - last->time_ns < 5 * SECOND_NS;
-    struct ui_node node = {.wire = chain_wire(stage, side, NULL, recent),
-                           .box = {.title = chain_tr(stage, "phone", "휴대폰"), .name = "phone"},
+    struct ui_node node = {.wire = chain_wire(frame, side, NULL, recent),
+                           .box = {.title = chain_tr(frame, "phone", "휴대폰"), .name = "phone"},
                            .columns = with_times ? 25 : 14};
-    if (stage->open) {
+    if (frame->open) {
         node.box.lines[0] =
-            last ? stage_amount(stage, STYLE_YOU, 0, "next: %s", "다음: %s") : UI_HIDDEN;
-        node.box.lines[1] = last ? notification(stage, last, with_times) : NULL;
-        node.box.short_lines[1] = last ? notification(stage, last, false) : NULL;
+            last ? frame_context_amount(frame, STYLE_YOU, 0, "next: %s", "다음: %s") : UI_HIDDEN;
+        node.box.lines[1] = last ? notification(frame, last, with_times) : NULL;
+        node.box.short_lines[1] = last ? notification(frame, last, false) : NULL;
         return node;
     }
-    node.box.lines[0] = chain_tr(stage, "silent", "미호출");
+    node.box.lines[0] = chain_tr(frame, "silent", "미호출");
     for (int i = 0; i < 2 && last; i++, last = monitoring->previous) {
-        node.box.lines[i] = notification(stage, last, with_times);
-        node.box.short_lines[i] = notification(stage, last, false);
+        node.box.lines[i] = notification(frame, last, with_times);
+        node.box.short_lines[i] = notification(frame, last, false);
     }
     return node;
 }
 
 /* Returns the rule with its leading metric under the name that the real exporter uses. */
-static const char *rule_text(struct stage *stage, const struct monitoring *monitoring)
+static const char *rule_text(struct frame_context *frame, const struct monitoring *monitoring)
 {
     const char *expression = monitoring->alert->expression;
     char first[2 * NAME_BYTES], exported[96];
@@ -111,7 +113,7 @@ static const char *rule_text(struct stage *stage, const struct monitoring *monit
     bool known = false;
     if (row >= 0)
         exporter_name_add(&TEXT(exported), catalog[part->kind], (unsigned)row, &known);
-    return known ? stage_print(stage, "%s%s", exported, expression + length) : expression;
+    return known ? frame_context_print(frame, "%s%s", exported, expression + length) : expression;
 }
 
 static const char *format_alert_state(bool hidden, enum alert_state state)
@@ -122,37 +124,38 @@ static const char *format_alert_state(bool hidden, enum alert_state state)
                                     : UI_STRONG("inactive");
 }
 
-static struct ui_node monitor_node(struct stage *stage, unsigned side,
+static struct ui_node monitor_node(struct frame_context *frame, unsigned side,
                                    const struct monitoring *monitoring)
 {
     const struct alert_view *view = &monitoring->alert->view;
-    struct ui_node node = chain_node(stage, side, monitoring->monitor, "monitor", "Prometheus", 44);
+    struct ui_node node = chain_node(frame, side, monitoring->monitor, "monitor", "Prometheus", 44);
     const char *state = format_alert_state(monitoring->hidden, view->state);
-    node.wire = chain_wire(stage, side, monitoring->target, !node.box.state);
+    node.wire = chain_wire(frame, side, monitoring->target, !node.box.state);
     node.wire.leftward = true; /* Prometheus pulls the metrics. */
-    node.wire.above = chain_tr(stage, "scrape", "수집");
-    node.box.lines[0] = stage_print(stage, chain_tr(stage, "alert %s", "알림 %s"), state);
+    node.wire.above = chain_tr(frame, "scrape", "수집");
+    node.box.lines[0] = frame_context_print(frame, chain_tr(frame, "alert %s", "알림 %s"), state);
     node.box.lines[1] =
         view->known || monitoring->hidden
-            ? stage_amount(stage, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
-                           view->thousandths / 1000, "current value %s", "현재 값 %s")
-        : monitoring->down ? chain_tr(stage, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
-                           : chain_tr(stage, "no data", "데이터 없음");
+            ? frame_context_amount(frame, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
+                                   view->thousandths / 1000, "current value %s", "현재 값 %s")
+        : monitoring->down ? chain_tr(frame, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
+                           : chain_tr(frame, "no data", "데이터 없음");
     /* A rule that names no component reports the value of a target that is still up. */
     if (monitoring->down && view->known &&
         !look_part_of(monitoring->look, monitoring->alert->expression))
         node.box.lines[1] = NULL;
-    node.box.lines[2] = stage_print(stage, "%s " UI_CODE("%s"), chain_tr(stage, "rule", "규칙"),
-                                    rule_text(stage, monitoring));
+    node.box.lines[2] = frame_context_print(
+        frame, "%s " UI_CODE("%s"), chain_tr(frame, "rule", "규칙"), rule_text(frame, monitoring));
     node.box.short_lines[2] = "";
     if (monitoring->alert->for_ns && alert_history_is_recorded(monitoring->look))
-        node.box.lines[2] = stage_print(stage, "%s " UI_CODE("for: %ds"), node.box.lines[2],
-                                        (int)(monitoring->alert->for_ns / SECOND_NS));
+        node.box.lines[2] = frame_context_print(frame, "%s " UI_CODE("for: %ds"), node.box.lines[2],
+                                                (int)(monitoring->alert->for_ns / SECOND_NS));
     return node;
 }
 
 /* The most urgent alerts come first, so that a low box leaves out the inactive ones. */
-static void list_alerts(struct stage *stage, const struct look_waits *waits, struct ui_box *box)
+static void list_alerts(struct frame_context *frame, const struct look_waits *waits,
+                        struct ui_box *box)
 {
     _Static_assert(WAITS_RULES <= UI_BOX_LINES, "each rule has a line");
     int count = 0;
@@ -160,65 +163,68 @@ static void list_alerts(struct stage *stage, const struct look_waits *waits, str
     for (int state = ALERT_FIRING; state >= ALERT_INACTIVE; state--)
         for (const struct look_rule *rule = waits->rules; rule < waits->rules + waits->rule_count;
              rule++) {
-            if ((int)(stage->open ? ALERT_INACTIVE : rule->state) != state)
+            if ((int)(frame->open ? ALERT_INACTIVE : rule->state) != state)
                 continue;
             enum style style = state == ALERT_FIRING    ? STYLE_BAD | STYLE_BOLD
                                : state == ALERT_PENDING ? STYLE_WARN | STYLE_BOLD
                                                         : STYLE_MUTED;
-            const char *name = stage_print(stage, UI_STYLED("%s"), UI_LETTER(style), rule->name);
+            const char *name =
+                frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), rule->name);
             box->short_lines[count] = name;
-            box->lines[count++] = stage->open ? name
-                                              : stage_print(stage, UI_TEXT("%s") " %s", rule->name,
+            box->lines[count++] = frame->open
+                                      ? name
+                                      : frame_context_print(frame, UI_TEXT("%s") " %s", rule->name,
                                                             format_alert_state(false, rule->state));
         }
 }
 
 /* Several alerts watch different signals of a server, so its box shows those signals. */
-static void show_server_load(struct stage *stage, unsigned side, const struct part *server,
+static void show_server_load(struct frame_context *frame, unsigned side, const struct part *server,
                              struct ui_node *node)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     node->columns = 27;
-    if (server->kind != KIND_SERVER || node->box.state || stage->open)
+    if (server->kind != KIND_SERVER || node->box.state || frame->open)
         return;
     int64_t busy = look_number(look, server, "threads_busy");
-    const char *threads =
-        stage_print(stage, UI_STYLED("%s/%s"),
-                    UI_LETTER(busy >= server->max_threads ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG),
-                    stage_count(stage, busy), stage_count(stage, server->max_threads));
+    const char *threads = frame_context_print(
+        frame, UI_STYLED("%s/%s"),
+        UI_LETTER(busy >= server->max_threads ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG),
+        frame_context_count(frame, busy), frame_context_count(frame, server->max_threads));
     node->box.tag = node->box.lines[0];
-    node->box.lines[0] = stage_print(stage, chain_tr(stage, "%s threads", "스레드 %s"), threads);
-    node->box.meter = chain_cpu(stage, side, server, false);
+    node->box.lines[0] =
+        frame_context_print(frame, chain_tr(frame, "%s threads", "스레드 %s"), threads);
+    node->box.meter = chain_cpu(frame, side, server, false);
 }
 
-static void draw_resolved(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_resolved(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct monitoring monitoring;
-    if (!read_monitoring(stage, side, &monitoring)) {
-        picture_map.draw(stage, side, canvas);
+    if (!read_monitoring(frame, side, &monitoring)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    struct ui_node nodes[] = {target_node(stage, side, &monitoring),
-                              monitor_node(stage, side, &monitoring),
-                              phone_node(stage, side, &monitoring, true)};
-    const struct chart *states = stage->open ? NULL : alert_history_find_states(monitoring.look);
+    struct ui_node nodes[] = {target_node(frame, side, &monitoring),
+                              monitor_node(frame, side, &monitoring),
+                              phone_node(frame, side, &monitoring, true)};
+    const struct chart *states = frame->open ? NULL : alert_history_find_states(monitoring.look);
     struct rect area = ui_whole(canvas);
     /* The history explains more than the boxes, so it stays if only one of them fits. */
     if (states &&
-        (stage->bare || canvas->phone || area.rows < MONITOR_BOX_ROWS + ALERT_HISTORY_ROWS)) {
-        alert_history_draw(stage, side, canvas, area, states);
+        (frame->bare || canvas->phone || area.rows < MONITOR_BOX_ROWS + ALERT_HISTORY_ROWS)) {
+        alert_history_draw(frame, side, canvas, area, states);
         return;
     }
     if (states) {
         area.rows = MONITOR_BOX_ROWS;
         alert_history_draw(
-            stage, side, canvas,
+            frame, side, canvas,
             (struct rect){canvas->rows - ALERT_HISTORY_ROWS, 0, ALERT_HISTORY_ROWS, area.columns},
             states);
     }
     if (monitoring.look->waits.rule_count > 1) {
-        list_alerts(stage, &monitoring.look->waits, &nodes[1].box);
-        show_server_load(stage, side, monitoring.target, &nodes[0]);
+        list_alerts(frame, &monitoring.look->waits, &nodes[1].box);
+        show_server_load(frame, side, monitoring.target, &nodes[0]);
         nodes[2].drop_order = nodes[0].drop_order + 1;
     } else if (states) { /* The history has the values. */
         nodes[1].box.lines[1] = NULL;
@@ -245,8 +251,8 @@ static void read_delays(const struct monitoring *monitoring, uint64_t start_ns[D
         start_ns[i] = start_ns[i] < start_ns[i + 1] ? start_ns[i] : start_ns[i + 1];
 }
 
-static struct ui_node delay_node(struct stage *stage, unsigned side, const uint64_t *start_ns,
-                                 int delay)
+static struct ui_node delay_node(struct frame_context *frame, unsigned side,
+                                 const uint64_t *start_ns, int delay)
 {
     static const int columns[DELAYS] = {18, 14, 12, 16};
     static const char *const names[DELAYS] = {"scrape", "rule", "for", "group-wait"};
@@ -256,13 +262,13 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
                                                   {{"evaluation", "평가 대기"}},
                                                   {{"pending", "pending"}},
                                                   {{"batching", "알림 묶기"}}};
-    uint64_t now_ns = stage->looks[side]->now_ns;
+    uint64_t now_ns = frame->looks[side]->now_ns;
     bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
-    struct ui_node node = {.wire = chain_wire(stage, side, NULL, false),
-                           .box = {.title = stage_translate(stage, &titles[delay]),
+    struct ui_node node = {.wire = chain_wire(frame, side, NULL, false),
+                           .box = {.title = frame_context_translate(frame, &titles[delay]),
                                    .name = names[delay],
                                    .border = begun && !over ? STYLE_WARN : STYLE_TEXT,
-                                   .lines = {"-", stage_translate(stage, &purposes[delay])},
+                                   .lines = {"-", frame_context_translate(frame, &purposes[delay])},
                                    .short_lines = {"-   ", ""}},
                            .columns = columns[delay]};
     if (!begun)
@@ -270,42 +276,42 @@ static struct ui_node delay_node(struct stage *stage, unsigned side, const uint6
     /* Rounding the boundaries, and not the lengths, makes the four numbers add up to the total. */
     uint64_t from = (start_ns[delay] - start_ns[0]) / SECOND_NS;
     uint64_t to = ((over ? start_ns[delay + 1] : now_ns) - start_ns[0]) / SECOND_NS;
-    node.box.lines[0] = node.box.short_lines[0] =
-        stage_amount(stage, over ? STYLE_STRONG : STYLE_WARN, (int64_t)(to - from), "%s s", "%s초");
+    node.box.lines[0] = node.box.short_lines[0] = frame_context_amount(
+        frame, over ? STYLE_STRONG : STYLE_WARN, (int64_t)(to - from), "%s s", "%s초");
     return node;
 }
 
-static void draw_waits(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_waits(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct monitoring monitoring;
     uint64_t start_ns[DELAYS + 1];
     /* The sequence of the delays would reveal part of the answer. */
-    if (stage->open || !read_monitoring(stage, side, &monitoring) ||
-        stage_is_dead(stage, side, monitoring.monitor)) {
-        draw_resolved(stage, side, canvas);
+    if (frame->open || !read_monitoring(frame, side, &monitoring) ||
+        frame_context_is_dead(frame, side, monitoring.monitor)) {
+        draw_resolved(frame, side, canvas);
         return;
     }
     read_delays(&monitoring, start_ns);
-    struct ui_node nodes[DELAYS + 2] = {target_node(stage, side, &monitoring)};
+    struct ui_node nodes[DELAYS + 2] = {target_node(frame, side, &monitoring)};
     int current = 0;
     while (current + 1 < DELAYS && start_ns[current + 1] <= monitoring.look->now_ns)
         current++;
     for (int i = 0; i < DELAYS; i++) {
-        nodes[i + 1] = delay_node(stage, side, start_ns, i);
+        nodes[i + 1] = delay_node(frame, side, start_ns, i);
         nodes[i + 1].drop_order = abs(i - current);
         if (canvas->columns < 110)
             nodes[i + 1].box.lines[1] = NULL;
     }
     nodes[0].columns = 14;
-    nodes[DELAYS + 1] = phone_node(stage, side, &monitoring, false);
+    nodes[DELAYS + 1] = phone_node(frame, side, &monitoring, false);
     ui_chain(canvas, ui_whole(canvas), nodes, DELAYS + 2);
 }
 
-static bool count_waits(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_waits(struct frame_context *frame, unsigned side, struct tally *tally)
 {
     struct monitoring monitoring;
-    if (!stage_asks_for(stage, "dark", METRIC_NOW) || !read_monitoring(stage, side, &monitoring))
-        return chain_count_since(stage, side, tally);
+    if (!stage_asks_for(frame, "dark", METRIC_NOW) || !read_monitoring(frame, side, &monitoring))
+        return chain_count_since(frame, side, tally);
     uint64_t down_ns =
         monitoring.down ? monitoring.look->now_ns - monitoring.target->stopped_ns : 0;
     *tally = (struct tally){

@@ -50,10 +50,10 @@ int64_t chain_capacity(int64_t min, int64_t amount)
     return capacity;
 }
 
-struct ui_node chain_node(const struct stage *stage, unsigned side, const struct part *part,
+struct ui_node chain_node(const struct frame_context *frame, unsigned side, const struct part *part,
                           const char *name, const char *title, int columns)
 {
-    const char *state = stage_state(stage, side, part);
+    const char *state = frame_context_state(frame, side, part);
     return (struct ui_node){.box = {.title = title,
                                     .state = state,
                                     .border = state ? STYLE_BAD : STYLE_TEXT,
@@ -62,47 +62,48 @@ struct ui_node chain_node(const struct stage *stage, unsigned side, const struct
                             .columns = columns};
 }
 
-struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct part *to,
+struct ui_wire chain_wire(const struct frame_context *frame, unsigned side, const struct part *to,
                           bool flowing)
 {
-    enum ui_wire_state state = stage_is_dead(stage, side, to)              ? WIRE_FAILING
-                               : flowing && stage->looks[side]->now_ns > 0 ? WIRE_FLOWING
+    enum ui_wire_state state = frame_context_is_dead(frame, side, to)      ? WIRE_FAILING
+                               : flowing && frame->looks[side]->now_ns > 0 ? WIRE_FLOWING
                                                                            : WIRE_STILL;
-    return (struct ui_wire){.state = state, .beat = stage->beat};
+    return (struct ui_wire){.state = state, .beat = frame->beat};
 }
 
-struct ui_wire chain_client_wire(const struct stage *stage, unsigned side)
+struct ui_wire chain_client_wire(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *client = stage_user(stage, side);
-    struct ui_wire wire = chain_wire(stage, side, look_part_id(look, client->to),
-                                     stage_client_is_active(stage, side, client));
-    if (wire.state == WIRE_FLOWING && !stage_client_is_served(stage, side, client))
+    const struct look *look = frame->looks[side];
+    const struct part *client = frame_context_user(frame, side);
+    struct ui_wire wire = chain_wire(frame, side, look_part_id(look, client->to),
+                                     frame_context_client_is_active(frame, side, client));
+    if (wire.state == WIRE_FLOWING && !frame_context_client_is_served(frame, side, client))
         wire.state = look_number(look, client, "in_flight") ? WIRE_WAITING : WIRE_FAILING;
     return wire;
 }
 
-struct ui_node chain_client(struct stage *stage, unsigned side, const char *title)
+struct ui_node chain_client(struct frame_context *frame, unsigned side, const char *title)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *client = stage_user(stage, side);
+    const struct look *look = frame->looks[side];
+    const struct part *client = frame_context_user(frame, side);
     int64_t acked = look_number(look, client, "acked"),
             failed = look_number(look, client, "failed");
     struct ui_node node = {.box = {.title = title, .name = "client", .component = client->name},
                            .columns = 25};
-    if (stage->open) { /* The answer could often be copied from a total. */
-        node.box.lines[0] =
-            stage_amount(stage, look->status.hidden[STATUS_THROUGHPUT] ? STYLE_YOU : STYLE_STRONG,
-                         look->status.values[STATUS_THROUGHPUT], "%s OK/s", "초당 성공 %s건");
+    if (frame->open) { /* The answer could often be copied from a total. */
+        node.box.lines[0] = frame_context_amount(
+            frame, look->status.hidden[STATUS_THROUGHPUT] ? STYLE_YOU : STYLE_STRONG,
+            look->status.values[STATUS_THROUGHPUT], "%s OK/s", "초당 성공 %s건");
         return node;
     }
-    node.box.lines[0] = stage_amount(stage, STYLE_STRONG, acked, "%s acknowledged", "%s건 성공");
-    node.box.short_lines[0] = stage_amount(stage, STYLE_STRONG, acked, "%s OK", "%s건");
+    node.box.lines[0] =
+        frame_context_amount(frame, STYLE_STRONG, acked, "%s acknowledged", "%s건 성공");
+    node.box.short_lines[0] = frame_context_amount(frame, STYLE_STRONG, acked, "%s OK", "%s건");
     if (failed && !look->status.hidden[STATUS_FAILURES])
-        node.box.legend = stage_amount(stage, STYLE_BAD, failed, "%s failed", "%s건 실패");
-    else if (!look->status.hidden[STATUS_THROUGHPUT] && !stage->bare)
-        node.box.legend =
-            stage_print(stage, "%s/s", stage_count(stage, look->status.values[STATUS_THROUGHPUT]));
+        node.box.legend = frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "%s건 실패");
+    else if (!look->status.hidden[STATUS_THROUGHPUT] && !frame->bare)
+        node.box.legend = frame_context_print(
+            frame, "%s/s", frame_context_count(frame, look->status.values[STATUS_THROUGHPUT]));
     return node;
 }
 
@@ -119,35 +120,36 @@ void chain_use_meter(struct ui_box *box)
     box->dots.capacity = 0;
 }
 
-struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden)
+struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const struct part *part,
+                          bool hidden)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     int64_t cpu = look->now_ns ? look_number(look, look_part_id(look, part->machine), "cpu") : 0;
     int percent = (int)((cpu + (int64_t)PERCENT_ONE / 2) / (int64_t)PERCENT_ONE);
     return (struct ui_meter){.label = "CPU",
-                             .value = stage_print(stage, "%d%%", percent),
+                             .value = frame_context_print(frame, "%d%%", percent),
                              .used = hidden ? 0 : percent,
                              .total = 100,
                              .value_columns = 4,
                              .hidden = hidden};
 }
 
-bool chain_count_since(struct stage *stage, unsigned side, struct tally *tally)
+bool chain_count_since(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    if (!stage->now.question || stage->now.question->metric.form != METRIC_SINCE)
+    if (!frame->now.question || frame->now.question->metric.form != METRIC_SINCE)
         return false;
-    const char *answer = stage->now.question->answer;
-    const struct metric_name *metric = &stage->now.question->metric;
+    const char *answer = frame->now.question->answer;
+    const struct metric_name *metric = &frame->now.question->metric;
     struct value now, since, value;
     int64_t scale;
     if (metric->variants[0]) /* Each case counts the metric in its own variant. */
-        answer = stage_print(stage, "%s:%s",
-                             session_variant(stage->model->session, stage->variants[side])->name,
-                             metric->path);
-    bool marked = stage_figure(stage, "world.time", &now) &&
-                  stage_figure(stage, "world.time.since", &since) && since.number != now.number &&
-                  stage_figure(stage, answer, &value);
-    lesson_unit(stage->now.question, &scale);
+        answer = frame_context_print(
+            frame, "%s:%s", session_variant(frame->model->session, frame->variants[side])->name,
+            metric->path);
+    bool marked = frame_context_figure(frame, "world.time", &now) &&
+                  frame_context_figure(frame, "world.time.since", &since) &&
+                  since.number != now.number && frame_context_figure(frame, answer, &value);
+    lesson_unit(frame->now.question, &scale);
     int64_t number = marked ? value.number / scale : 0;
     *tally = (struct tally){.known = true,
                             .number = number,
@@ -156,17 +158,17 @@ bool chain_count_since(struct stage *stage, unsigned side, struct tally *tally)
     return true;
 }
 
-struct tally chain_count_loss(const struct stage *stage, bool after_fault, int64_t at_risk,
+struct tally chain_count_loss(const struct frame_context *frame, bool after_fault, int64_t at_risk,
                               int64_t lost)
 {
     if (after_fault)
         return (struct tally){.known = true,
                               .number = lost,
-                              .words = chain_tr(stage, "orders lost", "건 유실"),
+                              .words = chain_tr(frame, "orders lost", "건 유실"),
                               .style = lost ? STYLE_BAD : STYLE_GOOD};
     return (struct tally){.known = true,
                           .number = at_risk,
-                          .words = chain_tr(stage, "orders at risk", "건 유실 위험"),
+                          .words = chain_tr(frame, "orders at risk", "건 유실 위험"),
                           .style = at_risk ? STYLE_WARN : STYLE_FLOW,
                           .provisional = true};
 }

@@ -18,32 +18,34 @@ int64_t chain_offered(const struct look *look, const struct part *client);
 /* Doubles `min` until it holds the amount, so that a grid of dots rarely changes its scale. */
 int64_t chain_capacity(int64_t min, int64_t amount);
 
-static inline const char *chain_tr(const struct stage *stage, const char *en, const char *ko)
+static inline const char *chain_tr(const struct frame_context *frame, const char *en,
+                                   const char *ko)
 {
-    return tr(stage->model->language, en, ko);
+    return tr(frame->model->language, en, ko);
 }
 
 /* A box for a component, with its `name` in views.def.  While the component is down, it is red and
  * shows that state. */
-struct ui_node chain_node(const struct stage *stage, unsigned side, const struct part *part,
+struct ui_node chain_node(const struct frame_context *frame, unsigned side, const struct part *part,
                           const char *name, const char *title, int columns);
 const char *chain_database_name(const struct part *database); /* "MySQL" */
 /* A wire into a component, which fails while that component is down. */
-struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct part *to,
+struct ui_wire chain_wire(const struct frame_context *frame, unsigned side, const struct part *to,
                           bool flowing);
 /* The wire that leaves the client. */
-struct ui_wire chain_client_wire(const struct stage *stage, unsigned side);
+struct ui_wire chain_client_wire(const struct frame_context *frame, unsigned side);
 /* The client's box, with its acknowledged requests, and with its rate or its failures. */
-struct ui_node chain_client(struct stage *stage, unsigned side, const char *title);
+struct ui_node chain_client(struct frame_context *frame, unsigned side, const char *title);
 /* Replaces a box's dots with a meter.  A few dots cannot show that a limit has been reached. */
 void chain_use_meter(struct ui_box *box);
 /* The CPU usage of a component's host. */
-struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden);
+struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const struct part *part,
+                          bool hidden);
 
 /* Counts an answer that is a `.since`.  It stays at zero until the lesson's `mark`. */
-bool chain_count_since(struct stage *stage, unsigned side, struct tally *tally);
+bool chain_count_since(struct frame_context *frame, unsigned side, struct tally *tally);
 /* Counts the writes that are at risk before the fault, and those that were lost after it. */
-struct tally chain_count_loss(const struct stage *stage, bool after_fault, int64_t at_risk,
+struct tally chain_count_loss(const struct frame_context *frame, bool after_fault, int64_t at_risk,
                               int64_t lost);
 
 #endif

@@ -68,8 +68,8 @@ static void phones_draw(struct canvas *canvas, const struct ui_node *server,
     }
 }
 
-static struct ui_node server_node(struct stage *stage, unsigned side, const struct part *server,
-                                  const struct members *members)
+static struct ui_node server_node(struct frame_context *stage, unsigned side,
+                                  const struct part *server, const struct members *members)
 {
     const int *in_state = members->in_state;
     int received = in_state[PHONE_SENT] + in_state[PHONE_RECEIVED];
@@ -78,8 +78,9 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
                                                PRINT("server %s", "서버 %s", server->name)),
                            .columns = 35,
                            .extra_rows = 5};
-    const char *count = in_state[PHONE_MISSED] ? stage_print(stage, UI_BAD_BOLD("%d"), received)
-                                               : stage_print(stage, UI_STRONG("%d"), received);
+    const char *count = in_state[PHONE_MISSED]
+                            ? frame_context_print(stage, UI_BAD_BOLD("%d"), received)
+                            : frame_context_print(stage, UI_STRONG("%d"), received);
     if (members->hidden) { /* The room's distribution over the servers would reveal the answer. */
         node.box.lines[0] = UI_HIDDEN;
         node.extra_rows = 0;
@@ -96,7 +97,7 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
 }
 
 /* Puts the broker between two servers.  Messages flow away from the sender's server. */
-static void broker_insert(struct stage *stage, unsigned side, const struct part *broker,
+static void broker_insert(struct frame_context *stage, unsigned side, const struct part *broker,
                           bool leftward, bool missed, struct ui_node *nodes)
 {
     bool sending = stage->looks[side]->crowd.room.said_ns && !missed;
@@ -122,8 +123,9 @@ static void broker_insert(struct stage *stage, unsigned side, const struct part 
         nodes[i].box.legend = SAY(UI_BAD("messages expire"), UI_BAD("메시지 만료"));
     total = kafka ? 0 : total;
     if (total) /* The phones show only the latest message, which may have come after the outage. */
-        nodes[1].box.lines[1] = stage_amount(stage, STYLE_BAD, total, "%s lost", "%s건 유실");
-    if (total && !missed && !stage_is_dead(stage, side, broker))
+        nodes[1].box.lines[1] =
+            frame_context_amount(stage, STYLE_BAD, total, "%s lost", "%s건 유실");
+    if (total && !missed && !frame_context_is_dead(stage, side, broker))
         nodes[leftward ? 2 : 0].box.legend = SAY("sent after recovery", "복구 후에 보낸 메시지");
     nodes[1].wire = nodes[2].wire =
         (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, leftward, .beat = stage->beat};
@@ -140,7 +142,7 @@ static void broker_insert(struct stage *stage, unsigned side, const struct part 
     }
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const struct chat_room_snapshot *room = &look->crowd.room;
@@ -197,10 +199,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         ui_center(canvas, canvas->rows - 1, 0, canvas->columns, STYLE_MUTED,
                   UI_FIT(canvas->columns, PRINT("One message in one of the %s rooms",
                                                 "방 %s개 중 한 곳에서 보낸 메시지 하나",
-                                                stage_count(stage, room->rooms))));
+                                                frame_context_count(stage, room->rooms))));
 }
 
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
 {
     const struct look *look = stage->looks[side];
     if (!look->crowd.client || !stage_asks_for(stage, "missed", METRIC_NOW))

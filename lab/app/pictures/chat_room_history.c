@@ -35,7 +35,7 @@ struct phone_group {
 };
 
 struct grid {
-    struct stage *stage;
+    struct frame_context *stage;
     unsigned side;
     const struct look *look;
     struct phone_group groups[MAX_GROUPS];
@@ -81,16 +81,16 @@ static int group_mark(const struct grid *grid, const struct phone_group *group, 
 /* Returns the total of all rooms, or NULL while it is zero or hidden. */
 static const char *total_text(const struct grid *grid, int mark)
 {
-    struct stage *stage = grid->stage;
+    struct frame_context *stage = grid->stage;
     int64_t total = 0;
     for (uint32_t i = 0; marks[mark].metric && !grid->hidden && i < grid->look->part_count; i++)
         if (grid->look->parts[i].stays)
             total += look_number(grid->look, &grid->look->parts[i], marks[mark].metric);
     return !total ? NULL
-                  : stage_print(stage, UI_STYLED("%s") " %s", UI_LETTER(marks[mark].style),
-                                marks[mark].glyph,
-                                PRINT(marks[mark].en, marks[mark].ko,
-                                      styled_count(stage, total, marks[mark].style)));
+                  : frame_context_print(stage, UI_STYLED("%s") " %s", UI_LETTER(marks[mark].style),
+                                        marks[mark].glyph,
+                                        PRINT(marks[mark].en, marks[mark].ko,
+                                              styled_count(stage, total, marks[mark].style)));
 }
 
 /* The oldest entries make room for the IDs.  On a narrow screen, the IDs become dots instead. */
@@ -99,7 +99,7 @@ static void cells_place(struct grid *grid, int column, int columns)
     const struct history_view *view = &grid->look->history;
     int step = 3;
     for (uint32_t i = 0; i < view->count; i++)
-        step = ui_max(step, ui_width(stage_print(grid->stage, " %u", view->entries[i].id)));
+        step = ui_max(step, ui_width(frame_context_print(grid->stage, " %u", view->entries[i].id)));
     grid->numbered = columns / step >= MIN_NUMBERED;
     grid->column = column;
     grid->step = grid->numbered ? step : ui_max(1, columns / (int)HISTORY_VIEW_ENTRIES);
@@ -119,8 +119,8 @@ static void ids_draw(const struct grid *grid, struct canvas *canvas, int row)
         ui_right(canvas, row, cell_column(grid, i) + 1,
                  view->entries[i].is_stored ? STYLE_TEXT : STYLE_WARN,
                  !view->entries[i].is_stored ? "○"
-                 : grid->numbered            ? stage_print(grid->stage, "%u", view->entries[i].id)
-                                             : "●");
+                 : grid->numbered ? frame_context_print(grid->stage, "%u", view->entries[i].id)
+                                  : "●");
 }
 
 /* Draws a group's marks, and names the first run of each kind for callouts. */
@@ -164,13 +164,13 @@ static const char *marks_text(const struct grid *grid, const struct phone_group 
         text_printf(&text, UI_STYLED("%s"), UI_LETTER(group ? marks[mark].style : STYLE_TEXT),
                     group ? marks[mark].glyph : stored);
     }
-    return stage_print(grid->stage, "%s", buffer);
+    return frame_context_print(grid->stage, "%s", buffer);
 }
 
 static void broker_draw(const struct grid *grid, struct canvas *canvas, int row,
                         const struct part *broker)
 {
-    struct stage *stage = grid->stage;
+    struct frame_context *stage = grid->stage;
     bool kafka = broker->kind == KIND_KAFKA;
     struct ui_box box =
         endpoint_box(stage, grid->side, broker, "broker", kafka ? "Kafka" : "Redis");
@@ -179,13 +179,13 @@ static void broker_draw(const struct grid *grid, struct canvas *canvas, int row,
     ui_box(canvas, (struct rect){row, 0, 3 * grid->group_count, BROKER_COLUMNS}, &box);
     for (int i = 0; i < grid->group_count; i++) {
         const struct part *server = grid->groups[i].server;
-        bool down = box.state || !server || stage_state(stage, grid->side, server);
+        bool down = box.state || !server || frame_context_state(stage, grid->side, server);
         ui_wire(canvas, row + 1 + 3 * i, BROKER_COLUMNS, MARGIN_COLUMNS - BROKER_COLUMNS,
                 &(struct ui_wire){down ? WIRE_FAILING : WIRE_FLOWING, .beat = stage->beat});
     }
 }
 
-static const char *group_title(struct stage *stage, const struct phone_group *group)
+static const char *group_title(struct frame_context *stage, const struct phone_group *group)
 {
     if (!group->server)
         return SAY("offline", "미접속");
@@ -196,7 +196,7 @@ static const char *group_title(struct stage *stage, const struct phone_group *gr
 /* The box of a single phone is about that phone, so it names no state of its server. */
 static struct ui_box make_group_box(const struct grid *grid, const struct phone_group *group)
 {
-    struct stage *stage = grid->stage;
+    struct frame_context *stage = grid->stage;
     struct ui_box box =
         endpoint_box(stage, grid->side, group->server, "receiver", group_title(stage, group));
     box.tag = PRINT("latest ID " UI_STRONG("%u"), "마지막 ID " UI_STRONG("%u"), group->latest_id);
@@ -217,7 +217,8 @@ static void label_draw(const struct grid *grid, struct canvas *canvas, int row, 
                        const char *label, const struct part *part, const char *name)
 {
     ui_text_ellipsis(canvas, row, column, grid->column,
-                     stage_state(grid->stage, grid->side, part) ? STYLE_BAD : STYLE_STRONG, label);
+                     frame_context_state(grid->stage, grid->side, part) ? STYLE_BAD : STYLE_STRONG,
+                     label);
     ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, name, part ? part->name : NULL);
 }
 
@@ -234,7 +235,7 @@ static void totals_draw(const struct grid *grid, struct canvas *canvas, int row,
 static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct part *broker,
                        struct rect *runs)
 {
-    struct stage *stage = grid->stage;
+    struct frame_context *stage = grid->stage;
     const struct part *database = look_part_id(grid->look, grid->look->history.database);
     bool tall = canvas->rows >= 3 + 3 * grid->group_count;
     struct rect area = {0, MARGIN_COLUMNS, 3, canvas->columns - MARGIN_COLUMNS};
@@ -244,7 +245,7 @@ static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct pa
     box.lines[1] = marks_text(grid, NULL);
     box.tag = grid->look->crowd.room.rooms > 1
                   ? PRINT("IDs in one of %s rooms", "방 %s개 중 하나의 ID",
-                          stage_count(stage, grid->look->crowd.room.rooms))
+                          frame_context_count(stage, grid->look->crowd.room.rooms))
                   : SAY("message IDs", "메시지 ID");
     if (tall)
         ui_box(canvas, area, &box);
@@ -293,7 +294,7 @@ static void rows_draw(struct grid *grid, struct canvas *canvas, const struct par
     totals_draw(grid, canvas, row, 0);
 }
 
-void phones_history_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+void phones_history_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                          const struct part *broker)
 {
     const struct look *look = stage->looks[side];

@@ -11,7 +11,8 @@ struct backends {
     const struct backend_view *target, *other;
 };
 
-static bool backends_find(const struct stage *stage, unsigned side, struct backends *backends)
+static bool backends_find(const struct frame_context *stage, unsigned side,
+                          struct backends *backends)
 {
     const struct look *look = stage->looks[side];
     const struct backend_view *views = look->waits.backends;
@@ -20,33 +21,33 @@ static bool backends_find(const struct stage *stage, unsigned side, struct backe
            look_part_id(look, views[count].server))
         count++;
     for (uint32_t i = count; i-- > 0;)
-        if (!views[i].up || stage_is_dead(stage, side, look_part_id(look, views[i].server)))
+        if (!views[i].up || frame_context_is_dead(stage, side, look_part_id(look, views[i].server)))
             target = i;
     *backends = (struct backends){look, look_part_id(look, views[0].balancer), &views[target],
                                   count > 1 ? &views[!target] : NULL};
     return count > 0 && backends->balancer;
 }
 
-static const char *timeout_text(struct stage *stage, int64_t timeout_ns)
+static const char *timeout_text(struct frame_context *stage, int64_t timeout_ns)
 {
     return PRINT("%g s", "%g초", (double)timeout_ns / SECOND_NS);
 }
 
-static void describe_checks(struct stage *stage, unsigned side, const struct backends *backends,
-                            struct ui_box *box)
+static void describe_checks(struct frame_context *stage, unsigned side,
+                            const struct backends *backends, struct ui_box *box)
 {
     const struct backend_view *target = backends->target;
-    int64_t interval_ns = stage_setting(stage, side, backends->balancer, "inter");
-    int64_t fall = stage_setting(stage, side, backends->balancer, "fall");
+    int64_t interval_ns = frame_context_setting(stage, side, backends->balancer, "inter");
+    int64_t fall = frame_context_setting(stage, side, backends->balancer, "fall");
     int64_t failed = target->up ? target->against : fall;
     bool unanswered = target->up && target->checks_ns > 10 * MS_NS;
     const char *count = styled_count(stage, failed, STYLE_BAD);
     box->lines[0] = PRINT("%s of %d checks failed", "체크 실패 %s / %d", count, (int)fall);
     box->short_lines[0] = PRINT("%s/%d failures", "체크 실패 %s/%d", count, (int)fall);
     box->lines[1] = unanswered ? PRINT(UI_WARN("no response for %s s"), UI_WARN("%s초째 응답 없음"),
-                                       stage_seconds(stage, (int64_t)target->checks_ns))
+                                       frame_context_seconds(stage, (int64_t)target->checks_ns))
                     : !failed        ? PRINT("%s s between checks", "체크 간격 %s초",
-                                             stage_seconds(stage, interval_ns))
+                                             frame_context_seconds(stage, interval_ns))
                     : target->silent ? SAY("timed out", "응답 없이 실패")
                                      : SAY("refused at once", "즉시 거절됨");
     box->short_lines[1] = unanswered ? SAY(UI_WARN("no response"), UI_WARN("응답 없음")) : "";
@@ -61,20 +62,20 @@ static void describe_checks(struct stage *stage, unsigned side, const struct bac
 }
 
 /* The meter shows how close the oldest connection attempt is to the connect timeout. */
-static void describe_requests(struct stage *stage, unsigned side, const struct backends *backends,
-                              struct ui_box *box)
+static void describe_requests(struct frame_context *stage, unsigned side,
+                              const struct backends *backends, struct ui_box *box)
 {
     const struct backend_view *target = backends->target;
     bool waiting = target->connects_ns > 10 * MS_NS;
     const char *count = styled_count(stage, waiting ? target->connecting : 0, STYLE_WARN);
     const char *retried =
         metric_text(stage, backends->look, backends->balancer, "redispatched", STYLE_STRONG);
-    box->lines[0] = stage_amount(stage, STYLE_WARN, waiting ? target->connecting : 0,
-                                 "%s waiting to connect", "연결 대기 %s건");
+    box->lines[0] = frame_context_amount(stage, STYLE_WARN, waiting ? target->connecting : 0,
+                                         "%s waiting to connect", "연결 대기 %s건");
     box->short_lines[0] = PRINT("%s waiting", "대기 %s건", count);
     box->lines[1] = PRINT("%s retried elsewhere", "다른 서버로 %s건", retried);
     box->short_lines[1] = PRINT("%s retried", "재시도 %s건", retried);
-    int64_t timeout_ns = stage_setting(stage, side, backends->balancer, "timeout_connect");
+    int64_t timeout_ns = frame_context_setting(stage, side, backends->balancer, "timeout_connect");
     box->meter = (struct ui_meter){.label = SAY("timeout", "타임아웃"),
                                    .value = timeout_text(stage, timeout_ns),
                                    .used = waiting ? (int64_t)target->connects_ns : 0,
@@ -82,12 +83,12 @@ static void describe_requests(struct stage *stage, unsigned side, const struct b
                                    .style = STYLE_WARN};
 }
 
-static struct ui_node backend_node(struct stage *stage, unsigned side,
+static struct ui_node backend_node(struct frame_context *stage, unsigned side,
                                    const struct backend_view *view)
 {
     const struct part *server = look_part_id(stage->looks[side], view->server);
     struct ui_node node = {.box = endpoint_box(stage, side, server, NULL, server->name)};
-    bool dead = node.box.state, powerless = dead && stage_lost_power(stage, side, server);
+    bool dead = node.box.state, powerless = dead && frame_context_lost_power(stage, side, server);
     node.box.tag = NULL;
     node.box.lines[0] = !view->up ? SAY(UI_STRONG("removed"), UI_STRONG("제외됨"))
                         : dead    ? SAY(UI_WARN("in rotation"), UI_WARN("라우팅 대상"))
@@ -121,7 +122,7 @@ static void fan_out_draw(struct canvas *canvas, const struct ui_box *balancer,
 }
 
 /* A question about the clients' requests is explained by the retries, and not by the checks. */
-static bool asks_about_requests(const struct stage *stage)
+static bool asks_about_requests(const struct frame_context *stage)
 {
     const struct question *question = stage->now.question;
     return question &&
@@ -136,7 +137,7 @@ static bool has_standby_balancer(const struct look *look)
     return false;
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct backends backends;
     if (stage->sides == 1 && has_standby_balancer(stage->looks[0])) {
@@ -160,9 +161,9 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
         labelled_row_draw(canvas, 0, "lb", balancer->short_lines[0]);
         labelled_row_draw(canvas, 1, nodes[1].box.title, nodes[1].box.lines[0]);
-        labelled_row_draw(
-            canvas, 2, "",
-            stage_print(stage, UI_BAD_BOLD("%s"), nodes[1].box.state ? nodes[1].box.state : ""));
+        labelled_row_draw(canvas, 2, "",
+                          frame_context_print(stage, UI_BAD_BOLD("%s"),
+                                              nodes[1].box.state ? nodes[1].box.state : ""));
     } else if (backends.other && canvas->rows >= 7 && canvas->columns >= 52) {
         nodes[2] = backend_node(stage, side, backends.other);
         fan_out_draw(canvas, balancer, nodes + 1);
@@ -172,13 +173,15 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 }
 
 /* A request that is still waiting will take at least as long as it has waited. */
-static struct tally slowest_request(struct stage *stage, unsigned side,
+static struct tally slowest_request(struct frame_context *stage, unsigned side,
                                     const struct backends *backends)
 {
-    int64_t slowest_ns = look_number(backends->look, stage_user(stage, side), "latency_max");
+    int64_t slowest_ns =
+        look_number(backends->look, frame_context_user(stage, side), "latency_max");
     int64_t waiting_ns = (int64_t)backends->target->connects_ns;
     bool waiting = waiting_ns > slowest_ns;
-    bool slow = slowest_ns >= stage_setting(stage, side, backends->balancer, "timeout_connect");
+    bool slow =
+        slowest_ns >= frame_context_setting(stage, side, backends->balancer, "timeout_connect");
     return (struct tally){.known = true,
                           .number = question_time(stage, waiting ? waiting_ns : slowest_ns),
                           .words = waiting ? SAY("ms, still waiting", "ms째 대기") : "",
@@ -187,7 +190,7 @@ static struct tally slowest_request(struct stage *stage, unsigned side,
 }
 
 /* The number is the slowest request, or the time from the failure until the server is removed. */
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
 {
     struct backends backends;
     if (!backends_find(stage, side, &backends))
@@ -198,7 +201,7 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
     }
     const struct backend_view *target = backends.target;
     const struct part *server = look_part_id(backends.look, target->server);
-    bool dead = stage_is_dead(stage, side, server);
+    bool dead = frame_context_is_dead(stage, side, server);
     uint64_t end_ns = target->up ? backends.look->now_ns : target->changed_ns + SECOND_NS / 2;
     uint64_t elapsed_ns = dead && end_ns > server->stopped_ns ? end_ns - server->stopped_ns : 0;
     *tally = (struct tally){

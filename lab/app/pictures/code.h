@@ -8,6 +8,6 @@
 
 /* Appends the routes as the picture lists them.  Appends nothing if the stage has another picture.
  */
-void code_append_routes(struct text *to, const struct stage *stage);
+void code_append_routes(struct text *to, const struct frame_context *frame);
 
 #endif

@@ -13,15 +13,16 @@ enum {
     FULL_PATH_COLUMNS = 108  /* From this width on, the client has a box beside all three places. */
 };
 
-static struct ui_dots order_dots(const struct stage *stage, unsigned side, int seconds,
+static struct ui_dots order_dots(const struct frame_context *frame, unsigned side, int seconds,
                                  struct ui_dot_group first, struct ui_dot_group second)
 {
     int64_t rate =
-        (int64_t)(look_setting(stage->looks[side], stage_user(stage, side), "rate") / RATE_ONE);
+        (int64_t)(look_setting(frame->looks[side], frame_context_user(frame, side), "rate") /
+                  RATE_ONE);
     return (struct ui_dots){.groups = {first, second},
                             .capacity =
                                 chain_capacity(rate * seconds, first.amount + second.amount),
-                            .unit = chain_tr(stage, " orders", "건")};
+                            .unit = chain_tr(frame, " orders", "건")};
 }
 
 struct replication {
@@ -31,25 +32,25 @@ struct replication {
     bool destroyed, promoted;
 };
 
-static bool is_destroyed(const struct stage *stage, unsigned side, const struct part *part)
+static bool is_destroyed(const struct frame_context *frame, unsigned side, const struct part *part)
 {
-    for (uint32_t i = 0; i < stage->news_count; i++)
-        if (stage->news[i].what == TRACE_DESTROYED &&
-            stage_has_news(stage, side, &stage->news[i]) &&
-            strcmp(stage->news[i].who, stage_machine(stage, side, part)) == 0)
+    for (uint32_t i = 0; i < frame->news_count; i++)
+        if (frame->news[i].what == TRACE_DESTROYED &&
+            frame_context_has_news(frame, side, &frame->news[i]) &&
+            strcmp(frame->news[i].who, frame_context_machine(frame, side, part)) == 0)
             return true;
     return false;
 }
 
 /* Returns the replica that the client has switched to, or else one that the primary can reach. */
-static const struct part *find_replica(const struct stage *stage, unsigned side,
+static const struct part *find_replica(const struct frame_context *frame, unsigned side,
                                        const struct replication *pair)
 {
     const struct part *best = NULL, *part = pair->primary;
     while ((part = database_next(pair->look, part)) != NULL) {
         if (part->id == pair->client->to)
             return part;
-        if (!best || stage_is_cut(stage, side, pair->primary, best))
+        if (!best || frame_context_is_cut(frame, side, pair->primary, best))
             best = part;
     }
     return best;
@@ -68,29 +69,32 @@ static bool has_swapped_roles(const struct replication *pair)
            (!has_primary_role(pair->look, pair->primary) || !pair->replica->up);
 }
 
-static bool read_replication(const struct stage *stage, unsigned side, struct replication *pair)
+static bool read_replication(const struct frame_context *frame, unsigned side,
+                             struct replication *pair)
 {
-    const struct look *look = stage->looks[side];
-    *pair = (struct replication){
-        .look = look, .client = stage_user(stage, side), .primary = database_next(look, NULL)};
-    pair->replica = pair->client && pair->primary ? find_replica(stage, side, pair) : NULL;
+    const struct look *look = frame->looks[side];
+    *pair = (struct replication){.look = look,
+                                 .client = frame_context_user(frame, side),
+                                 .primary = database_next(look, NULL)};
+    pair->replica = pair->client && pair->primary ? find_replica(frame, side, pair) : NULL;
     if (!pair->replica)
         return false;
-    if (stage->exploring && has_swapped_roles(pair)) {
+    if (frame->exploring && has_swapped_roles(pair)) {
         const struct part *first = pair->primary;
         pair->primary = pair->replica;
         pair->replica = first;
     }
     pair->acked = look_number(look, pair->client, "acked");
-    pair->destroyed = is_destroyed(stage, side, pair->primary);
+    pair->destroyed = is_destroyed(frame, side, pair->primary);
     pair->promoted = pair->client->to == pair->replica->id;
     pair->unreplicated = look_number(look, pair->client, "acked_lost");
     if (!pair->unreplicated)
         pair->unreplicated = look_number(look, pair->primary, "at_risk_disk");
     /* After earlier losses or a rebuild, only the replica's own row count shows what it lacks. */
     int64_t lacking = pair->acked - look_number(look, pair->replica, "rows");
-    if (stage->exploring && pair->replica->up &&
-        (lacking < pair->unreplicated || stage_is_cut(stage, side, pair->primary, pair->replica)))
+    if (frame->exploring && pair->replica->up &&
+        (lacking < pair->unreplicated ||
+         frame_context_is_cut(frame, side, pair->primary, pair->replica)))
         pair->unreplicated = lacking > 0 ? lacking : 0;
     return true;
 }
@@ -115,34 +119,34 @@ static int64_t count_surviving_orders(const struct commit_path *path, const stru
     return rows < path->pair.acked ? rows : path->pair.acked;
 }
 
-static struct ui_node memory_node(struct stage *stage, unsigned side,
+static struct ui_node memory_node(struct frame_context *frame, unsigned side,
                                   const struct commit_path *path)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct part *database = path->pair.primary;
     /* With 0, and in PostgreSQL, a commit may not even have left the process. */
     bool has_page_cache = look_setting(look, database, "innodb_flush_log_at_trx_commit") != 0;
-    const char *title = has_page_cache ? chain_tr(stage, "page cache", "페이지 캐시")
-                                       : chain_tr(stage, "memory", "메모리");
-    struct ui_node node = chain_node(stage, side, database, "page-cache", title, 27);
-    node.wire = chain_client_wire(stage, side);
+    const char *title = has_page_cache ? chain_tr(frame, "page cache", "페이지 캐시")
+                                       : chain_tr(frame, "memory", "메모리");
+    struct ui_node node = chain_node(frame, side, database, "page-cache", title, 27);
+    node.wire = chain_client_wire(frame, side);
     if (path->pair.promoted)
         node.wire.state = WIRE_UNUSED;
     if (database->destroyed)
-        node.box.state = chain_tr(stage, "DESTROYED", "파괴됨");
+        node.box.state = chain_tr(frame, "DESTROYED", "파괴됨");
     if (!node.box.state && look_number(look, database, "recovering")) {
-        node.box.state = chain_tr(stage, "RECOVERING", "복구 중");
+        node.box.state = chain_tr(frame, "RECOVERING", "복구 중");
         node.box.border = STYLE_WARN;
     }
-    if (stage->open) {
+    if (frame->open) {
         node.box.lines[0] = UI_HIDDEN;
         return node;
     }
     /* Other losses are counted at the disk. */
     int64_t gone = database->destroyed || path->pair.replica ? 0 : path->writes.gone;
-    if (stage->exploring && !node.box.state) /* After a recovery, new orders are at risk. */
+    if (frame->exploring && !node.box.state) /* After a recovery, new orders are at risk. */
         gone = 0;
-    const struct look *before = stage->exploring ? stage->before[side] : NULL;
+    const struct look *before = frame->exploring ? frame->before[side] : NULL;
     int64_t earlier = before ? before->status.values[STATUS_LOST] : 0;
     gone = gone > earlier ? gone - earlier : 0;
     int64_t risk = gone ? 0 : path->writes.risk;
@@ -150,90 +154,96 @@ static struct ui_node memory_node(struct stage *stage, unsigned side,
                         ? path->pair.acked - count_surviving_orders(path, database)
                         : 0;
     if (wiped > 0)
-        node.box.lines[0] = stage_amount(stage, STYLE_WARN, wiped, "%s wiped", "%s건 지워짐");
+        node.box.lines[0] =
+            frame_context_amount(frame, STYLE_WARN, wiped, "%s wiped", "%s건 지워짐");
     else if (node.box.state && (database->destroyed || path->pair.replica))
-        node.box.lines[0] = chain_tr(stage, "empty", "비어 있음");
+        node.box.lines[0] = chain_tr(frame, "empty", "비어 있음");
     else if (path->pair.promoted)
-        node.box.lines[0] = chain_tr(stage, "former primary", "이전 프라이머리");
-    else if (stage->exploring && look_number(look, database, "recovering"))
-        node.box.lines[0] = chain_tr(stage, "replaying the log", "로그 적용 중");
+        node.box.lines[0] = chain_tr(frame, "former primary", "이전 프라이머리");
+    else if (frame->exploring && look_number(look, database, "recovering"))
+        node.box.lines[0] = chain_tr(frame, "replaying the log", "로그 적용 중");
     else if (earlier && node.box.state)
-        node.box.lines[0] = stage_amount(stage, STYLE_BAD, gone, "%s more lost", "%s건 추가 유실");
+        node.box.lines[0] =
+            frame_context_amount(frame, STYLE_BAD, gone, "%s more lost", "%s건 추가 유실");
     else if (gone || node.box.state)
-        node.box.lines[0] = stage_amount(stage, STYLE_BAD, gone, "%s lost", "%s건 유실");
+        node.box.lines[0] = frame_context_amount(frame, STYLE_BAD, gone, "%s lost", "%s건 유실");
     else
-        node.box.lines[0] = stage_amount(stage, STYLE_WARN, risk, "%s at risk", "%s건 위험");
+        node.box.lines[0] =
+            frame_context_amount(frame, STYLE_WARN, risk, "%s at risk", "%s건 위험");
     if (!path->pair.replica) {
-        node.box.dots = order_dots(stage, side, 1, (struct ui_dot_group){gone, STYLE_BAD},
+        node.box.dots = order_dots(frame, side, 1, (struct ui_dot_group){gone, STYLE_BAD},
                                    (struct ui_dot_group){risk, STYLE_WARN});
         node.box.dots.capacity = node.box.dots.capacity * 5 / 4;
     }
     /* The page cache belongs to the OS, so it outlives the process. */
-    if (node.box.state && has_page_cache && !stage_lost_power(stage, side, database)) {
-        node.box.legend =
-            stage_print(stage, UI_BAD("%s %s"), chain_database_name(database), node.box.state);
+    if (node.box.state && has_page_cache && !frame_context_lost_power(frame, side, database)) {
+        node.box.legend = frame_context_print(frame, UI_BAD("%s %s"), chain_database_name(database),
+                                              node.box.state);
         node.box.state = NULL;
         node.box.border = STYLE_TEXT;
     }
     return node;
 }
 
-static const char *describe_disk(struct stage *stage, const struct commit_path *path)
+static const char *describe_disk(struct frame_context *frame, const struct commit_path *path)
 {
     const struct replication *pair = &path->pair;
-    if (stage->open)
+    if (frame->open)
         return UI_HIDDEN;
     if (path->writes.gone > 0 && (pair->primary->destroyed || pair->replica))
-        return stage_amount(stage, STYLE_BAD, path->writes.gone, "%s lost", "%s건 유실");
+        return frame_context_amount(frame, STYLE_BAD, path->writes.gone, "%s lost", "%s건 유실");
     if (pair->primary->destroyed)
-        return chain_tr(stage, UI_BAD("destroyed"), UI_BAD("파괴됨"));
+        return chain_tr(frame, UI_BAD("destroyed"), UI_BAD("파괴됨"));
     if (!pair->replica)
-        return stage_amount(stage, STYLE_GOOD, path->writes.safe, "%s safe", "%s건 보존");
+        return frame_context_amount(frame, STYLE_GOOD, path->writes.safe, "%s safe", "%s건 보존");
     if (pair->unreplicated > 0)
-        return stage_amount(stage, STYLE_WARN, pair->unreplicated, "%s only here", "%s건 미복제");
+        return frame_context_amount(frame, STYLE_WARN, pair->unreplicated, "%s only here",
+                                    "%s건 미복제");
     /* No metric counts the orders that are on the replica but not on this disk yet. */
     if (pair->primary->up && !pair->promoted && !path->syncs_each_commit)
-        return chain_tr(stage, "up to 1 s behind", "최대 1초 늦음");
-    return stage_amount(stage, STYLE_STRONG, count_surviving_orders(path, pair->primary),
-                        "%s orders", "%s건 보유");
+        return chain_tr(frame, "up to 1 s behind", "최대 1초 늦음");
+    return frame_context_amount(frame, STYLE_STRONG, count_surviving_orders(path, pair->primary),
+                                "%s orders", "%s건 보유");
 }
 
 /* The disk has no dots: on a scale of their own, they would look like fewer than were lost. */
-static struct ui_node make_disk_node(struct stage *stage, unsigned side,
+static struct ui_node make_disk_node(struct frame_context *frame, unsigned side,
                                      const struct commit_path *path)
 {
     const struct replication *pair = &path->pair;
     /* While orders collect for the next fsync, nothing flows to the disk. */
     bool syncs =
-        !pair->promoted && stage_client_is_served(stage, side, pair->client) &&
-        (stage->open || path->writes.risk * 5 < look_number(pair->look, pair->client, "due"));
-    struct ui_node node = {.wire = chain_wire(stage, side, NULL, syncs),
-                           .box = {.title = chain_tr(stage, "disk", "디스크"),
+        !pair->promoted && frame_context_client_is_served(frame, side, pair->client) &&
+        (frame->open || path->writes.risk * 5 < look_number(pair->look, pair->client, "due"));
+    struct ui_node node = {.wire = chain_wire(frame, side, NULL, syncs),
+                           .box = {.title = chain_tr(frame, "disk", "디스크"),
                                    .name = "disk",
                                    .border = pair->primary->destroyed ? STYLE_BAD : STYLE_TEXT,
-                                   .lines = {describe_disk(stage, path)}},
+                                   .lines = {describe_disk(frame, path)}},
                            .columns = path->marks_return ? MARKED_BOX_COLUMNS + 2 : 21,
                            .drop_order = 1};
     node.wire.above = "fsync";
-    if (stage->exploring)
+    if (frame->exploring)
         node.box.component = pair->primary->name;
     return node;
 }
 
-static struct ui_node make_replica_node(struct stage *stage, unsigned side,
+static struct ui_node make_replica_node(struct frame_context *frame, unsigned side,
                                         const struct replication *pair)
 {
-    struct ui_node node = chain_node(stage, side, pair->replica, "replica",
-                                     chain_tr(stage, "replica", "레플리카"), 33);
-    node.wire = chain_wire(stage, side, pair->replica, !stage_is_dead(stage, side, pair->primary));
+    struct ui_node node = chain_node(frame, side, pair->replica, "replica",
+                                     chain_tr(frame, "replica", "레플리카"), 33);
+    node.wire =
+        chain_wire(frame, side, pair->replica, !frame_context_is_dead(frame, side, pair->primary));
     if (pair->promoted && node.wire.state == WIRE_FLOWING)
         node.wire.state = WIRE_UNUSED;
-    if (stage_is_cut(stage, side, pair->primary, pair->replica))
+    if (frame_context_is_cut(frame, side, pair->primary, pair->replica))
         node.wire.state = WIRE_FAILING;
     if (pair->promoted)
-        node.box.tag = chain_tr(stage, UI_GOOD_BOLD("PROMOTED"), UI_GOOD_BOLD("승격됨"));
-    node.box.lines[0] = stage_amount(stage, stage->open ? STYLE_YOU : STYLE_GOOD,
-                                     pair->acked - pair->unreplicated, "%s orders", "%s건 보유");
+        node.box.tag = chain_tr(frame, UI_GOOD_BOLD("PROMOTED"), UI_GOOD_BOLD("승격됨"));
+    node.box.lines[0] =
+        frame_context_amount(frame, frame->open ? STYLE_YOU : STYLE_GOOD,
+                             pair->acked - pair->unreplicated, "%s orders", "%s건 보유");
     node.drop_order = 1;
     return node;
 }
@@ -253,7 +263,7 @@ static enum commit_place find_return_place(const struct commit_path *path)
     return path->syncs_each_commit ? PLACE_DISK : PLACE_PAGE_CACHE;
 }
 
-static void mark_return_place(struct stage *stage, const struct commit_path *path,
+static void mark_return_place(struct frame_context *frame, const struct commit_path *path,
                               struct ui_node places[COMMIT_PLACES])
 {
     const struct replication *pair = &path->pair;
@@ -261,28 +271,28 @@ static void mark_return_place(struct stage *stage, const struct commit_path *pat
     struct ui_box *box = &places[place].box;
     int64_t waited_s = look_number(pair->look, pair->client, "waits") / (int64_t)SECOND_NS;
     /* A request to the former primary can hang long after commits have resumed. */
-    if (stage->exploring && look_number(pair->look, pair->client, "throughput") > 0)
+    if (frame->exploring && look_number(pair->look, pair->client, "throughput") > 0)
         waited_s = 0;
     if (pair->primary->up || place == PLACE_REPLICA)
         box->lines[1] =
-            chain_tr(stage, UI_TEXT("COMMIT returns here"), UI_TEXT("여기서 COMMIT 반환"));
+            chain_tr(frame, UI_TEXT("COMMIT returns here"), UI_TEXT("여기서 COMMIT 반환"));
     if (place == PLACE_REPLICA && pair->primary->up && waited_s > 0)
-        box->lines[1] =
-            stage_amount(stage, STYLE_WARN, waited_s, "COMMIT waiting %s s", "COMMIT %s초째 대기");
+        box->lines[1] = frame_context_amount(frame, STYLE_WARN, waited_s, "COMMIT waiting %s s",
+                                             "COMMIT %s초째 대기");
     if (place != PLACE_REPLICA && pair->replica && !pair->promoted &&
         look_setting(pair->look, pair->primary, "rpl_semi_sync_source_enabled"))
         places[PLACE_REPLICA].box.lines[1] = "semi-sync " UI_WARN_BOLD("OFF");
 }
 
 /* Each place becomes a row, and its second line follows if there is room. */
-static void draw_place_rows(const struct stage *stage, struct canvas *canvas,
+static void draw_place_rows(const struct frame_context *frame, struct canvas *canvas,
                             const struct ui_node *places, int count)
 {
     enum { TITLE_COLUMNS = 13 };
     int spare = canvas->rows - count, row = 0;
     for (int i = 0; i < count && row < canvas->rows; i++) {
         const struct ui_box *box = &places[i].box;
-        if (stage->exploring)
+        if (frame->exploring)
             ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, NULL, box->component);
         ui_text(canvas, row, 0, 0, box->border == STYLE_BAD ? STYLE_BAD : STYLE_STRONG, box->title);
         int end = ui_text(canvas, row, TITLE_COLUMNS, 0, STYLE_MUTED,
@@ -296,125 +306,127 @@ static void draw_place_rows(const struct stage *stage, struct canvas *canvas,
     }
 }
 
-static void draw_commits(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_commits(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    struct commit_path path = {.writes = stage_writes(stage, side)};
+    struct commit_path path = {.writes = frame_context_writes(frame, side)};
     const struct replication *pair = &path.pair;
-    read_replication(stage, side, &path.pair);
+    read_replication(frame, side, &path.pair);
     if (!pair->primary || !pair->client) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
     const struct part *host = look_part_id(pair->look, pair->primary->machine);
     path.lost_power = host && !host->up && !pair->primary->destroyed;
     path.syncs_each_commit =
         look_setting(pair->look, pair->primary, "innodb_flush_log_at_trx_commit") == 1;
-    path.marks_return = (stage->exploring || pair->replica) && !stage->open &&
+    path.marks_return = (frame->exploring || pair->replica) && !frame->open &&
                         look_setting(pair->look, pair->primary, "innodb_flush_log_at_trx_commit");
     struct ui_node nodes[1 + COMMIT_PLACES] = {
-        chain_client(stage, side, chain_tr(stage, "app", "앱")), memory_node(stage, side, &path),
-        make_disk_node(stage, side, &path)};
+        chain_client(frame, side, chain_tr(frame, "app", "앱")), memory_node(frame, side, &path),
+        make_disk_node(frame, side, &path)};
     struct ui_node *places = nodes + 1;
     int count = pair->replica ? COMMIT_PLACES : COMMIT_PLACES - 1;
     nodes[0].drop_order = 2;
     if (pair->replica) {
-        places[PLACE_REPLICA] = make_replica_node(stage, side, pair);
+        places[PLACE_REPLICA] = make_replica_node(frame, side, pair);
         /* Fixed widths keep the boxes in place when the mark moves or the counts appear. */
         for (int i = 0; i <= COMMIT_PLACES; i++)
             nodes[i].columns = nodes[i].box.min_columns = nodes[i].box.full_columns =
                 MARKED_BOX_COLUMNS;
     }
     if (path.marks_return)
-        mark_return_place(stage, &path, places);
+        mark_return_place(frame, &path, places);
     if ((path.marks_return || pair->replica) && canvas->columns < count * (MARKED_BOX_COLUMNS + 3))
-        draw_place_rows(stage, canvas, places, count);
-    else if (stage_is_split(stage) || (pair->replica && canvas->columns < FULL_PATH_COLUMNS))
+        draw_place_rows(frame, canvas, places, count);
+    else if (frame_context_is_split(frame) ||
+             (pair->replica && canvas->columns < FULL_PATH_COLUMNS))
         ui_chain(canvas, ui_whole(canvas), places, count);
     else
         ui_chain(canvas, ui_whole(canvas), nodes, 1 + count);
 }
 
-static bool count_commits(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_commits(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    if (!stage_asks_for(stage, "acked_lost", METRIC_NOW))
+    if (!stage_asks_for(frame, "acked_lost", METRIC_NOW))
         return false;
-    struct writes writes = stage_writes(stage, side);
-    const struct part *database = database_next(stage->looks[side], NULL);
-    *tally = chain_count_loss(stage, writes.gone || (database && database->stopped_ns > 0),
+    struct writes writes = frame_context_writes(frame, side);
+    const struct part *database = database_next(frame->looks[side], NULL);
+    *tally = chain_count_loss(frame, writes.gone || (database && database->stopped_ns > 0),
                               writes.risk, writes.gone);
     return true;
 }
 
 /* --- semi-sync -------------------------------------------------------------------------------- */
 
-static const char *semi_sync_status(struct stage *stage, const struct replication *pair)
+static const char *semi_sync_status(struct frame_context *frame, const struct replication *pair)
 {
     int64_t waited_s = look_number(pair->look, pair->client, "waits") / (int64_t)SECOND_NS;
     if (!look_figure_of(pair->look, pair->primary, "semi_sync"))
         return NULL;
-    if (!stage->open && !look_number(pair->look, pair->primary, "semi_sync") &&
+    if (!frame->open && !look_number(pair->look, pair->primary, "semi_sync") &&
         !look_setting(pair->look, pair->primary, "synchronous_standby_names"))
         return "semi-sync " UI_WARN_BOLD("OFF");
-    if (!stage->open && waited_s > 0)
-        return stage_amount(stage, STYLE_WARN, waited_s, "COMMIT waiting %s s",
-                            "COMMIT %s초째 대기");
+    if (!frame->open && waited_s > 0)
+        return frame_context_amount(frame, STYLE_WARN, waited_s, "COMMIT waiting %s s",
+                                    "COMMIT %s초째 대기");
     return look_setting(pair->look, pair->primary, "rpl_semi_sync_source_enabled")
                ? "semi-sync " UI_GOOD("ON")
                : NULL;
 }
 
-static struct ui_node primary_node(struct stage *stage, unsigned side,
+static struct ui_node primary_node(struct frame_context *frame, unsigned side,
                                    const struct replication *pair)
 {
-    struct ui_node node = chain_node(stage, side, pair->primary, "primary",
-                                     chain_tr(stage, "primary", "프라이머리"), 33);
+    struct ui_node node = chain_node(frame, side, pair->primary, "primary",
+                                     chain_tr(frame, "primary", "프라이머리"), 33);
     int64_t only_here = pair->unreplicated;
-    node.wire = chain_client_wire(stage, side);
+    node.wire = chain_client_wire(frame, side);
     if (pair->promoted)
         node.wire.state = WIRE_UNUSED;
     if (pair->destroyed) {
-        node.box.state = chain_tr(stage, "DESTROYED", "파괴됨");
-        node.box.lines[0] = stage_amount(stage, STYLE_BAD, only_here, "%s lost", "%s건 유실");
+        node.box.state = chain_tr(frame, "DESTROYED", "파괴됨");
+        node.box.lines[0] =
+            frame_context_amount(frame, STYLE_BAD, only_here, "%s lost", "%s건 유실");
         node.box.dots =
-            order_dots(stage, side, REPLICA_SECONDS, (struct ui_dot_group){only_here, STYLE_BAD},
+            order_dots(frame, side, REPLICA_SECONDS, (struct ui_dot_group){only_here, STYLE_BAD},
                        (struct ui_dot_group){0});
         return node;
     }
     /* The count would reveal the answer, which is that an order can be missing from the replica. */
     node.box.lines[0] = UI_HIDDEN;
-    if (!stage->open) {
+    if (!frame->open) {
         node.box.lines[0] =
-            stage_amount(stage, STYLE_WARN, only_here, "%s not replicated", "%s건 미복제");
+            frame_context_amount(frame, STYLE_WARN, only_here, "%s not replicated", "%s건 미복제");
         node.box.short_lines[0] =
-            stage_amount(stage, STYLE_WARN, only_here, "%s only here", "%s건 미복제");
+            frame_context_amount(frame, STYLE_WARN, only_here, "%s only here", "%s건 미복제");
     }
-    node.box.legend = node.box.state ? NULL : semi_sync_status(stage, pair);
-    if (!stage->open) /* Below a hidden count, dots would look like that count. */
-        node.box.dots = order_dots(stage, side, REPLICA_SECONDS,
+    node.box.legend = node.box.state ? NULL : semi_sync_status(frame, pair);
+    if (!frame->open) /* Below a hidden count, dots would look like that count. */
+        node.box.dots = order_dots(frame, side, REPLICA_SECONDS,
                                    (struct ui_dot_group){pair->acked - only_here, STYLE_GOOD},
                                    (struct ui_dot_group){only_here, STYLE_WARN});
     return node;
 }
 
-static void draw_semi_sync(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_semi_sync(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct replication pair;
-    if (!read_replication(stage, side, &pair)) {
-        picture_map.draw(stage, side, canvas);
+    if (!read_replication(frame, side, &pair)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    struct ui_node nodes[] = {chain_client(stage, side, chain_tr(stage, "app", "앱")),
-                              primary_node(stage, side, &pair),
-                              make_replica_node(stage, side, &pair)};
-    if (!stage->open)
+    struct ui_node nodes[] = {chain_client(frame, side, chain_tr(frame, "app", "앱")),
+                              primary_node(frame, side, &pair),
+                              make_replica_node(frame, side, &pair)};
+    if (!frame->open)
         nodes[2].box.dots =
-            order_dots(stage, side, REPLICA_SECONDS,
+            order_dots(frame, side, REPLICA_SECONDS,
                        (struct ui_dot_group){pair.acked - pair.unreplicated, STYLE_GOOD},
                        (struct ui_dot_group){0});
     nodes[0].drop_order = 2;
-    if (!stage->open)
+    if (!frame->open)
         nodes[0].box.lines[0] =
-            stage_amount(stage, STYLE_STRONG, pair.acked, "%s committed", "%s건 커밋");
+            frame_context_amount(frame, STYLE_STRONG, pair.acked, "%s committed", "%s건 커밋");
     nodes[0].box.short_lines[0] = NULL;
     if (canvas->columns < 100) /* The primary needs the columns for its status. */
         nodes[0].columns = 0;
@@ -423,14 +435,14 @@ static void draw_semi_sync(struct stage *stage, unsigned side, struct canvas *ca
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-static bool count_semi_sync(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_semi_sync(struct frame_context *frame, unsigned side, struct tally *tally)
 {
     struct replication pair;
-    bool is_choice = stage->now.question && stage->now.question->form == QUESTION_CHOICE;
-    if (!(is_choice || stage_asks_for(stage, "acked_lost", METRIC_NOW)) ||
-        !read_replication(stage, side, &pair))
+    bool is_choice = frame->now.question && frame->now.question->form == QUESTION_CHOICE;
+    if (!(is_choice || stage_asks_for(frame, "acked_lost", METRIC_NOW)) ||
+        !read_replication(frame, side, &pair))
         return false;
-    *tally = chain_count_loss(stage, pair.destroyed, pair.unreplicated, pair.unreplicated);
+    *tally = chain_count_loss(frame, pair.destroyed, pair.unreplicated, pair.unreplicated);
     return true;
 }
 

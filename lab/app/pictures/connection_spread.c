@@ -13,8 +13,8 @@ static enum style get_load_style(const struct endpoints *ends, const struct part
                : STYLE_FLOW;
 }
 
-static struct ui_node server_node(struct stage *stage, unsigned side, const struct endpoints *ends,
-                                  const struct part *server)
+static struct ui_node server_node(struct frame_context *stage, unsigned side,
+                                  const struct endpoints *ends, const struct part *server)
 {
     const struct look *look = ends->look;
     const bool is_overloaded = get_load_style(ends, server) == STYLE_WARN;
@@ -34,8 +34,9 @@ static struct ui_node server_node(struct stage *stage, unsigned side, const stru
     return node;
 }
 
-static void users_draw(struct stage *stage, struct canvas *canvas, const struct endpoints *ends,
-                       const struct part *server, const struct ui_node *node)
+static void users_draw(struct frame_context *stage, struct canvas *canvas,
+                       const struct endpoints *ends, const struct part *server,
+                       const struct ui_node *node)
 {
     if (node->extra_rows)
         limit_dots_draw(
@@ -48,7 +49,7 @@ static void users_draw(struct stage *stage, struct canvas *canvas, const struct 
 }
 
 /* The load balancer cannot be drawn between more than two servers, so it is left out. */
-static void servers_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+static void servers_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                          const struct endpoints *ends, const struct part **servers, int count)
 {
     struct ui_node nodes[MAX_CHAT_SERVERS];
@@ -62,7 +63,7 @@ static void servers_draw(struct stage *stage, unsigned side, struct canvas *canv
 }
 
 /* The load balancer is drawn between two servers, so that each has a wire of its own. */
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     const struct part *servers[MAX_CHAT_SERVERS];
     struct endpoints ends;
@@ -88,8 +89,10 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     bool hidden = metric_is_hidden(ends.look, servers[0], "connections") ||
                   metric_is_hidden(ends.look, servers[1], "connections");
     enum style style = hidden ? STYLE_YOU : STYLE_WARN;
-    nodes[1].box.lines[0] = stage_amount(stage, style, rest, "%s users offline", "미접속 %s명");
-    nodes[1].box.short_lines[0] = stage_amount(stage, style, rest, "%s offline", "미접속 %s명");
+    nodes[1].box.lines[0] =
+        frame_context_amount(stage, style, rest, "%s users offline", "미접속 %s명");
+    nodes[1].box.short_lines[0] =
+        frame_context_amount(stage, style, rest, "%s offline", "미접속 %s명");
     nodes[1].wire = nodes[0].wire;
     nodes[1].wire.leftward = true;
     int last = canvas->columns < 52 ? 1 : 2;

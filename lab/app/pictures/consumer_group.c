@@ -27,9 +27,9 @@ static struct look_share share_of(const struct look *look, const struct part *wo
 }
 
 /* Reads the group of the first worker.  Returns false if there is none, or if it is too large. */
-static bool read_group(const struct stage *stage, unsigned side, struct group *group)
+static bool read_group(const struct frame_context *frame, unsigned side, struct group *group)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct part *first = chain_first(look, KIND_WORKER);
     bool orphans_shown = false;
     *group = (struct group){0};
@@ -41,8 +41,8 @@ static bool read_group(const struct stage *stage, unsigned side, struct group *g
         if (group->count == MAX_WORKERS)
             return false;
         /* A dead worker's partitions stay in its row until another worker has them. */
-        bool unassigned =
-            !orphans_shown && !share.partitions && share.unread && stage_is_dead(stage, side, part);
+        bool unassigned = !orphans_shown && !share.partitions && share.unread &&
+                          frame_context_is_dead(frame, side, part);
         if (unassigned) {
             share.partitions = share.unread;
             share.lag = share.unread_lag;
@@ -51,7 +51,7 @@ static bool read_group(const struct stage *stage, unsigned side, struct group *g
         }
         group->members[group->count++] = (struct member){part, share, unassigned};
         group->lag += (int64_t)share.lag;
-        if (stage_is_dead(stage, side, part) &&
+        if (frame_context_is_dead(frame, side, part) &&
             (!group->down || part->stopped_ns > group->down->stopped_ns))
             group->down = part;
     }
@@ -64,79 +64,80 @@ static enum style lag_style(const struct look *look, const struct look_share *sh
     return late ? STYLE_WARN : STYLE_FLOW;
 }
 
-static const char *partition_count(struct stage *stage, const struct member *member)
+static const char *partition_count(struct frame_context *frame, const struct member *member)
 {
-    return member->unassigned ? stage_amount(stage, STYLE_WARN, member->share.partitions,
-                                             "%s unassigned", "미할당 %s개")
-                              : stage_amount(stage, STYLE_STRONG, member->share.partitions,
-                                             "%s partitions", "파티션 %s개");
+    return member->unassigned ? frame_context_amount(frame, STYLE_WARN, member->share.partitions,
+                                                     "%s unassigned", "미할당 %s개")
+                              : frame_context_amount(frame, STYLE_STRONG, member->share.partitions,
+                                                     "%s partitions", "파티션 %s개");
 }
 
-static const char *activity(struct stage *stage, unsigned side, const struct member *member)
+static const char *activity(struct frame_context *frame, unsigned side, const struct member *member)
 {
-    const struct look *look = stage->looks[side];
-    if (!stage_is_dead(stage, side, member->worker))
-        return stage_amount(stage, STYLE_STRONG,
-                            chain_rate(look, member->worker, "done+done_twice"), "%s orders/s",
-                            "초당 %s건 처리");
-    if (!member->share.partitions || stage->open)
-        return chain_tr(stage, "no heartbeat", "하트비트 없음");
+    const struct look *look = frame->looks[side];
+    if (!frame_context_is_dead(frame, side, member->worker))
+        return frame_context_amount(frame, STYLE_STRONG,
+                                    chain_rate(look, member->worker, "done+done_twice"),
+                                    "%s orders/s", "초당 %s건 처리");
+    if (!member->share.partitions || frame->open)
+        return chain_tr(frame, "no heartbeat", "하트비트 없음");
     uint64_t silence_ns = look->now_ns - member->worker->stopped_ns;
-    return stage_print(stage,
-                       chain_tr(stage, "no heartbeat for " UI_BAD_BOLD("%d") " s",
-                                UI_BAD_BOLD("%d") "초째 하트비트 없음"),
-                       (int)(silence_ns / SECOND_NS));
+    return frame_context_print(frame,
+                               chain_tr(frame, "no heartbeat for " UI_BAD_BOLD("%d") " s",
+                                        UI_BAD_BOLD("%d") "초째 하트비트 없음"),
+                               (int)(silence_ns / SECOND_NS));
 }
 
-static void draw_member(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area,
-                        const struct group *group, const struct member *member)
+static void draw_member(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                        struct rect area, const struct group *group, const struct member *member)
 {
     const struct look_share *share = &member->share;
-    enum style style = lag_style(stage->looks[side], share);
+    enum style style = lag_style(frame->looks[side], share);
     bool focus = member->worker == (group->down ? group->down : group->members[0].worker);
     struct ui_node nodes[] = {
         {.box = {.title = "Kafka",
                  .name = focus ? "partitions" : NULL,
-                 .component = stage_print(stage, "%s.partitions", member->worker->name)},
+                 .component = frame_context_print(frame, "%s.partitions", member->worker->name)},
          .columns = 56},
-        chain_node(stage, side, member->worker, focus ? "worker" : NULL, member->worker->name, 30)};
+        chain_node(frame, side, member->worker, focus ? "worker" : NULL, member->worker->name, 30)};
     struct ui_box *partitions = &nodes[0].box;
-    partitions->tag = partition_count(stage, member);
+    partitions->tag = partition_count(frame, member);
     partitions->lines[0] =
-        stage_amount(stage, style, (int64_t)share->lag, "%s waiting", "%s건 대기");
+        frame_context_amount(frame, style, (int64_t)share->lag, "%s waiting", "%s건 대기");
     if (share->partitions)
         partitions->dots = (struct ui_dots){.groups = {{(int64_t)share->lag, style}},
                                             .capacity = chain_capacity(MIN_CAPACITY, group->lag)};
     else
-        partitions->lines[0] = chain_tr(stage, "none assigned", "할당 없음");
-    nodes[1].box.lines[0] = activity(stage, side, member);
-    nodes[1].wire = chain_wire(stage, side, member->worker, true);
+        partitions->lines[0] = chain_tr(frame, "none assigned", "할당 없음");
+    nodes[1].box.lines[0] = activity(frame, side, member);
+    nodes[1].wire = chain_wire(frame, side, member->worker, true);
     if (!share->partitions)
         nodes[1].wire.state = WIRE_UNUSED;
     ui_chain(canvas, area, nodes, 2);
 }
 
 /* Without room for a pair of boxes per worker, each worker gets a row in two shared boxes. */
-static void draw_rows(struct stage *stage, unsigned side, struct canvas *canvas,
+static void draw_rows(struct frame_context *frame, unsigned side, struct canvas *canvas,
                       const struct group *group)
 {
-    struct ui_node nodes[] = {{.box = {.title = chain_tr(stage, "orders waiting", "밀린 주문"),
+    struct ui_node nodes[] = {{.box = {.title = chain_tr(frame, "orders waiting", "밀린 주문"),
                                        .tag = "Kafka",
                                        .name = "partitions"},
                                .columns = 40,
                                .extra_rows = group->count},
-                              {.wire = chain_wire(stage, side, NULL, true),
-                               .box = {.title = chain_tr(stage, "workers", "워커"),
+                              {.wire = chain_wire(frame, side, NULL, true),
+                               .box = {.title = chain_tr(frame, "workers", "워커"),
                                        .name = "worker",
                                        .border = group->down ? STYLE_BAD : STYLE_TEXT},
                                .columns = 33}};
     for (int i = 0; i < group->count; i++) {
         const struct member *member = &group->members[i];
-        const char *name = member->worker->name, *state = stage_state(stage, side, member->worker);
+        const char *name = member->worker->name,
+                   *state = frame_context_state(frame, side, member->worker);
         nodes[1].box.lines[i] =
-            stage_print(stage, UI_TEXT("%s") " %s", name, activity(stage, side, member));
-        nodes[1].box.short_lines[i] =
-            stage_print(stage, UI_TEXT("%s") " " UI_BAD_BOLD("%s"), name, state ? state : "");
+            frame_context_print(frame, UI_TEXT("%s") " %s", name, activity(frame, side, member));
+        nodes[1].box.short_lines[i] = frame_context_print(
+            frame, UI_TEXT("%s") " " UI_BAD_BOLD("%s"), name, state ? state : "");
     }
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
     for (int i = 0; i < group->count; i++)
@@ -144,15 +145,15 @@ static void draw_rows(struct stage *stage, unsigned side, struct canvas *canvas,
     struct rect free = nodes[0].free;
     for (int i = 0; i < group->count && i < free.rows; i++) {
         const struct look_share *share = &group->members[i].share;
-        const char *label = partition_count(stage, &group->members[i]);
+        const char *label = partition_count(frame, &group->members[i]);
         if (free.columns >= 30 && !group->members[i].unassigned)
-            label = stage_print(stage, "%s: %s", group->members[i].worker->name, label);
+            label = frame_context_print(frame, "%s: %s", group->members[i].worker->name, label);
         ui_meter(canvas, free.row + i, free.column, free.columns,
                  &(struct ui_meter){.label = label,
-                                    .value = stage_count(stage, (int64_t)share->lag),
+                                    .value = frame_context_count(frame, (int64_t)share->lag),
                                     .used = (int64_t)share->lag,
                                     .total = chain_capacity(MIN_CAPACITY, group->lag),
-                                    .style = lag_style(stage->looks[side], share),
+                                    .style = lag_style(frame->looks[side], share),
                                     .value_columns = 5});
     }
 }
@@ -172,80 +173,81 @@ static int list_lone_workers(const struct look *look, const struct part *workers
     return (int)waits->share_count;
 }
 
-static void draw_groups(struct stage *stage, unsigned side, struct canvas *canvas,
+static void draw_groups(struct frame_context *frame, unsigned side, struct canvas *canvas,
                         const struct part *const *workers, int count)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct part *topic = chain_first(look, KIND_KAFKA);
     int64_t records = look_number(look, topic, "end_offset");
-    int64_t total = consumers_count_messages(look, stage_user(stage, side));
+    int64_t total = consumers_count_messages(look, frame_context_user(frame, side));
     int64_t scale = chain_capacity(total ? total : MIN_CAPACITY, records);
-    bool is_reading = stage->open;
+    bool is_reading = frame->open;
     for (int i = 0; i < count; i++)
         is_reading |= chain_rate(look, workers[i], "done+done_twice") > 0;
     struct ui_node nodes[] = {
-        chain_node(stage, side, topic, "partitions", chain_tr(stage, "Kafka topic", "Kafka 토픽"),
+        chain_node(frame, side, topic, "partitions", chain_tr(frame, "Kafka topic", "Kafka 토픽"),
                    44),
-        {.wire = chain_wire(stage, side, NULL, is_reading),
-         .box = {.title = chain_tr(stage, "consumer groups", "컨슈머 그룹"), .name = "worker"},
+        {.wire = chain_wire(frame, side, NULL, is_reading),
+         .box = {.title = chain_tr(frame, "consumer groups", "컨슈머 그룹"), .name = "worker"},
          .columns = 44}};
     /* The count is hidden during a question, because it would reveal that Kafka keeps records
      * after they are read. */
-    nodes[0].box.lines[0] = stage_amount(stage, stage->open ? STYLE_YOU : STYLE_STRONG, records,
-                                         "%s stored", "%s건 보관");
-    if (!stage->open)
+    nodes[0].box.lines[0] = frame_context_amount(frame, frame->open ? STYLE_YOU : STYLE_STRONG,
+                                                 records, "%s stored", "%s건 보관");
+    if (!frame->open)
         nodes[0].box.dots = (struct ui_dots){.groups = {{records, STYLE_FLOW}},
                                              .capacity = scale,
-                                             .unit = chain_tr(stage, " orders", "건")};
+                                             .unit = chain_tr(frame, " orders", "건")};
     for (int i = 0; i < count; i++) {
         const char *read =
-            stage_is_dead(stage, side, workers[i])
-                ? chain_tr(stage, "stopped", "중지됨")
-                : stage_amount(stage, STYLE_STRONG, look_number(look, workers[i], "done"),
-                               "read %s", "%s건 읽음");
-        nodes[1].box.lines[i] = stage_print(stage, UI_TEXT("%s") " %s", workers[i]->name, read);
+            frame_context_is_dead(frame, side, workers[i])
+                ? chain_tr(frame, "stopped", "중지됨")
+                : frame_context_amount(frame, STYLE_STRONG, look_number(look, workers[i], "done"),
+                                       "read %s", "%s건 읽음");
+        nodes[1].box.lines[i] =
+            frame_context_print(frame, UI_TEXT("%s") " %s", workers[i]->name, read);
     }
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
     for (int i = 0; i < count; i++)
         ui_parts_add(canvas, nodes[1].area, NULL, workers[i]->name);
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     const struct part *workers[MAX_WORKERS];
     struct group group;
-    int groups = list_lone_workers(stage->looks[side], workers);
-    if (groups > 1 && stage_user(stage, side)) {
-        draw_groups(stage, side, canvas, workers, groups);
+    int groups = list_lone_workers(frame->looks[side], workers);
+    if (groups > 1 && frame_context_user(frame, side)) {
+        draw_groups(frame, side, canvas, workers, groups);
         return;
     }
-    if (!read_group(stage, side, &group) || canvas->rows < group.count + 2) {
-        picture_map.draw(stage, side, canvas);
+    if (!read_group(frame, side, &group) || canvas->rows < group.count + 2) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
     int rows = ui_min(canvas->rows / group.count, BOX_ROWS + 1);
     if (rows < BOX_ROWS || canvas->columns < 100) {
-        draw_rows(stage, side, canvas, &group);
+        draw_rows(frame, side, canvas, &group);
         return;
     }
     int pitch = rows + (canvas->rows > rows * group.count);
     for (int i = 0; i < group.count; i++)
-        draw_member(stage, side, canvas,
+        draw_member(frame, side, canvas,
                     (struct rect){ui_min(i * pitch, canvas->rows - rows * (group.count - i)), 0,
                                   rows, canvas->columns},
                     &group, &group.members[i]);
 }
 
 /* Counts the seconds from a worker's death until another worker has its partitions. */
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     struct group group;
-    if (!stage_asks_for(stage, "takeover", METRIC_NOW) || !read_group(stage, side, &group))
-        return chain_count_since(stage, side, tally);
+    if (!stage_asks_for(frame, "takeover", METRIC_NOW) || !read_group(frame, side, &group))
+        return chain_count_since(frame, side, tally);
     int64_t waited_ns = group.down ? (int64_t)(look->now_ns - group.down->stopped_ns) : 0;
     *tally = (struct tally){.known = true,
-                            .words = chain_tr(stage, "seconds waiting", "초째 대기"),
+                            .words = chain_tr(frame, "seconds waiting", "초째 대기"),
                             .style = STYLE_WARN,
                             .provisional = true};
     for (int i = 0; group.down && i < group.count; i++) {

@@ -36,12 +36,14 @@ int64_t consumers_count_messages(const struct look *look, const struct part *cli
     return count < INT32_MAX ? (int64_t)count : 0;
 }
 
-static bool read_consumer_states(const struct stage *stage, unsigned side, struct consumers *all)
+static bool read_consumer_states(const struct frame_context *stage, unsigned side,
+                                 struct consumers *all)
 {
     const struct look *look = stage->looks[side];
     bool has_prefetched = false, has_available_worker = false;
-    *all = (struct consumers){
-        .look = look, .client = stage_user(stage, side), .queue = chain_first(look, KIND_RABBITMQ)};
+    *all = (struct consumers){.look = look,
+                              .client = frame_context_user(stage, side),
+                              .queue = chain_first(look, KIND_RABBITMQ)};
     if (!all->client || !all->queue)
         return false;
     all->ready = look_number(look, all->queue, "ready");
@@ -52,7 +54,7 @@ static bool read_consumer_states(const struct stage *stage, unsigned side, struc
         if (all->count == MAX_CONSUMERS)
             return false;
         /* A worker's backlog is the broker's ready messages and its own prefetched ones. */
-        bool is_down = stage_is_dead(stage, side, part);
+        bool is_down = frame_context_is_dead(stage, side, part);
         int64_t prefetched = is_down ? 0 : look_number(look, part, "backlog") - all->ready;
         int64_t busy = is_down ? 0 : look_number(look, part, "busy");
         int64_t held = busy + (prefetched > 0 ? prefetched : 0);
@@ -68,7 +70,7 @@ static bool read_consumer_states(const struct stage *stage, unsigned side, struc
     return all->count > 0;
 }
 
-static struct ui_node make_producer_node(struct stage *stage, const struct consumers *all)
+static struct ui_node make_producer_node(struct frame_context *stage, const struct consumers *all)
 {
     int64_t failed = look_number(all->look, all->client, "failed");
     struct ui_node node = {
@@ -76,13 +78,13 @@ static struct ui_node make_producer_node(struct stage *stage, const struct consu
         .columns = 19,
         .drop_order = 1};
     node.box.lines[0] =
-        stage_amount(stage, STYLE_STRONG, all->look->status.values[STATUS_THROUGHPUT],
-                     "%s orders/s", "초당 %s건");
-    node.box.lines[1] = stage_amount(stage, STYLE_BAD, failed, "%s failed", "실패 %s건");
+        frame_context_amount(stage, STYLE_STRONG, all->look->status.values[STATUS_THROUGHPUT],
+                             "%s orders/s", "초당 %s건");
+    node.box.lines[1] = frame_context_amount(stage, STYLE_BAD, failed, "%s failed", "실패 %s건");
     return node;
 }
 
-static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side,
+static struct ui_node make_queue_backlog_node(struct frame_context *stage, unsigned side,
                                               const struct consumers *all)
 {
     struct ui_node node = chain_node(stage, side, all->queue, "queue", "RabbitMQ", 34);
@@ -91,19 +93,19 @@ static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side
     box->dots = (struct ui_dots){.capacity = all->scale, .unit = SAY(" orders", "건")};
     if (stage->open) { /* Where the messages wait would reveal the answer. */
         int64_t queued = all->ready + all->unacked;
-        box->lines[0] = stage_amount(stage, STYLE_STRONG, queued, "%s queued", "%s건 대기");
+        box->lines[0] = frame_context_amount(stage, STYLE_STRONG, queued, "%s queued", "%s건 대기");
         box->dots.groups[0] = (struct ui_dot_group){queued, STYLE_FLOW};
         return node;
     }
     /* Fix would compare an amber amount, but fewer ready messages are not better. */
     bool compares = stage->recorded && !stage->exploring;
     enum style held = all->is_uneven ? STYLE_WARN : STYLE_FLOW;
-    box->lines[0] = stage_amount(stage, compares ? STYLE_STRONG : STYLE_WARN, all->ready,
-                                 "%s waiting", "%s건 대기");
-    box->lines[1] = stage_amount(stage, compares ? STYLE_STRONG : held, all->unacked,
-                                 "%s delivered, no ack yet", "ACK 대기 %s건");
-    box->short_lines[1] = stage_amount(stage, compares ? STYLE_STRONG : held, all->unacked,
-                                       "%s unacked", "ACK 대기 %s건");
+    box->lines[0] = frame_context_amount(stage, compares ? STYLE_STRONG : STYLE_WARN, all->ready,
+                                         "%s waiting", "%s건 대기");
+    box->lines[1] = frame_context_amount(stage, compares ? STYLE_STRONG : held, all->unacked,
+                                         "%s delivered, no ack yet", "ACK 대기 %s건");
+    box->short_lines[1] = frame_context_amount(stage, compares ? STYLE_STRONG : held, all->unacked,
+                                               "%s unacked", "ACK 대기 %s건");
     if (stage->exploring && !all->unacked &&
         look_setting(all->look, all->list[0].worker, "ack") == ACK_NONE) {
         box->lines[1] = SAY("autoAck ignores prefetch", "autoAck은 prefetch 무시");
@@ -114,41 +116,46 @@ static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side
     return node;
 }
 
-static const char *format_consumer_summary(struct stage *stage, const struct consumers *all)
+static const char *format_consumer_summary(struct frame_context *stage, const struct consumers *all)
 {
     int64_t lost = all->look->status.values[STATUS_LOST];
     if (lost && !stage->exploring) /* Explore runs on, so an old loss must not hide the present. */
-        return stage_amount(stage, STYLE_BAD, lost, "%s lost", "%s건 유실");
+        return frame_context_amount(stage, STYLE_BAD, lost, "%s lost", "%s건 유실");
     if (!all->running)
         return SAY(UI_BAD_BOLD("stopped"), UI_BAD_BOLD("중지됨"));
     if (stage->open)
-        return stage_amount(stage, STYLE_STRONG, all->running, "%s running", "%s대 실행 중");
+        return frame_context_amount(stage, STYLE_STRONG, all->running, "%s running",
+                                    "%s대 실행 중");
     if (all->is_uneven)
-        return stage_amount(stage, STYLE_WARN, all->idle, "%s idle", "%s대 유휴");
+        return frame_context_amount(stage, STYLE_WARN, all->idle, "%s idle", "%s대 유휴");
     const char *busy = styled_count(stage, all->running - all->idle, STYLE_STRONG);
     if (all->idle)
-        return PRINT("%s of %s busy", "%s / %s대 처리 중", busy, stage_count(stage, all->running));
+        return PRINT("%s of %s busy", "%s / %s대 처리 중", busy,
+                     frame_context_count(stage, all->running));
     return PRINT("%s busy", "%s대 처리 중", busy);
 }
 
 /* Returns "250, 240, 0, 0", for a box that has no row for each worker. */
-static const char *format_held_message_counts(struct stage *stage, const struct consumers *all)
+static const char *format_held_message_counts(struct frame_context *stage,
+                                              const struct consumers *all)
 {
     const char *list = "";
     for (int i = 0; i < all->count; i++)
-        list = stage_print(stage, "%s%s" UI_TEXT("%s"), list, i ? ", " : "",
-                           all->list[i].is_down ? "-" : stage_count(stage, all->list[i].held));
+        list = frame_context_print(
+            stage, "%s%s" UI_TEXT("%s"), list, i ? ", " : "",
+            all->list[i].is_down ? "-" : frame_context_count(stage, all->list[i].held));
     return list;
 }
 
-static void draw_consumer_row(struct stage *stage, struct canvas *canvas, struct rect row,
+static void draw_consumer_row(struct frame_context *stage, struct canvas *canvas, struct rect row,
                               const struct consumers *all, const struct consumer *consumer)
 {
     enum style style = all->is_uneven ? STYLE_WARN : STYLE_FLOW;
     int name_columns = 0, end = row.column + row.columns;
     for (int i = 0; i < all->count; i++)
         name_columns = ui_max(name_columns, ui_width(all->list[i].worker->name) + 1);
-    const char *held = stage_print(stage, UI_TEXT("%s"), stage_count(stage, consumer->held));
+    const char *held =
+        frame_context_print(stage, UI_TEXT("%s"), frame_context_count(stage, consumer->held));
     const char *state = consumer->is_down ? SAY("stopped", "중지됨")
                         : stage->open     ? SAY("running", "실행 중")
                         : consumer->held  ? PRINT("holds %s", "%s건 보유", held)
@@ -183,7 +190,7 @@ static const struct part *find_representative_worker(const struct consumers *all
     return all->list[0].worker;
 }
 
-bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *canvas)
+bool consumers_draw_system(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct consumers all;
     if (!read_consumer_states(stage, side, &all) || (all.count < 2 && !stage->exploring))
@@ -211,7 +218,7 @@ bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *ca
         for (int i = 0; i < all.count; i++)
             held += all.list[i].held;
         nodes[2].box.lines[1] =
-            stage_amount(stage, STYLE_STRONG, held, "holding %s", "%s건 받아 둠");
+            frame_context_amount(stage, STYLE_STRONG, held, "holding %s", "%s건 받아 둠");
     } else if (all.running && !stage->open) {
         const char *holdings = nodes[2].box.short_lines[1] =
             format_held_message_counts(stage, &all);
@@ -220,7 +227,7 @@ bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *ca
     if (canvas->rows <= 4) /* Both amounts matter more than a bar. */
         nodes[1].box.dots.capacity = 0;
     /* A shop that publishes a fixed number of orders has nothing more to show. */
-    int first = consumers_count_messages(all.look, all.client) || stage_is_split(stage);
+    int first = consumers_count_messages(all.look, all.client) || frame_context_is_split(stage);
     ui_chain(canvas, ui_whole(canvas), nodes + first, 3 - first);
     if (stage->exploring && !has_rows)
         ui_parts_add(canvas, nodes[2].area, NULL, find_representative_worker(&all)->name);

@@ -14,10 +14,10 @@ struct shop {
     int64_t waiting; /* Requests that wait for a thread, a connection or another one's query. */
 };
 
-static bool read_shop(const struct stage *stage, unsigned side, struct shop *shop)
+static bool read_shop(const struct frame_context *frame, unsigned side, struct shop *shop)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *client = stage_user(stage, side);
+    const struct look *look = frame->looks[side];
+    const struct part *client = frame_context_user(frame, side);
     const struct part *server = client ? look_part_id(look, client->to) : NULL;
     if (!server || server->kind != KIND_SERVER) /* A load balancer can be in between. */
         server = chain_first(look, KIND_SERVER);
@@ -37,26 +37,26 @@ static bool read_shop(const struct stage *stage, unsigned side, struct shop *sho
     return true;
 }
 
-static struct ui_node server_node(struct stage *stage, unsigned side, const struct shop *shop,
-                                  int64_t min_capacity)
+static struct ui_node server_node(struct frame_context *frame, unsigned side,
+                                  const struct shop *shop, int64_t min_capacity)
 {
     bool hidden = metric_is_hidden(shop->look, shop->server, "pool_pending");
     struct ui_node node =
-        chain_node(stage, side, shop->server, "server", chain_tr(stage, "shop", "쇼핑몰"), 27);
-    node.box.tag =
-        stage_print(stage, "%s/s", stage_count(stage, chain_offered(shop->look, shop->client)));
-    node.box.lines[0] = stage_amount(stage, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
-                                     "%s waiting", "%s건 대기");
+        chain_node(frame, side, shop->server, "server", chain_tr(frame, "shop", "쇼핑몰"), 27);
+    node.box.tag = frame_context_print(
+        frame, "%s/s", frame_context_count(frame, chain_offered(shop->look, shop->client)));
+    node.box.lines[0] = frame_context_amount(frame, hidden ? STYLE_YOU : STYLE_WARN, shop->waiting,
+                                             "%s waiting", "%s건 대기");
     if (!hidden && min_capacity)
         node.box.dots = (struct ui_dots){.groups = {{shop->waiting, STYLE_WARN}},
                                          .capacity = chain_capacity(min_capacity, shop->waiting),
-                                         .unit = chain_tr(stage, " requests", "건")};
+                                         .unit = chain_tr(frame, " requests", "건")};
     return node;
 }
 
 /* The wire that leaves the server for its database. */
-static struct ui_wire query_wire(const struct stage *stage, unsigned side, const struct shop *shop,
-                                 const struct part *to)
+static struct ui_wire query_wire(const struct frame_context *frame, unsigned side,
+                                 const struct shop *shop, const struct part *to)
 {
     /* The throughput covers the last second, so it outlasts the only query for a hot key. */
     bool recent = look_setting(shop->look, shop->server, "calls_keys") != 1 &&
@@ -64,28 +64,28 @@ static struct ui_wire query_wire(const struct stage *stage, unsigned side, const
     bool all_hits =
         shop->cache && !look_setting(shop->look, shop->server, "cold") && !shop->in_use && !recent;
     struct ui_wire wire =
-        chain_wire(stage, side, to, !stage_is_dead(stage, side, shop->server) && !all_hits);
+        chain_wire(frame, side, to, !frame_context_is_dead(frame, side, shop->server) && !all_hits);
     bool exhausted = shop->waiting || shop->in_use >= shop->pool_size;
-    if (wire.state == WIRE_FLOWING && exhausted && !stage->open)
+    if (wire.state == WIRE_FLOWING && exhausted && !frame->open)
         wire.state = WIRE_WAITING;
     return wire;
 }
 
-static struct ui_node pool_node(struct stage *stage, unsigned side, const struct shop *shop,
+static struct ui_node pool_node(struct frame_context *frame, unsigned side, const struct shop *shop,
                                 const struct canvas *canvas)
 {
     bool hidden = metric_is_hidden(shop->look, shop->server, "pool_active");
     enum style style = shop->in_use >= shop->pool_size ? STYLE_WARN : STYLE_FLOW;
     struct ui_node node = {
-        .wire = query_wire(stage, side, shop, NULL), .box = {.name = "pool"}, .columns = 25};
-    node.box.title = canvas->columns < 50 ? chain_tr(stage, "pool", "커넥션 풀")
-                                          : chain_tr(stage, "connection pool", "커넥션 풀");
-    node.box.short_lines[0] =
-        stage_print(stage, chain_tr(stage, "%s of %s", "%s / %s"),
-                    stage_amount(stage, hidden ? STYLE_YOU : style, shop->in_use, "%s", "%s"),
-                    stage_count(stage, shop->pool_size));
-    node.box.lines[0] =
-        stage_print(stage, chain_tr(stage, "%s in use", "%s 사용 중"), node.box.short_lines[0]);
+        .wire = query_wire(frame, side, shop, NULL), .box = {.name = "pool"}, .columns = 25};
+    node.box.title = canvas->columns < 50 ? chain_tr(frame, "pool", "커넥션 풀")
+                                          : chain_tr(frame, "connection pool", "커넥션 풀");
+    node.box.short_lines[0] = frame_context_print(
+        frame, chain_tr(frame, "%s of %s", "%s / %s"),
+        frame_context_amount(frame, hidden ? STYLE_YOU : style, shop->in_use, "%s", "%s"),
+        frame_context_count(frame, shop->pool_size));
+    node.box.lines[0] = frame_context_print(frame, chain_tr(frame, "%s in use", "%s 사용 중"),
+                                            node.box.short_lines[0]);
     if (!hidden)
         node.box.dots = (struct ui_dots){
             .groups = {{shop->in_use, style}}, .capacity = shop->pool_size, .is_limit = true};
@@ -95,70 +95,74 @@ static struct ui_node pool_node(struct stage *stage, unsigned side, const struct
     return node;
 }
 
-static struct ui_node database_node(struct stage *stage, unsigned side, const struct shop *shop)
+static struct ui_node database_node(struct frame_context *frame, unsigned side,
+                                    const struct shop *shop)
 {
     bool hidden = metric_is_hidden(shop->look, shop->database, "throughput");
     int64_t queries = look_number(shop->look, shop->database, "throughput");
     enum style style = hidden ? STYLE_YOU : STYLE_STRONG;
-    struct ui_node node = chain_node(stage, side, shop->database, "database",
+    struct ui_node node = chain_node(frame, side, shop->database, "database",
                                      chain_database_name(shop->database), 25);
-    node.wire = query_wire(stage, side, shop, shop->database);
+    node.wire = query_wire(frame, side, shop, shop->database);
     /* A query counts when it ends, so a busy database can have a throughput of zero. */
-    node.box.lines[0] = !hidden && !queries && shop->in_use
-                            ? stage_amount(stage, style, 0, "%s finished/s", "완료 %s/s")
-                            : stage_amount(stage, style, queries, "%s queries/s", "쿼리 %s/s");
-    node.box.meter = chain_cpu(stage, side, shop->database, hidden);
+    node.box.lines[0] =
+        !hidden && !queries && shop->in_use
+            ? frame_context_amount(frame, style, 0, "%s finished/s", "완료 %s/s")
+            : frame_context_amount(frame, style, queries, "%s queries/s", "쿼리 %s/s");
+    node.box.meter = chain_cpu(frame, side, shop->database, hidden);
     node.drop_order = 2;
     return node;
 }
 
 /* Only the server talks to a cache or an API, so they are drawn on its other side. */
-static struct ui_wire left_wire(const struct stage *stage, unsigned side, const struct shop *shop,
-                                const struct part *to)
+static struct ui_wire left_wire(const struct frame_context *frame, unsigned side,
+                                const struct shop *shop, const struct part *to)
 {
-    struct ui_wire wire = chain_wire(stage, side, to, !stage_is_dead(stage, side, shop->server));
+    struct ui_wire wire =
+        chain_wire(frame, side, to, !frame_context_is_dead(frame, side, shop->server));
     wire.leftward = true;
     return wire;
 }
 
 /* --- refill ----------------------------------------------------------------------------------- */
 
-static void draw_refill(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_refill(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct shop shop;
-    if (!read_shop(stage, side, &shop) || (!shop.cache && !stage->exploring)) {
-        picture_map.draw(stage, side, canvas);
+    if (!read_shop(frame, side, &shop) || (!shop.cache && !frame->exploring)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "cache", "Redis", 29),
-                              server_node(stage, side, &shop, 5000),
-                              database_node(stage, side, &shop)};
+    struct ui_node nodes[] = {chain_node(frame, side, shop.cache, "cache", "Redis", 29),
+                              server_node(frame, side, &shop, 5000),
+                              database_node(frame, side, &shop)};
     if (!shop.cache) {
-        nodes[2].wire.above = chain_tr(stage, "every request", "모든 요청");
+        nodes[2].wire.above = chain_tr(frame, "every request", "모든 요청");
         ui_chain(canvas, ui_whole(canvas), nodes + 1, 2);
         return;
     }
     int64_t keys = look_number(shop.look, shop.cache, "keys");
-    bool hidden = stage->open && stage->before[side]; /* How fast it refills is the answer. */
+    bool hidden = frame->open && frame->before[side]; /* How fast it refills is the answer. */
     enum style style = hidden ? STYLE_YOU : STYLE_STRONG;
     /* The keys include those that are read only once, so only the hit rate shows a warm cache. */
     int64_t rate = look_number(shop.look, shop.server, "cache_hit_rate");
     int64_t percent = (rate + (int64_t)PERCENT_ONE / 2) / (int64_t)PERCENT_ONE;
     percent -= percent == 100 && rate < 100 * (int64_t)PERCENT_ONE; /* 100% means no misses. */
     bool started = look_number(shop.look, shop.server, "requests") != 0;
-    const char *key_count = stage_amount(stage, style, keys, "%s keys", "키 %s개");
+    const char *key_count = frame_context_amount(frame, style, keys, "%s keys", "키 %s개");
     nodes[0].box.lines[0] =
-        started ? stage_amount(stage, style, percent, "hit rate %s%%", "적중률 %s%%") : key_count;
+        started ? frame_context_amount(frame, style, percent, "hit rate %s%%", "적중률 %s%%")
+                : key_count;
     if (started && canvas->rows > 4)
         nodes[0].box.legend = key_count;
     if (started && !hidden)
         nodes[0].box.meter =
             (struct ui_meter){.used = percent,
                               .total = 100,
-                              .style = shop.waiting && !stage->open ? STYLE_WARN : STYLE_FLOW};
-    nodes[1].wire = left_wire(stage, side, &shop, shop.cache);
+                              .style = shop.waiting && !frame->open ? STYLE_WARN : STYLE_FLOW};
+    nodes[1].wire = left_wire(frame, side, &shop, shop.cache);
     nodes[1].wire.above = "GET, SET";
-    nodes[2].wire.above = chain_tr(stage, "misses", "미스");
+    nodes[2].wire.above = chain_tr(frame, "misses", "미스");
     if (nodes[0].box.state && !nodes[2].box.state &&
         !shop.in_use) /* The requests wait for Redis. */
         nodes[2].wire.state = WIRE_STILL;
@@ -169,45 +173,45 @@ static void draw_refill(struct stage *stage, unsigned side, struct canvas *canva
 
 enum { SATURATED_PERCENT = 80 };
 
-static struct ui_node api_node(struct stage *stage, unsigned side, const struct shop *shop)
+static struct ui_node api_node(struct frame_context *frame, unsigned side, const struct shop *shop)
 {
-    struct ui_node node = chain_node(stage, side, shop->api, "api", "API", 14);
-    int64_t delay_ns = stage_setting(stage, side, shop->api, "external");
+    struct ui_node node = chain_node(frame, side, shop->api, "api", "API", 14);
+    int64_t delay_ns = frame_context_setting(frame, side, shop->api, "external");
     node.box.lines[0] =
-        stage_amount(stage, STYLE_STRONG, delay_ns / (int64_t)MS_NS, "%s ms", "%s ms");
-    if (!stage->open)
-        node.box.lines[1] =
-            stage_amount(stage, STYLE_STRONG, look_number(shop->look, shop->api, "threads_busy"),
-                         "%s calls", "호출 %s건");
+        frame_context_amount(frame, STYLE_STRONG, delay_ns / (int64_t)MS_NS, "%s ms", "%s ms");
+    if (!frame->open)
+        node.box.lines[1] = frame_context_amount(frame, STYLE_STRONG,
+                                                 look_number(shop->look, shop->api, "threads_busy"),
+                                                 "%s calls", "호출 %s건");
     node.drop_order = 1;
     return node;
 }
 
-static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_pool(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct shop shop;
     struct value peak;
-    if (!read_shop(stage, side, &shop)) {
-        picture_map.draw(stage, side, canvas);
+    if (!read_shop(frame, side, &shop)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    if (stage->exploring && !shop.cache && pool_lanes_draw_connections(stage, canvas))
+    if (frame->exploring && !shop.cache && pool_lanes_draw_connections(frame, canvas))
         return;
     bool hot_key = shop.cache && look_setting(shop.look, shop.server, "calls_keys") == 1;
-    struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "cache", "Redis", 12),
-                              server_node(stage, side, &shop, 0),
-                              pool_node(stage, side, &shop, canvas),
-                              database_node(stage, side, &shop)};
+    struct ui_node nodes[] = {chain_node(frame, side, shop.cache, "cache", "Redis", 12),
+                              server_node(frame, side, &shop, 0),
+                              pool_node(frame, side, &shop, canvas),
+                              database_node(frame, side, &shop)};
     if (hot_key) {
         nodes[0].box.lines[0] =
             look_number(shop.look, shop.cache, "keys")
-                ? chain_tr(stage, UI_GOOD("cached "), UI_GOOD("키 있음"))
-                : chain_tr(stage, UI_BAD_BOLD("expired"), UI_BAD_BOLD("키 만료"));
+                ? chain_tr(frame, UI_GOOD("cached "), UI_GOOD("키 있음"))
+                : chain_tr(frame, UI_BAD_BOLD("expired"), UI_BAD_BOLD("키 만료"));
         nodes[0].drop_order = 1;
-        nodes[1].wire = left_wire(stage, side, &shop, shop.cache);
+        nodes[1].wire = left_wire(frame, side, &shop, shop.cache);
     } else if (shop.api) {
-        nodes[0] = api_node(stage, side, &shop);
-        nodes[1].wire = left_wire(stage, side, &shop, shop.api);
+        nodes[0] = api_node(frame, side, &shop);
+        nodes[1].wire = left_wire(frame, side, &shop, shop.api);
     }
     /* Behind an exhausted pool, the queries themselves wait only in a saturated database.
      * A hot key saturates it at once, before the CPU average shows that. */
@@ -217,26 +221,27 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
     int first = hot_key || shop.api ? 0 : 1;
     if (canvas->columns < 30)
         nodes[1].drop_order = 1;
-    if (stage->sides == 1 && !stage->open && !stage->exploring &&
-        stage_figure(stage, stage_print(stage, "%s.pool_active.peak", shop.server->name), &peak))
+    if (frame->sides == 1 && !frame->open && !frame->exploring &&
+        frame_context_figure(
+            frame, frame_context_print(frame, "%s.pool_active.peak", shop.server->name), &peak))
         nodes[2].box.legend =
-            stage_amount(stage, STYLE_STRONG, peak.number, "peak %s", "피크 %s개");
-    ui_chain(canvas, ui_whole(canvas), nodes + first, 4 - first - stage_is_split(stage));
+            frame_context_amount(frame, STYLE_STRONG, peak.number, "peak %s", "피크 %s개");
+    ui_chain(canvas, ui_whole(canvas), nodes + first, 4 - first - frame_context_is_split(frame));
 }
 
 /* A query counts only once it has finished, and the mean is kept in thousandths. */
-static bool count_pool(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_pool(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    const struct look *look = stage->looks[side];
-    if (!stage->ended && stage_asks_for(stage, "statements", METRIC_SINCE) &&
-        chain_count_since(stage, side, tally)) {
-        tally->words = chain_tr(stage, tally->number == 1 ? "query finished" : "queries finished",
+    const struct look *look = frame->looks[side];
+    if (!frame->ended && stage_asks_for(frame, "statements", METRIC_SINCE) &&
+        chain_count_since(frame, side, tally)) {
+        tally->words = chain_tr(frame, tally->number == 1 ? "query finished" : "queries finished",
                                 "번 실행 완료");
         tally->provisional = true;
         return true;
     }
-    if (!stage_asks_for(stage, "pool_active_mean", METRIC_NOW))
-        return chain_count_since(stage, side, tally);
+    if (!stage_asks_for(frame, "pool_active_mean", METRIC_NOW))
+        return chain_count_since(frame, side, tally);
     int64_t mean = look_number(look, chain_first(look, KIND_SERVER), "pool_active_mean");
     *tally = (struct tally){.known = true,
                             .number = (mean + (int64_t)FACTOR_ONE / 2) / (int64_t)FACTOR_ONE,
@@ -275,13 +280,13 @@ static struct lock_chain read_locks(const struct shop *shop, bool hidden)
     return locks;
 }
 
-static const char *party_name(const struct stage *stage, const struct lock_party *party)
+static const char *party_name(const struct frame_context *frame, const struct lock_party *party)
 {
     return party->doing == LOCK_DOING_ALTER  ? "ALTER TABLE"
            : party->doing == LOCK_DOING_LOCK ? "LOCK TABLE"
            : party->doing == LOCK_DOING_DROP ? "DROP TABLE"
-           : party->doing == LOCK_DOING_DUMP ? chain_tr(stage, "the dump", "덤프")
-                                             : chain_tr(stage, "the report", "통계 작업");
+           : party->doing == LOCK_DOING_DUMP ? chain_tr(frame, "the dump", "덤프")
+                                             : chain_tr(frame, "the report", "통계 작업");
 }
 
 static int64_t party_seconds(const struct shop *shop, const struct lock_party *party)
@@ -290,84 +295,87 @@ static int64_t party_seconds(const struct shop *shop, const struct lock_party *p
     return (int64_t)((shop->look->now_ns - party->since_ns + SECOND_NS / 20) / SECOND_NS);
 }
 
-static struct ui_node blocker_node(struct stage *stage, const struct shop *shop,
+static struct ui_node blocker_node(struct frame_context *frame, const struct shop *shop,
                                    const struct lock_party *party)
 {
     struct ui_node node = {
         .wire = {.state = WIRE_WAITING},
-        .box = {.title = party_name(stage, party), .name = "blocker", .border = STYLE_WARN},
+        .box = {.title = party_name(frame, party), .name = "blocker", .border = STYLE_WARN},
         .columns = BLOCKER_COLUMNS,
         .drop_order = 1};
-    node.box.lines[0] =
-        stage_amount(stage, STYLE_WARN, party_seconds(shop, party), "waiting %s s", "%s초째 대기");
+    node.box.lines[0] = frame_context_amount(frame, STYLE_WARN, party_seconds(shop, party),
+                                             "waiting %s s", "%s초째 대기");
     if (party->work_ns)
-        node.box.legend = stage_print(stage, chain_tr(stage, "takes %s", "%s 작업"),
-                                      stage_value(stage, UNIT_DURATION, (int64_t)party->work_ns));
+        node.box.legend =
+            frame_context_print(frame, chain_tr(frame, "takes %s", "%s 작업"),
+                                frame_context_value(frame, UNIT_DURATION, (int64_t)party->work_ns));
     return node;
 }
 
-static struct ui_node table_node(struct stage *stage, unsigned side, const struct shop *shop,
-                                 const struct lock_chain *locks, const struct canvas *canvas)
+static struct ui_node table_node(struct frame_context *frame, unsigned side,
+                                 const struct shop *shop, const struct lock_chain *locks,
+                                 const struct canvas *canvas)
 {
     struct ui_node node =
-        chain_node(stage, side, shop->database, "table", chain_tr(stage, "table", "테이블"), 25);
+        chain_node(frame, side, shop->database, "table", chain_tr(frame, "table", "테이블"), 25);
     bool blocks = locks->blocker || locks->queries_blocked;
-    node.wire = chain_wire(stage, side, shop->database, shop->server->up);
+    node.wire = chain_wire(frame, side, shop->database, shop->server->up);
     node.box.tag = chain_database_name(shop->database);
-    node.box.meter = chain_cpu(stage, side, shop->database, false);
+    node.box.meter = chain_cpu(frame, side, shop->database, false);
     if (canvas->columns >= 110) /* LOCKED replaces the tag, so the meter names the database. */
-        node.box.meter.label = stage_print(stage, "%s CPU", node.box.tag);
-    node.box.lines[0] = chain_tr(stage, "open to queries", "조회 가능");
+        node.box.meter.label = frame_context_print(frame, "%s CPU", node.box.tag);
+    node.box.lines[0] = chain_tr(frame, "open to queries", "조회 가능");
     node.drop_order = 3;
     if (locks->holder) {
-        const char *holder = party_name(stage, locks->holder);
-        node.box.lines[0] = stage_print(stage, chain_tr(stage, "held by %s", "%s의 락"), holder);
+        const char *holder = party_name(frame, locks->holder);
+        node.box.lines[0] =
+            frame_context_print(frame, chain_tr(frame, "held by %s", "%s의 락"), holder);
         node.box.short_lines[0] = locks->holder->doing == LOCK_DOING_LONG_TRANSACTION
-                                      ? chain_tr(stage, "report's lock", "통계 작업의 락")
+                                      ? chain_tr(frame, "report's lock", "통계 작업의 락")
                                       : holder;
         if (canvas->rows > 4)
-            node.box.lines[1] =
-                stage_amount(stage, blocks ? STYLE_BAD : STYLE_STRONG,
-                             party_seconds(shop, locks->holder), "held for %s s", "%s초째 점유");
+            node.box.lines[1] = frame_context_amount(frame, blocks ? STYLE_BAD : STYLE_STRONG,
+                                                     party_seconds(shop, locks->holder),
+                                                     "held for %s s", "%s초째 점유");
     }
     if (blocks && !node.box.state) {
-        node.box.state = chain_tr(stage, "LOCKED", "잠김");
+        node.box.state = chain_tr(frame, "LOCKED", "잠김");
         node.box.border = STYLE_BAD;
         node.wire.state = locks->blocker ? WIRE_UNUSED : WIRE_WAITING;
     }
     return node;
 }
 
-static void draw_locks(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_locks(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct shop shop;
-    if (stage_is_split(stage) || !read_shop(stage, side, &shop)) {
-        draw_pool(stage, side, canvas);
+    if (frame_context_is_split(frame) || !read_shop(frame, side, &shop)) {
+        draw_pool(frame, side, canvas);
         return;
     }
-    struct lock_chain locks = read_locks(&shop, stage->open);
-    struct ui_node nodes[4] = {server_node(stage, side, &shop, 6000),
-                               pool_node(stage, side, &shop, canvas)};
+    struct lock_chain locks = read_locks(&shop, frame->open);
+    struct ui_node nodes[4] = {server_node(frame, side, &shop, 6000),
+                               pool_node(frame, side, &shop, canvas)};
     int count = 2;
     nodes[canvas->columns >= 56 ? 0 : 1].drop_order = 4; /* Only a phone loses the pool first. */
     if (locks.queries_blocked) {
         nodes[1].box.dots.groups[0].style = nodes[1].box.meter.style = STYLE_WARN;
-        nodes[1].box.legend = chain_tr(stage, UI_WARN("all blocked"), UI_WARN("모두 락 대기"));
+        nodes[1].box.legend = chain_tr(frame, UI_WARN("all blocked"), UI_WARN("모두 락 대기"));
     }
     if (locks.blocker)
-        nodes[count++] = blocker_node(stage, &shop, locks.blocker);
+        nodes[count++] = blocker_node(frame, &shop, locks.blocker);
     else if (canvas->columns >= 110)
         nodes[count++] = (struct ui_node){.columns = BLOCKER_COLUMNS, .hidden = true};
-    nodes[count++] = table_node(stage, side, &shop, &locks, canvas);
+    nodes[count++] = table_node(frame, side, &shop, &locks, canvas);
     ui_chain(canvas, ui_whole(canvas), nodes, count);
 }
 
-static bool count_locks(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_locks(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    int64_t seconds = stage->looks[side]->status.down_ns / (int64_t)SECOND_NS;
+    int64_t seconds = frame->looks[side]->status.down_ns / (int64_t)SECOND_NS;
     *tally = (struct tally){
         .known = true, .number = seconds, .words = "", .style = seconds ? STYLE_BAD : STYLE_FLOW};
-    return stage_asks_for(stage, "dark", METRIC_NOW);
+    return stage_asks_for(frame, "dark", METRIC_NOW);
 }
 
 const struct picture picture_refill = {

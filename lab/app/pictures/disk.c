@@ -11,7 +11,7 @@ enum { DEFAULT_FILL_S = 60, AOF_FILL_S = 3 };
 enum { MIN_AOF_BOXES_COLUMNS = 50, WIDE_COLUMNS = 108, MIN_DOTS_ROWS = 5 };
 
 struct scene {
-    struct stage *stage;
+    struct frame_context *frame;
     unsigned side;
     enum language language;
     const struct look *look;
@@ -44,12 +44,13 @@ static int64_t dot_capacity(const struct scene *scene, uint64_t seconds, int64_t
 }
 
 /* Compared cases share the largest scale, so that unequal losses do not look alike. */
-static int64_t compute_shared_dot_capacity(struct stage *stage, uint64_t seconds)
+static int64_t compute_shared_dot_capacity(struct frame_context *frame, uint64_t seconds)
 {
     int64_t max = 0;
-    for (unsigned side = 0; side < stage->sides; side++) {
-        const struct scene scene = {.look = stage->looks[side], .client = stage_user(stage, side)};
-        int64_t capacity = dot_capacity(&scene, seconds, stage_writes(stage, side).acked);
+    for (unsigned side = 0; side < frame->sides; side++) {
+        const struct scene scene = {.look = frame->looks[side],
+                                    .client = frame_context_user(frame, side)};
+        int64_t capacity = dot_capacity(&scene, seconds, frame_context_writes(frame, side).acked);
         max = capacity > max ? capacity : max;
     }
     return max;
@@ -59,70 +60,70 @@ static int64_t compute_shared_dot_capacity(struct stage *stage, uint64_t seconds
 
 static const char *memory_line(const struct scene *scene, int columns)
 {
-    struct stage *stage = scene->stage;
+    struct frame_context *frame = scene->frame;
     const struct writes *writes = &scene->writes;
-    if (stage->open) {
-        const char *all = redis_amount(stage, STYLE_STRONG, writes->acked);
+    if (frame->open) {
+        const char *all = redis_amount(frame, STYLE_STRONG, writes->acked);
         /* Beside the question, the answer could be copied from the total. */
-        if (stage->bare || writes->gone > 0 || !scene->redis->up)
+        if (frame->bare || writes->gone > 0 || !scene->redis->up)
             return UI_HIDDEN;
-        return UI_FIT(columns, LOCALIZED(stage, "%s so far", "지금까지 %s", all), all,
-                      redis_number(stage, STYLE_STRONG, writes->acked));
+        return UI_FIT(columns, LOCALIZED(frame, "%s so far", "지금까지 %s", all), all,
+                      redis_number(frame, STYLE_STRONG, writes->acked));
     }
-    if (writes->gone > 0 && stage->bare)
-        return stage_amount(stage, STYLE_BAD, writes->gone, "%s lost", "%s건 유실");
+    if (writes->gone > 0 && frame->bare)
+        return frame_context_amount(frame, STYLE_BAD, writes->gone, "%s lost", "%s건 유실");
     if (writes->gone > 0 && writes->gone == writes->acked)
-        return LOCALIZED(stage, "%s left", "%s 남음", redis_amount(stage, STYLE_BAD, 0));
+        return LOCALIZED(frame, "%s left", "%s 남음", redis_amount(frame, STYLE_BAD, 0));
     /* The width of the box chooses the wording, so that compared cases use the same one. */
     bool roomy = columns >= 20;
     if (writes->gone > 0)
-        return roomy ? LOCALIZED(stage, "%s lost", "%s 유실",
-                                 redis_amount(stage, STYLE_BAD, writes->gone))
-                     : stage_amount(stage, STYLE_BAD, writes->gone, "%s lost", "%s건 유실");
+        return roomy ? LOCALIZED(frame, "%s lost", "%s 유실",
+                                 redis_amount(frame, STYLE_BAD, writes->gone))
+                     : frame_context_amount(frame, STYLE_BAD, writes->gone, "%s lost", "%s건 유실");
     if (!scene->redis->up)
         return tr(scene->language, "empty", "비어 있음");
     if (writes->risk == 0)
-        return redis_amount(stage, STYLE_STRONG, writes->acked);
-    if (stage->bare)
-        return stage_amount(stage, STYLE_WARN, writes->risk, "%s at risk", "%s건 위험");
-    const char *amount = redis_amount(stage, STYLE_WARN, writes->risk);
-    const char *number = redis_number(stage, STYLE_WARN, writes->risk);
+        return redis_amount(frame, STYLE_STRONG, writes->acked);
+    if (frame->bare)
+        return frame_context_amount(frame, STYLE_WARN, writes->risk, "%s at risk", "%s건 위험");
+    const char *amount = redis_amount(frame, STYLE_WARN, writes->risk);
+    const char *number = redis_number(frame, STYLE_WARN, writes->risk);
     const char *brief =
-        UI_FIT(columns, LOCALIZED(stage, "%s at risk", "%s건 위험", number), number);
-    return roomy ? UI_FIT(columns, LOCALIZED(stage, "%s, in memory only", "메모리에만 %s", amount),
-                          LOCALIZED(stage, "%s at risk", "%s 유실 위험", amount), brief)
+        UI_FIT(columns, LOCALIZED(frame, "%s at risk", "%s건 위험", number), number);
+    return roomy ? UI_FIT(columns, LOCALIZED(frame, "%s, in memory only", "메모리에만 %s", amount),
+                          LOCALIZED(frame, "%s at risk", "%s 유실 위험", amount), brief)
                  : brief;
 }
 
 static struct ui_node memory_node(const struct scene *scene, int columns,
                                   const struct canvas *canvas)
 {
-    struct stage *stage = scene->stage;
+    struct frame_context *frame = scene->frame;
     const struct writes *writes = &scene->writes;
     const char *title =
         columns < 30 ? "Redis" : tr(scene->language, "Redis memory", "Redis 메모리");
     struct ui_node node = {.wire =
-                               redis_request_wire(stage, scene->side, scene->client, scene->redis),
-                           .box = endpoint_box(stage, scene->side, scene->redis, "memory", title),
+                               redis_request_wire(frame, scene->side, scene->client, scene->redis),
+                           .box = endpoint_box(frame, scene->side, scene->redis, "memory", title),
                            .columns = columns};
     if (!node.box.state && writes->gone > 0 && node.wire.state == WIRE_WAITING) {
         node.box.state = tr(scene->language, "RESTARTING", "재시작 중");
         node.box.border = STYLE_BAD;
     }
     node.box.lines[0] = memory_line(scene, columns - 4);
-    node.box.tag = canvas->rows > 4 && !stage_is_split(stage) ? node.box.tag : NULL;
-    if (stage_is_split(stage) &&
+    node.box.tag = canvas->rows > 4 && !frame_context_is_split(frame) ? node.box.tag : NULL;
+    if (frame_context_is_split(frame) &&
         canvas->rows <= 4) { /* A few dots would make unequal losses look alike. */
-        if (!stage->open && writes->safe > 0 && writes->safe < writes->acked)
+        if (!frame->open && writes->safe > 0 && writes->safe < writes->acked)
             node.box.lines[1] =
-                LOCALIZED(stage, "of %s", "전체 %s건", stage_count(stage, writes->acked));
+                LOCALIZED(frame, "of %s", "전체 %s건", frame_context_count(frame, writes->acked));
         return node;
     }
-    uint64_t seconds = stage->fault_ns ? stage->fault_ns / SECOND_NS : DEFAULT_FILL_S;
-    node.box.dots = (struct ui_dots){.capacity = compute_shared_dot_capacity(stage, seconds),
-                                     .unit = redis_dot_unit(stage)};
+    uint64_t seconds = frame->fault_ns ? frame->fault_ns / SECOND_NS : DEFAULT_FILL_S;
+    node.box.dots = (struct ui_dots){.capacity = compute_shared_dot_capacity(frame, seconds),
+                                     .unit = redis_dot_unit(frame)};
     struct ui_dot_group *group = node.box.dots.groups;
-    if (stage->open) {
+    if (frame->open) {
         *group = (struct ui_dot_group){scene->redis->up ? writes->acked : 0, STYLE_FLOW};
         return node;
     }
@@ -139,32 +140,33 @@ static struct ui_node memory_node(const struct scene *scene, int columns,
 /* Returns the bytes that the host has written if the question counts them, and otherwise NULL. */
 static const char *format_disk_writes(const struct scene *scene, int columns)
 {
-    struct stage *stage = scene->stage;
-    const struct question *question = stage->now.question;
+    struct frame_context *frame = scene->frame;
+    const struct question *question = frame->now.question;
     if (!question || !question->counter[0] ||
         strcmp(metric_name_of(question->counter).name, "disk_written") != 0)
         return NULL;
     const struct part *host = look_part_id(scene->look, scene->redis->machine);
     /* Whole megabytes agree with the large number. */
     int64_t megabytes = look_number(scene->look, host, "disk_written") / (1000 * 1000);
-    const char *size = stage_print(stage, UI_STRONG("%s MB"), stage_count(stage, megabytes));
-    return UI_FIT(columns, LOCALIZED(stage, "%s written", "%s 쓰기", size), size);
+    const char *size =
+        frame_context_print(frame, UI_STRONG("%s MB"), frame_context_count(frame, megabytes));
+    return UI_FIT(columns, LOCALIZED(frame, "%s written", "%s 쓰기", size), size);
 }
 
 static struct ui_node disk_node(const struct scene *scene, int columns)
 {
-    struct stage *stage = scene->stage;
+    struct frame_context *frame = scene->frame;
     const struct look *look = scene->look;
     enum language language = scene->language;
     bool aof = has_aof(look, scene->redis->name);
-    bool running = !stage_is_dead(stage, scene->side, scene->redis);
+    bool running = !frame_context_is_dead(frame, scene->side, scene->redis);
     struct ui_node node = {
-        .wire = {.beat = stage->beat},
+        .wire = {.beat = frame->beat},
         .box = {.title = tr(language, "disk", "디스크"), .lines = {UI_HIDDEN}, .name = "disk"},
         .columns = columns,
         .drop_order = 1};
     const char **lines = node.box.lines, *empty = tr(language, "empty", "비어 있음");
-    if (stage->open)
+    if (frame->open)
         return node;
     if (look_number(look, scene->redis, "rdb_bgsave_in_progress") ||
         (aof && running && scene->writes.risk > 0))
@@ -175,8 +177,8 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
             UI_FIT(columns - 4, tr(language, UI_WARN("RDB ignored"), UI_WARN("RDB 무시됨")), empty);
         lines[1] = tr(language, "no AOF", "AOF 없음");
     } else if (scene->writes.safe > 0) {
-        lines[0] = UI_FIT(columns - 4, redis_amount(stage, STYLE_GOOD, scene->writes.safe),
-                          redis_number(stage, STYLE_GOOD, scene->writes.safe));
+        lines[0] = UI_FIT(columns - 4, redis_amount(frame, STYLE_GOOD, scene->writes.safe),
+                          redis_number(frame, STYLE_GOOD, scene->writes.safe));
         node.box.legend = look_number(look, scene->redis, "connected_replicas")
                               ? tr(language, "or replica", "또는 레플리카")
                           : aof ? "AOF"
@@ -192,19 +194,19 @@ static struct ui_node disk_node(const struct scene *scene, int columns)
 
 static void draw_memory(const struct scene *scene, struct canvas *canvas)
 {
-    struct stage *stage = scene->stage;
+    struct frame_context *frame = scene->frame;
     int columns = canvas->columns;
-    bool wide = columns >= WIDE_COLUMNS, alone = !stage_is_split(stage);
+    bool wide = columns >= WIDE_COLUMNS, alone = !frame_context_is_split(frame);
     /* A preview with little room shows the traffic rather than a disk that is still hidden. */
-    bool has_client = scene->client && alone && columns >= (stage->open ? 56 : 70);
+    bool has_client = scene->client && alone && columns >= (frame->open ? 56 : 70);
     bool has_disk = columns >= (has_client ? 70 : 36);
-    struct ui_node client = redis_client_node(stage, scene->side, scene->client, canvas);
+    struct ui_node client = redis_client_node(frame, scene->side, scene->client, canvas);
     int disk = wide ? 21 : alone ? 11 : columns >= 50 ? 19 : 15;
     int memory = columns - (has_disk ? disk + 3 : 0) - (has_client ? client.columns + 9 : 0);
     struct ui_node nodes[] = {client, memory_node(scene, ui_min(memory, 45), canvas),
                               disk_node(scene, disk)};
     /* A lone box in a card would be a second border. */
-    if (stage->open && alone && !has_disk && !has_client) {
+    if (frame->open && alone && !has_disk && !has_client) {
         ui_text(canvas, 0, 0, 0, STYLE_MUTED, memory_line(scene, columns));
         ui_dots(canvas, (struct rect){1, 0, ui_min(canvas->rows - 1, 3), columns},
                 &nodes[1].box.dots);
@@ -235,7 +237,7 @@ static void layers_take(const struct scene *scene, struct layer layers[LAYERS])
     int64_t lost = scene->writes.gone;
     const struct look *look = lost ? scene->at_fault : scene->look;
     const struct part *redis = look_part(look, scene->redis->name);
-    bool lost_power = stage_lost_power(scene->stage, scene->side, scene->redis);
+    bool lost_power = frame_context_lost_power(scene->frame, scene->side, scene->redis);
     bool power_cut = lost && lost_power;
     /* The page cache also survives a kill that loses nothing. */
     bool has_verdict = lost || (!scene->redis->up && !lost_power);
@@ -259,12 +261,13 @@ static void layers_take(const struct scene *scene, struct layer layers[LAYERS])
                             : i == DISK   ? tr(language, "safe", "안전")
                             : i == BUFFER ? tr(language, "not written", "write 전")
                                           : tr(language, "not synced", "fsync 전");
-        struct stage *stage = scene->stage;
+        struct frame_context *frame = scene->frame;
         int64_t writes = layers[i].writes;
-        layers[i].line = wiped ? stage_amount(stage, STYLE_BAD, writes, "%s lost", "%s건 유실")
-                         : has_verdict || i == DISK
-                             ? stage_amount(stage, STYLE_GOOD, writes, "%s kept", "%s건 보존")
-                             : stage_amount(stage, STYLE_WARN, writes, "%s at risk", "%s건 위험");
+        layers[i].line =
+            wiped ? frame_context_amount(frame, STYLE_BAD, writes, "%s lost", "%s건 유실")
+            : has_verdict || i == DISK
+                ? frame_context_amount(frame, STYLE_GOOD, writes, "%s kept", "%s건 보존")
+                : frame_context_amount(frame, STYLE_WARN, writes, "%s at risk", "%s건 위험");
     }
 }
 
@@ -275,11 +278,11 @@ static void draw_layer_rows(const struct scene *scene, const struct layer *layer
     bool has_both = canvas->columns >= NAME + NUMBER + 2 + VERDICT;
     int top = ui_max(0, canvas->rows - LAYERS) / 2, end = ui_min(NAME + NUMBER, canvas->columns);
     for (int i = 0; i < LAYERS; i++) {
-        const char *value = redis_number(scene->stage, STYLE_STRONG, layers[i].writes);
+        const char *value = redis_number(scene->frame, STYLE_STRONG, layers[i].writes);
         if (has_both)
             ui_text(canvas, top + i, end + 2, 0, STYLE_MUTED,
-                    scene->stage->open ? layers[i].owner : layers[i].verdict);
-        if (scene->stage->open)
+                    scene->frame->open ? layers[i].owner : layers[i].verdict);
+        if (scene->frame->open)
             value = UI_HIDDEN;
         else if (!has_both && scene->writes.gone > 0)
             value = layers[i].verdict;
@@ -291,10 +294,10 @@ static void draw_layer_rows(const struct scene *scene, const struct layer *layer
 static struct ui_node layer_node(const struct scene *scene, const struct layer *layers, int index,
                                  const struct canvas *canvas)
 {
-    struct stage *stage = scene->stage;
+    struct frame_context *frame = scene->frame;
     const struct layer *layer = &layers[index];
     struct ui_node node = {.wire =
-                               redis_request_wire(stage, scene->side, scene->client, scene->redis),
+                               redis_request_wire(frame, scene->side, scene->client, scene->redis),
                            .box = {.title = layer->name,
                                    .lines = {UI_HIDDEN},
                                    .name = layer_parts[index],
@@ -308,17 +311,17 @@ static struct ui_node layer_node(const struct scene *scene, const struct layer *
     if (index != BUFFER && (node.wire.state != WIRE_FLOWING || scene->writes.gone > 0))
         node.wire.state = WIRE_STILL;
     node.box.legend = canvas->rows > 4 ? layer->owner : NULL;
-    if (stage->open)
+    if (frame->open)
         return node;
     node.box.border = layer->style == STYLE_BAD ? STYLE_BAD : STYLE_TEXT;
     node.box.lines[0] = layer->line;
     if (index == BUFFER && !scene->redis->up && layer->writes == 0) {
         node.box.border = STYLE_BAD;
         node.box.lines[0] = tr(scene->language, "empty", "비어 있음");
-        node.box.legend =
-            stage_print(stage, UI_BAD("%s"), stage_state(stage, scene->side, scene->redis));
+        node.box.legend = frame_context_print(
+            frame, UI_BAD("%s"), frame_context_state(frame, scene->side, scene->redis));
     }
-    node.box.short_lines[0] = redis_number(stage, layer->style, layer->writes);
+    node.box.short_lines[0] = redis_number(frame, layer->style, layer->writes);
     if (index != BUFFER && slow_fsync && scene->redis->up)
         node.wire.state = WIRE_WAITING;
     if (index == DISK && slow_fsync)
@@ -341,42 +344,42 @@ static void draw_layers(const struct scene *scene, struct canvas *canvas)
         return;
     }
     struct ui_node nodes[1 + LAYERS] = {
-        redis_client_node(scene->stage, scene->side, scene->client, canvas)};
+        redis_client_node(scene->frame, scene->side, scene->client, canvas)};
     bool has_client = scene->client && canvas->columns >= 88;
     for (int i = 0; i < LAYERS; i++)
         nodes[1 + i] = layer_node(scene, layers, i, canvas);
     redis_draw_row(canvas, nodes + !has_client, LAYERS + has_client);
 }
 
-static const struct look *look_at_fault(const struct stage *stage, unsigned side)
+static const struct look *look_at_fault(const struct frame_context *frame, unsigned side)
 {
-    return stage->before[side] ? stage->before[side] : stage->looks[side];
+    return frame->before[side] ? frame->before[side] : frame->looks[side];
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && persistence_draw_memory(stage, canvas))
+    if (frame->exploring && persistence_draw_memory(frame, canvas))
         return;
-    const struct scene scene = {.stage = stage,
+    const struct scene scene = {.frame = frame,
                                 .side = side,
-                                .language = stage->model->language,
-                                .look = stage->looks[side],
-                                .at_fault = look_at_fault(stage, side),
-                                .client = stage_user(stage, side),
-                                .redis = stage_store(stage, side),
-                                .writes = stage_writes(stage, side)};
+                                .language = frame->model->language,
+                                .look = frame->looks[side],
+                                .at_fault = look_at_fault(frame, side),
+                                .client = frame_context_user(frame, side),
+                                .redis = frame_context_store(frame, side),
+                                .writes = frame_context_writes(frame, side)};
     if (!scene.redis) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
     /* Compared cases get the same drawing, and a restart with other settings does not change it. */
     bool all_have_aof = true;
-    for (unsigned i = 0; i < stage->sides; i++)
-        all_have_aof = all_have_aof && has_aof(look_at_fault(stage, i), scene.redis->name);
-    if (stage
+    for (unsigned i = 0; i < frame->sides; i++)
+        all_have_aof = all_have_aof && has_aof(look_at_fault(frame, i), scene.redis->name);
+    if (frame
             ->baseline) /* An option that turns the AOF on is shown on the picture that it fixes. */
         all_have_aof =
-            all_have_aof && has_aof(look_at_fault(stage->baseline, side), scene.redis->name);
+            all_have_aof && has_aof(look_at_fault(frame->baseline, side), scene.redis->name);
     (all_have_aof ? draw_layers : draw_memory)(&scene, canvas);
 }
 

@@ -21,7 +21,7 @@ bool endpoints_find(const struct look *look, struct endpoints *ends)
     return true;
 }
 
-bool endpoints_or_default(struct stage *stage, unsigned side, struct canvas *canvas,
+bool endpoints_or_default(struct frame_context *stage, unsigned side, struct canvas *canvas,
                           struct endpoints *ends)
 {
     bool found = endpoints_find(stage->looks[side], ends);
@@ -36,7 +36,7 @@ bool endpoints_are_busy(const struct endpoints *ends)
            look_number(ends->look, ends->client, "throughput") > 0;
 }
 
-const struct ladder_side *endpoints_capture(const struct stage *stage, unsigned side)
+const struct ladder_side *endpoints_capture(const struct frame_context *stage, unsigned side)
 {
     const struct ladders *ladders = ladders_of(stage->model);
     if (stage->recorded)
@@ -45,19 +45,19 @@ const struct ladder_side *endpoints_capture(const struct stage *stage, unsigned 
     return known ? &ladders->sides[side] : NULL;
 }
 
-struct ui_box endpoint_box(const struct stage *stage, unsigned side, const struct part *part,
-                           const char *name, const char *title)
+struct ui_box endpoint_box(const struct frame_context *stage, unsigned side,
+                           const struct part *part, const char *name, const char *title)
 {
-    const char *state = stage_state(stage, side, part);
+    const char *state = frame_context_state(stage, side, part);
     return (struct ui_box){.title = title,
-                           .tag = stage->bare ? NULL : stage_machine(stage, side, part),
+                           .tag = stage->bare ? NULL : frame_context_machine(stage, side, part),
                            .name = name,
                            .component = part ? part->name : NULL,
                            .state = state,
                            .border = state ? STYLE_BAD : STYLE_TEXT};
 }
 
-void endpoints_draw_question(struct stage *stage, unsigned side, struct canvas *canvas,
+void endpoints_draw_question(struct frame_context *stage, unsigned side, struct canvas *canvas,
                              const struct endpoints *ends, const char *unknown)
 {
     struct ui_node nodes[] = {
@@ -81,7 +81,7 @@ void labelled_row_draw(struct canvas *canvas, int row, const char *label, const 
     ui_right(canvas, row, canvas->columns, STYLE_MUTED, value);
 }
 
-void limit_dots_draw(struct stage *stage, struct canvas *canvas, const struct ui_node *node,
+void limit_dots_draw(struct frame_context *stage, struct canvas *canvas, const struct ui_node *node,
                      struct ui_dots dots)
 {
     struct rect area = node->free;
@@ -116,32 +116,34 @@ void limit_dots_draw(struct stage *stage, struct canvas *canvas, const struct ui
         ui_right(canvas, node->area.row + node->area.rows - 1,
                  node->area.column + node->area.columns - 2, STYLE_MUTED,
                  UI_FIT(node->area.columns - 3,
-                        stage_print(stage, " ● = %s%s ", stage_count(stage, per_dot), dots.unit)));
+                        frame_context_print(stage, " ● = %s%s ",
+                                            frame_context_count(stage, per_dot), dots.unit)));
 }
 
-const char *styled_count(struct stage *stage, int64_t count, enum style style)
+const char *styled_count(struct frame_context *stage, int64_t count, enum style style)
 {
-    return stage_print(stage, UI_STYLED("%s"),
-                       UI_LETTER((count ? style : STYLE_STRONG) | STYLE_BOLD),
-                       stage_count(stage, count));
+    return frame_context_print(stage, UI_STYLED("%s"),
+                               UI_LETTER((count ? style : STYLE_STRONG) | STYLE_BOLD),
+                               frame_context_count(stage, count));
 }
 
-const char *metric_text(struct stage *stage, const struct look *look, const struct part *part,
-                        const char *metric, enum style style)
+const char *metric_text(struct frame_context *stage, const struct look *look,
+                        const struct part *part, const char *metric, enum style style)
 {
     return metric_is_hidden(look, part, metric)
                ? UI_HIDDEN
                : styled_count(stage, look_number(look, part, metric), style);
 }
 
-const char *metric_amount(struct stage *stage, const struct look *look, const struct part *part,
-                          const char *metric, enum style style, const char *en, const char *ko)
+const char *metric_amount(struct frame_context *stage, const struct look *look,
+                          const struct part *part, const char *metric, enum style style,
+                          const char *en, const char *ko)
 {
-    return stage_amount(stage, metric_is_hidden(look, part, metric) ? STYLE_YOU : style,
-                        look_number(look, part, metric), en, ko);
+    return frame_context_amount(stage, metric_is_hidden(look, part, metric) ? STYLE_YOU : style,
+                                look_number(look, part, metric), en, ko);
 }
 
-int64_t question_time(const struct stage *stage, int64_t time_ns)
+int64_t question_time(const struct frame_context *stage, int64_t time_ns)
 {
     int64_t scale;
     lesson_unit(stage->now.question, &scale);

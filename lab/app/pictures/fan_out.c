@@ -28,7 +28,7 @@ struct fan_lane {
 };
 
 struct fan_picture {
-    struct stage *stage;
+    struct frame_context *stage;
     struct canvas *canvas;
     unsigned side;
     const struct look *look;
@@ -73,7 +73,7 @@ static void read_consumer_lanes(struct fan_picture *fan)
         struct fan_lane lane = {.rate = get_sampled_metric_rate(look, part, "done+done_twice"),
                                 .waiting = held > 0 ? held : 0,
                                 .prefetch = (int64_t)look_setting(look, part, "prefetch"),
-                                .state = stage_state(fan->stage, fan->side, part)};
+                                .state = frame_context_state(fan->stage, fan->side, part)};
         lane.is_stuck = !lane.rate && look_number(look, part, "busy") > 0 &&
                         look_number(look, part, "done") > 0;
         fan->waiting += lane.waiting;
@@ -84,7 +84,7 @@ static void read_consumer_lanes(struct fan_picture *fan)
     }
 }
 
-static bool read_fan_out_state(struct fan_picture *fan, struct stage *stage, unsigned side)
+static bool read_fan_out_state(struct fan_picture *fan, struct frame_context *stage, unsigned side)
 {
     const struct look *look = stage->looks[side];
     *fan = (struct fan_picture){.stage = stage,
@@ -109,8 +109,8 @@ static bool read_fan_out_state(struct fan_picture *fan, struct stage *stage, uns
 static const char *format_post_rate(const struct fan_picture *fan)
 {
     int64_t rate = get_sampled_metric_rate(fan->look, fan->authors, "acked");
-    return stage_amount(fan->stage, STYLE_STRONG, rate, rate == 1 ? "%s post/s" : "%s posts/s",
-                        "초당 글 %s건");
+    return frame_context_amount(fan->stage, STYLE_STRONG, rate,
+                                rate == 1 ? "%s post/s" : "%s posts/s", "초당 글 %s건");
 }
 
 static void add_writes_per_post_line(const struct fan_picture *fan, struct ui_box *box, int line)
@@ -119,10 +119,11 @@ static void add_writes_per_post_line(const struct fan_picture *fan, struct ui_bo
     if (!fan->writes)
         return;
     box->lines[line] =
-        stage_amount(fan->stage, STYLE_FLOW, fan->writes,
-                     one ? "%s write per post" : "%s writes per post", "글마다 쓰기 %s회");
-    box->short_lines[line] = stage_amount(fan->stage, STYLE_FLOW, fan->writes,
-                                          one ? "%s write each" : "%s writes each", "쓰기 %s회씩");
+        frame_context_amount(fan->stage, STYLE_FLOW, fan->writes,
+                             one ? "%s write per post" : "%s writes per post", "글마다 쓰기 %s회");
+    box->short_lines[line] =
+        frame_context_amount(fan->stage, STYLE_FLOW, fan->writes,
+                             one ? "%s write each" : "%s writes each", "쓰기 %s회씩");
 }
 
 static void add_lookups_per_read_line(const struct fan_picture *fan, struct ui_box *box, int line)
@@ -131,10 +132,10 @@ static void add_lookups_per_read_line(const struct fan_picture *fan, struct ui_b
     bool one = fan->lookups == 1;
     if (!fan->lookups)
         return;
-    box->lines[line] =
-        stage_amount(fan->stage, style, fan->lookups,
-                     one ? "%s lookup per read" : "%s lookups per read", "조회마다 읽기 %s회");
-    box->short_lines[line] = stage_amount(
+    box->lines[line] = frame_context_amount(fan->stage, style, fan->lookups,
+                                            one ? "%s lookup per read" : "%s lookups per read",
+                                            "조회마다 읽기 %s회");
+    box->short_lines[line] = frame_context_amount(
         fan->stage, style, fan->lookups, one ? "%s lookup each" : "%s lookups each", "읽기 %s회씩");
 }
 
@@ -146,7 +147,7 @@ static struct ui_box make_fan_out_box(const struct fan_picture *fan, const struc
 
 static struct ui_box make_authors_box(const struct fan_picture *fan)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     struct ui_box box = make_fan_out_box(fan, fan->authors, "authors", SAY("authors", "작성자"));
     box.lines[0] = format_post_rate(fan);
     add_writes_per_post_line(fan, &box, 1);
@@ -155,11 +156,11 @@ static struct ui_box make_authors_box(const struct fan_picture *fan)
 
 static struct ui_box make_readers_box(const struct fan_picture *fan)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     struct ui_box box = make_fan_out_box(fan, fan->readers, "readers", SAY("readers", "독자"));
     int64_t rate = get_sampled_metric_rate(fan->look, fan->readers, "acked");
-    box.lines[0] = stage_amount(stage, STYLE_STRONG, rate, rate == 1 ? "%s read/s" : "%s reads/s",
-                                "초당 조회 %s건");
+    box.lines[0] = frame_context_amount(stage, STYLE_STRONG, rate,
+                                        rate == 1 ? "%s read/s" : "%s reads/s", "초당 조회 %s건");
     add_lookups_per_read_line(fan, &box, 1);
     return box;
 }
@@ -167,7 +168,7 @@ static struct ui_box make_readers_box(const struct fan_picture *fan)
 /* Each dot is a key that one post writes or, with pull, that one read looks up. */
 static struct ui_box make_feeds_box(const struct fan_picture *fan)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     bool pulls = !fan->queue && fan->lookups > fan->writes;
     int64_t keys = pulls ? fan->lookups : fan->writes;
     struct ui_box box = make_fan_out_box(fan, fan->store, "feeds",
@@ -178,8 +179,10 @@ static struct ui_box make_feeds_box(const struct fan_picture *fan)
                        : fan->costs_more ? STYLE_BAD
                                          : STYLE_STRONG;
     int64_t rate = get_redis_command_rate(fan->look);
-    box.lines[0] = stage_amount(stage, style, rate, "%s Redis commands/s", "초당 Redis 명령 %s개");
-    box.short_lines[0] = stage_amount(stage, style, rate, "%s commands/s", "초당 명령 %s개");
+    box.lines[0] =
+        frame_context_amount(stage, style, rate, "%s Redis commands/s", "초당 Redis 명령 %s개");
+    box.short_lines[0] =
+        frame_context_amount(stage, style, rate, "%s commands/s", "초당 명령 %s개");
     /* A single row of dots would become a bar, which looks like a utilization. */
     bool has_dots = fan->canvas->rows >= (fan->canvas->columns >= FAN_MIN_COLUMNS ? 5 : 9);
     if (!fan->queue && has_dots) {
@@ -195,23 +198,23 @@ static struct ui_box make_feeds_box(const struct fan_picture *fan)
 
 static struct ui_box make_post_queue_box(const struct fan_picture *fan)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     struct ui_box box = make_fan_out_box(fan, fan->queue, "queue", SAY("queue", "큐"));
     int64_t ready = look_number(fan->look, fan->queue, "ready");
     box.lines[0] = format_post_rate(fan);
     if (!stage->open)
-        box.lines[1] = stage_amount(stage, STYLE_WARN, ready, "%s waiting", "%s건 대기");
+        box.lines[1] = frame_context_amount(stage, STYLE_WARN, ready, "%s waiting", "%s건 대기");
     return box;
 }
 
 static struct ui_box make_consumers_box(const struct fan_picture *fan)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     struct ui_box box = {.title = SAY("consumers", "컨슈머"), .name = "consumers"};
     if (stage->open) /* Showing that posts can wait inside a consumer would reveal the answer. */
         return box;
     box.lines[0] =
-        stage_amount(stage, STYLE_WARN, fan->waiting, "%s posts waiting", "글 %s건 대기");
+        frame_context_amount(stage, STYLE_WARN, fan->waiting, "%s posts waiting", "글 %s건 대기");
     if (fan->stuck) {
         box.state = PRINT("%d OF %d BUSY", "%d/%d 점유", fan->stuck, fan->consumers);
         box.border = STYLE_WARN;
@@ -221,18 +224,19 @@ static struct ui_box make_consumers_box(const struct fan_picture *fan)
 
 /* --- The consumers' lanes --------------------------------------------------------------------- */
 
-static const char *format_consumer_lane_status(struct stage *stage, const struct fan_lane *lane,
-                                               int columns)
+static const char *format_consumer_lane_status(struct frame_context *stage,
+                                               const struct fan_lane *lane, int columns)
 {
     const char *rate = styled_count(stage, lane->rate, STYLE_STRONG);
     if (lane->state)
-        return UI_FIT(columns, stage_print(stage, UI_BAD_BOLD("%s"), lane->state),
+        return UI_FIT(columns, frame_context_print(stage, UI_BAD_BOLD("%s"), lane->state),
                       UI_BAD_BOLD("×"));
     if (lane->is_stuck)
         return UI_FIT(columns,
                       SAY(UI_WARN_BOLD("busy with one post"), UI_WARN_BOLD("글 하나를 처리 중")),
                       SAY(UI_WARN_BOLD("busy"), UI_WARN_BOLD("점유")));
-    return UI_FIT(columns, PRINT("%s/s", "초당 %s건", rate), stage_print(stage, "%s/s", rate));
+    return UI_FIT(columns, PRINT("%s/s", "초당 %s건", rate),
+                  frame_context_print(stage, "%s/s", rate));
 }
 
 /* The posts of a prefetch buffer line up from the right, behind the post that is in progress. */
@@ -387,11 +391,12 @@ static void draw_horizontal_fan_out(const struct fan_picture *fan)
 /* Draws a box as a single row of text. */
 static void draw_box_as_text_row(const struct fan_picture *fan, int row, struct ui_box box)
 {
-    struct stage *stage = fan->stage;
+    struct frame_context *stage = fan->stage;
     int columns = fan->canvas->columns, room = columns - ui_width(box.title) - 1;
     const char *second = box.short_lines[1] ? box.short_lines[1] : box.lines[1];
-    const char *both = second ? stage_print(stage, "%s, %s", box.lines[0], second) : box.lines[0];
-    labelled_row_draw(fan->canvas, row, stage_print(stage, UI_STRONG("%s"), box.title),
+    const char *both =
+        second ? frame_context_print(stage, "%s, %s", box.lines[0], second) : box.lines[0];
+    labelled_row_draw(fan->canvas, row, frame_context_print(stage, UI_STRONG("%s"), box.title),
                       UI_FIT(room, both, box.lines[0], box.short_lines[0]));
     ui_parts_add(fan->canvas, (struct rect){row, 0, 1, columns}, box.name, box.component);
 }
@@ -443,7 +448,7 @@ static void draw_vertical_fan_out(const struct fan_picture *fan)
     }
 }
 
-static void draw_fan_out_picture(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_fan_out_picture(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct fan_picture fan;
     if (!read_fan_out_state(&fan, stage, side) || canvas->rows < 3) {
@@ -467,7 +472,8 @@ static void draw_fan_out_picture(struct stage *stage, unsigned side, struct canv
         draw_fan_out_as_text_rows(&fan);
 }
 
-static bool get_fan_out_result_figure(struct stage *stage, unsigned side, struct tally *tally)
+static bool get_fan_out_result_figure(struct frame_context *stage, unsigned side,
+                                      struct tally *tally)
 {
     struct fan_picture fan;
     if (stage->now.question->form != QUESTION_CHOICE || !read_fan_out_state(&fan, stage, side))

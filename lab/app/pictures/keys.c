@@ -13,13 +13,13 @@ struct mset {
 };
 
 /* The command is `tell NODE MSET KEY VALUE ...`. */
-static bool mset_take(const struct stage *stage, unsigned side, struct mset *mset)
+static bool mset_take(const struct frame_context *frame, unsigned side, struct mset *mset)
 {
-    const struct command *command = stage->now.question ? &stage->now.question->fault : NULL;
+    const struct command *command = frame->now.question ? &frame->now.question->fault : NULL;
     if (!command || command->count < 5 || strcmp(command_word(command, 2), "MSET") != 0)
         return false;
     *mset = (struct mset){.node = command_word(command, 1),
-                          .sent = !stage->open && stage->looks[side]->now_ns > stage->fault_ns};
+                          .sent = !frame->open && frame->looks[side]->now_ns > frame->fault_ns};
     for (unsigned i = 3; i < command->count; i += 2) {
         const char *key = command_word(command, i);
         uint32_t slot = slot_of(key, strlen(key));
@@ -32,63 +32,63 @@ static bool mset_take(const struct stage *stage, unsigned side, struct mset *mse
     return true;
 }
 
-static const char *reply_of(const struct stage *stage, const struct mset *mset)
+static const char *reply_of(const struct frame_context *frame, const struct mset *mset)
 {
-    return stage->open        ? UI_HIDDEN
-           : !mset->sent      ? tr(stage->model->language, "not sent yet", "전송 전")
+    return frame->open        ? UI_HIDDEN
+           : !mset->sent      ? tr(frame->model->language, "not sent yet", "전송 전")
            : mset->cross_slot ? UI_BAD_BOLD("CROSSSLOT")
                               : UI_GOOD_BOLD("OK");
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     struct mset mset;
-    if (!mset_take(stage, side, &mset)) {
-        picture_slots.draw(stage, side, canvas);
+    if (!mset_take(frame, side, &mset)) {
+        picture_slots.draw(frame, side, canvas);
         return;
     }
     bool rejected = mset.sent && mset.cross_slot;
     struct ui_node nodes[] = {
         {.box = {.title = "MSET"}, .columns = 32},
         {.wire = {.state = rejected ? WIRE_FAILING : WIRE_STILL},
-         .box = {.title = LOCALIZED(stage, "%s replies", "%s의 응답", mset.node),
+         .box = {.title = LOCALIZED(frame, "%s replies", "%s의 응답", mset.node),
                  .name = "reply",
                  .component = mset.node,
                  .border = rejected ? STYLE_BAD : STYLE_TEXT,
-                 .lines = {reply_of(stage, &mset)}},
+                 .lines = {reply_of(frame, &mset)}},
          .columns = 20}};
     const char *keys = "", *slots = tr(language, "slots", "슬롯");
     for (int i = 0; i < mset.count; i++) {
-        const char *slot = redis_number(stage, STYLE_STRONG, mset.slots[i]);
-        nodes[0].box.lines[i] = LOCALIZED(stage, UI_CODE("%-10s") " → slot %s",
+        const char *slot = redis_number(frame, STYLE_STRONG, mset.slots[i]);
+        nodes[0].box.lines[i] = LOCALIZED(frame, UI_CODE("%-10s") " → slot %s",
                                           UI_CODE("%-10s") " → 슬롯 %s", mset.keys[i], slot);
-        if (stage->open) /* Showing that each key has its own slot would reveal the answer. */
-            nodes[0].box.lines[i] = stage_print(stage, UI_CODE("%s"), mset.keys[i]);
-        keys = stage_print(stage, "%s%s" UI_CODE("%s"), keys, i ? " " : "", mset.keys[i]);
-        slots = stage_print(stage, "%s  %s", slots, slot);
+        if (frame->open) /* Showing that each key has its own slot would reveal the answer. */
+            nodes[0].box.lines[i] = frame_context_print(frame, UI_CODE("%s"), mset.keys[i]);
+        keys = frame_context_print(frame, "%s%s" UI_CODE("%s"), keys, i ? " " : "", mset.keys[i]);
+        slots = frame_context_print(frame, "%s  %s", slots, slot);
     }
-    if (canvas->rows < mset.count + 2 || (canvas->columns < 50 && !stage->open))
+    if (canvas->rows < mset.count + 2 || (canvas->columns < 50 && !frame->open))
         nodes[0].box = (struct ui_box){
             .title = "MSET",
             .lines = {keys, slots},
-            .short_lines = {LOCALIZED(stage, "%d keys", "키 %d개", mset.count),
+            .short_lines = {LOCALIZED(frame, "%d keys", "키 %d개", mset.count),
                             mset.cross_slot ? tr(language, "different slots", "서로 다른 슬롯")
                                             : tr(language, "one slot", "같은 슬롯")}};
-    if (stage->open && nodes[0].box.lines[1] == slots)
+    if (frame->open && nodes[0].box.lines[1] == slots)
         nodes[0].box.lines[1] = nodes[0].box.short_lines[1] = NULL;
     nodes[0].box.name = "command";
     redis_draw_row(canvas, nodes, 2);
 }
 
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
 {
     struct mset mset;
-    if (!mset_take(stage, side, &mset))
+    if (!mset_take(frame, side, &mset))
         return false;
     *tally = (struct tally){.known = true,
                             .number = mset.sent && !mset.cross_slot ? mset.count : 0,
-                            .words = tr(stage->model->language, "keys written", "개 저장됨"),
+                            .words = tr(frame->model->language, "keys written", "개 저장됨"),
                             .style = mset.sent && mset.cross_slot ? STYLE_BAD : STYLE_FLOW};
     return true;
 }

@@ -74,14 +74,14 @@ static const char *hidden_words(struct map *map, struct map_node **nodes, int co
     if (map->framed && map->look->omitted_processes)
         return UI_FIT(columns, tr(language, "and more", "외 다수"), "+");
     hidden += (int)map->look->omitted_processes;
-    const char *more = stage_print(map->stage, tr(language, "+%d more", "외 %d개"), hidden);
-    return UI_FIT(
-        columns,
-        down ? stage_print(map->stage,
-                           tr(language, "%s, " UI_BAD("%d down"), "%s, " UI_BAD("%d개 다운")), more,
-                           down)
-             : more,
-        more, stage_print(map->stage, "+%d", hidden));
+    const char *more = frame_context_print(map->stage, tr(language, "+%d more", "외 %d개"), hidden);
+    return UI_FIT(columns,
+                  down ? frame_context_print(
+                             map->stage,
+                             tr(language, "%s, " UI_BAD("%d down"), "%s, " UI_BAD("%d개 다운")),
+                             more, down)
+                       : more,
+                  more, frame_context_print(map->stage, "+%d", hidden));
 }
 
 /* Returns the summary of a component that has only one row. */
@@ -101,9 +101,9 @@ static const char *summary_of(struct map *map, const struct map_node *node, int 
     if (!meter->total || (node->warns && line[0]))
         return line;
     enum style style = meter->style ? STYLE_FLOW : ui_utilization_style(meter->used, meter->total);
-    return UI_FIT(columns, stage_print(map->stage, "%s " UI_STYLED("%s"), meter->label,
-                                       UI_LETTER(style == STYLE_FLOW ? STYLE_TEXT : style),
-                                       meter->hidden ? UI_HIDDEN : meter->value));
+    return UI_FIT(columns, frame_context_print(map->stage, "%s " UI_STYLED("%s"), meter->label,
+                                               UI_LETTER(style == STYLE_FLOW ? STYLE_TEXT : style),
+                                               meter->hidden ? UI_HIDDEN : meter->value));
 }
 
 static void group_draw(struct map *map, struct canvas *canvas, const struct map_group *group)
@@ -175,32 +175,33 @@ static void map_paint(struct map *map, struct canvas *canvas)
                              canvas->columns - map->groups[0].area.column));
 }
 
-static struct map *map_take(struct stage *stage, int columns, int max_rows,
+static struct map *map_take(struct frame_context *frame, int columns, int max_rows,
                             const struct map_options *options)
 {
     static struct map map; /* It is too large for the web page's stack. */
-    map.stage = stage;
-    map.look = stage->looks[options->side];
+    map.stage = frame;
+    map.look = frame->looks[options->side];
     map.options = options;
     map_nodes_take(&map);
     map_layout(&map, columns, ui_max(0, max_rows));
     return &map;
 }
 
-int map_height(struct stage *stage, int columns, int max_rows, const struct map_options *options)
+int map_height(struct frame_context *frame, int columns, int max_rows,
+               const struct map_options *options)
 {
-    size_t used = stage->used;
-    int rows = map_take(stage, columns, max_rows, options)->rows;
-    stage_rewind(stage, used);
+    size_t used = frame->used;
+    int rows = map_take(frame, columns, max_rows, options)->rows;
+    frame_context_rewind(frame, used);
     return rows;
 }
 
-void map_show(struct stage *stage, struct canvas *canvas, struct rect area,
+void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options)
 {
-    size_t used = stage->used;
+    size_t used = frame->used;
     struct canvas part;
-    struct map *map = map_take(stage, area.columns, area.rows, options);
+    struct map *map = map_take(frame, area.columns, area.rows, options);
     area.row += (area.rows - map->rows) / 2;
     area.rows = map->rows;
     if (ui_part_begin(&part, canvas, area)) {
@@ -208,14 +209,14 @@ void map_show(struct stage *stage, struct canvas *canvas, struct rect area,
         ui_part_end(&part, canvas, area);
     }
     if (!canvas->parts) /* Recorded picture parts still point to the stage's strings. */
-        stage_rewind(stage, used);
+        frame_context_rewind(frame, used);
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && tiers_draw_system(stage, canvas))
+    if (frame->exploring && tiers_draw_system(frame, canvas))
         return;
-    map_show(stage, canvas, ui_whole(canvas), &(struct map_options){.side = side});
+    map_show(frame, canvas, ui_whole(canvas), &(struct map_options){.side = side});
 }
 
 const struct picture picture_map = {.name = "map", .draw = draw};

@@ -30,19 +30,22 @@ struct map_options {
     /* Each box shows its main setting, and omits what the status bar or other boxes already say. */
     bool is_concise;
     const struct map_marks *marks;
-    bool (*is_spof)(const struct stage *stage, const struct part *part); /* May be NULL. */
+    bool (*is_spof)(const struct frame_context *frame, const struct part *part); /* May be NULL. */
     enum map_knowledge (*knowledge)(void *user, const struct part *part);
-    /* May change a box before it is laid out.  Its strings must last, as stage_print's do. */
-    void (*edit)(void *user, struct stage *stage, const struct part *part, struct ui_box *box);
+    /* May change a box before it is laid out.  Its strings must last, as frame_context_print's do.
+     */
+    void (*edit)(void *user, struct frame_context *frame, const struct part *part,
+                 struct ui_box *box);
     void *user;
 };
 
 /* Draws the system into any area.  A click on a component is a SPOT_PART. */
-void map_show(struct stage *stage, struct canvas *canvas, struct rect area,
+void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options);
 /* The rows that map_show uses of an area with `columns` and `max_rows`.  Faults and changing
  * numbers do not change it. */
-int map_height(struct stage *stage, int columns, int max_rows, const struct map_options *options);
+int map_height(struct frame_context *frame, int columns, int max_rows,
+               const struct map_options *options);
 
 extern const struct picture picture_map;
 

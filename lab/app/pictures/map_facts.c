@@ -37,13 +37,14 @@ static void meter_set(const struct map_box *box, const char *label, int percent,
                       enum style style)
 {
     if (percent >= 0)
-        box->node->box.meter = (struct ui_meter){.label = label,
-                                                 .value = stage_print(box->stage, "%d%%", percent),
-                                                 .used = hidden ? 0 : percent,
-                                                 .total = 100,
-                                                 .style = style,
-                                                 .value_columns = 3,
-                                                 .hidden = hidden};
+        box->node->box.meter =
+            (struct ui_meter){.label = label,
+                              .value = frame_context_print(box->stage, "%d%%", percent),
+                              .used = hidden ? 0 : percent,
+                              .total = 100,
+                              .style = style,
+                              .value_columns = 3,
+                              .hidden = hidden};
 }
 
 /* Redis has one thread, so its limit is one core.  The others can use all of their host. */
@@ -61,7 +62,7 @@ static void limited_add(const struct map_box *box)
 {
     int64_t limited = number_of(box, "rate_limited") + number_of(box, "bulkhead_full");
     if (limited > 0 && !is_hidden(box, "rate_limited") && !is_hidden(box, "bulkhead_full"))
-        map_line_add(box, STYLE_WARN, stage_count(box->stage, limited),
+        map_line_add(box, STYLE_WARN, frame_context_count(box->stage, limited),
                      tr(box->language, "# limited", "제한 #건"), NULL);
 }
 
@@ -87,11 +88,12 @@ static void client_add(const struct map_box *box)
     const struct system_status *status = &box->look->status;
     int clients = map_count_clients(box->look);
     if (box->part->stays) {
-        map_line_add(
-            box, STYLE_STRONG,
-            is_hidden(box, "connections") ? UI_HIDDEN
-                                          : stage_count(box->stage, number_of(box, "connections")),
-            tr(box->language, "# connected", "접속 #명"), tr(box->language, "# conns", "#명"));
+        map_line_add(box, STYLE_STRONG,
+                     is_hidden(box, "connections")
+                         ? UI_HIDDEN
+                         : frame_context_count(box->stage, number_of(box, "connections")),
+                     tr(box->language, "# connected", "접속 #명"),
+                     tr(box->language, "# conns", "#명"));
         return;
     }
     int64_t sent = client_load(box);
@@ -99,19 +101,20 @@ static void client_add(const struct map_box *box)
     if (status->hidden[STATUS_THROUGHPUT] || is_hidden(box, "throughput"))
         map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, UI_HIDDEN, "#/s", NULL);
     else if (2 * served + 2 < sent && box->look->now_ns >= SECOND_NS)
-        map_topic_add(box, UI_TOPIC_RATE, STYLE_BAD, stage_count(box->stage, served),
-                      stage_print(box->stage,
-                                  tr(box->language, "#/s (%s sent)", "성공 #/s (유입 %s)"),
-                                  stage_count(box->stage, sent)),
+        map_topic_add(box, UI_TOPIC_RATE, STYLE_BAD, frame_context_count(box->stage, served),
+                      frame_context_print(box->stage,
+                                          tr(box->language, "#/s (%s sent)", "성공 #/s (유입 %s)"),
+                                          frame_context_count(box->stage, sent)),
                       tr(box->language, "#/s OK", "성공 #/s"));
     else if (clients == 1 && 10 * llabs(served - sent) <= sent) /* This matches the status bar. */
-        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, stage_count(box->stage, served), "#/s",
-                      NULL);
+        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, frame_context_count(box->stage, served),
+                      "#/s", NULL);
     else if (clients == 1 && sent > 0)
-        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, stage_count(box->stage, sent),
+        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, frame_context_count(box->stage, sent),
                       tr(box->language, "#/s sent", "전송 #/s"), "#/s");
     else
-        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, stage_count(box->stage, sent), "#/s", NULL);
+        map_topic_add(box, UI_TOPIC_RATE, STYLE_STRONG, frame_context_count(box->stage, sent),
+                      "#/s", NULL);
 }
 
 /* These follow the total of the failures, which therefore keeps its row. */
@@ -125,9 +128,9 @@ static void client_waits_add(const struct map_box *box)
     int64_t timeouts = box->look->status.hidden[STATUS_FAILURES] ? 0 : rate_of(box, "timed_out");
     /* The timeouts of earlier requests can exceed what is sent now, and would not add up then. */
     if (timeouts > 0 && 50 * llabs(number_of(box, "throughput") + timeouts - sent) <= sent)
-        map_topic_add(box, UI_TOPIC_RATE, STYLE_BAD, stage_count(box->stage, timeouts),
+        map_topic_add(box, UI_TOPIC_RATE, STYLE_BAD, frame_context_count(box->stage, timeouts),
                       tr(box->language, "# timeouts/s", "타임아웃 #/s"), NULL);
-    map_line_add(box, STYLE_WARN, stage_count(box->stage, waiting),
+    map_line_add(box, STYLE_WARN, frame_context_count(box->stage, waiting),
                  tr(box->language, "# waiting", "대기 #건"), NULL);
 }
 
@@ -145,15 +148,18 @@ static void server_add(const struct map_box *box)
         !number_of(box, "readiness"))
         map_line_add(box, STYLE_WARN, NULL, tr(box->language, "not ready", "NotReady"), NULL);
     if (look_setting(box->look, part, "websocket") || !part->max_threads)
-        map_line_add(
-            box, STYLE_TEXT,
-            is_hidden(box, "connections") ? UI_HIDDEN
-                                          : stage_count(box->stage, number_of(box, "connections")),
-            tr(box->language, "# connections", "커넥션 #개"), tr(box->language, "# conns", "#개"));
+        map_line_add(box, STYLE_TEXT,
+                     is_hidden(box, "connections")
+                         ? UI_HIDDEN
+                         : frame_context_count(box->stage, number_of(box, "connections")),
+                     tr(box->language, "# connections", "커넥션 #개"),
+                     tr(box->language, "# conns", "#개"));
     else
         map_line_add(box, busy >= part->max_threads ? STYLE_WARN : STYLE_TEXT,
-                     is_hidden(box, "threads_busy") ? UI_HIDDEN : stage_count(box->stage, busy),
-                     stage_print(box->stage, threads, stage_count(box->stage, part->max_threads)),
+                     is_hidden(box, "threads_busy") ? UI_HIDDEN
+                                                    : frame_context_count(box->stage, busy),
+                     frame_context_print(box->stage, threads,
+                                         frame_context_count(box->stage, part->max_threads)),
                      tr(box->language, "# threads", "스레드 #개"));
 }
 
@@ -168,20 +174,21 @@ static void balancer_add(const struct map_box *box)
         running += target && target->up && !target->paused && !call->cut;
     }
     bool hidden = is_hidden(box, "backends_up");
-    const char *count = hidden ? UI_HIDDEN : stage_print(box->stage, "%d", up);
-    const char *words = stage_print(
+    const char *count = hidden ? UI_HIDDEN : frame_context_print(box->stage, "%d", up);
+    const char *words = frame_context_print(
         box->stage, tr(box->language, "reports %s of %d up", "정상 판정 %s/%d대"), count, all);
     if (!hidden && up > running)
-        map_line_add(
-            box, STYLE_WARN, NULL, words,
-            stage_print(box->stage, tr(box->language, "reports %d up", "정상 판정 %d대"), up));
+        map_line_add(box, STYLE_WARN, NULL, words,
+                     frame_context_print(box->stage,
+                                         tr(box->language, "reports %d up", "정상 판정 %d대"), up));
     else
-        map_line_add(
-            box, !hidden && up < all ? STYLE_WARN : STYLE_TEXT, NULL,
-            box->language == LANGUAGE_KO ? stage_print(box->stage, "정상 %s/%d대", count, all)
-            : box->is_concise            ? stage_print(box->stage, "%s/%d up", count, all)
-                                         : words,
-            stage_print(box->stage, tr(box->language, "%s of %d up", "정상 %s/%d"), count, all));
+        map_line_add(box, !hidden && up < all ? STYLE_WARN : STYLE_TEXT, NULL,
+                     box->language == LANGUAGE_KO
+                         ? frame_context_print(box->stage, "정상 %s/%d대", count, all)
+                     : box->is_concise ? frame_context_print(box->stage, "%s/%d up", count, all)
+                                       : words,
+                     frame_context_print(box->stage, tr(box->language, "%s of %d up", "정상 %s/%d"),
+                                         count, all));
 }
 
 const struct part *map_find_primary(const struct map_box *box)
@@ -201,10 +208,11 @@ static bool replica_add(const struct map_box *box)
         return false;
     const struct figure *lag = look_figure_of(box->look, box->part, "replication_lag");
     bool unlinked = strcmp(text_of(box, "master_link_status"), "down") == 0;
-    map_line_add(
-        box, STYLE_MUTED, NULL,
-        stage_print(box->stage, tr(box->language, "replica of %s", "%s의 레플리카"), primary->name),
-        tr(box->language, "replica", "레플리카"));
+    map_line_add(box, STYLE_MUTED, NULL,
+                 frame_context_print(box->stage,
+                                     tr(box->language, "replica of %s", "%s의 레플리카"),
+                                     primary->name),
+                 tr(box->language, "replica", "레플리카"));
     if (box->is_concise && !unlinked) /* The lag comes and goes, so it is the last line. */
         map_add_main_setting(box);
     if (unlinked && primary->up && !number_of(box, "keys")) /* "0 keys" would look like a fault. */
@@ -214,14 +222,16 @@ static bool replica_add(const struct map_box *box)
         map_line_add(box, STYLE_WARN, NULL, tr(box->language, "link down", "복제 끊김"), NULL);
     else if (lag && lag->known)
         map_line_add(box, lag->value.number >= (int64_t)SECOND_NS ? STYLE_WARN : STYLE_TEXT,
-                     lag->hidden ? UI_HIDDEN
-                                 : stage_value(box->stage, UNIT_DURATION, lag->value.number),
+                     lag->hidden
+                         ? UI_HIDDEN
+                         : frame_context_value(box->stage, UNIT_DURATION, lag->value.number),
                      tr(box->language, "lag #", "지연 #"), "#");
     else if (box->part->kind == KIND_STORE &&
              (!box->is_concise || number_of(box, "writes_behind") > 0))
         map_line_add(box, STYLE_TEXT,
-                     box->part->hides ? UI_HIDDEN
-                                      : stage_count(box->stage, number_of(box, "writes_behind")),
+                     box->part->hides
+                         ? UI_HIDDEN
+                         : frame_context_count(box->stage, number_of(box, "writes_behind")),
                      tr(box->language, "# writes behind", "밀린 쓰기 #건"),
                      tr(box->language, "lag #", "미복제 #건"));
     return true;
@@ -260,35 +270,36 @@ static void database_add(const struct map_box *box)
     reads = reads > 0 ? reads : 0;
     if (box->part->hides || commits == 0 || reads >= all || !has_caching_caller(box))
         return;
-    const char *read = stage_count(box->stage, reads),
-               *written = stage_count(box->stage, all - reads);
+    const char *read = frame_context_count(box->stage, reads),
+               *written = frame_context_count(box->stage, all - reads);
     bool mostly_reads = 2 * reads > all;
-    map_topic_add(box, UI_TOPIC_RATE, STYLE_TEXT, mostly_reads ? read : written,
-                  mostly_reads
-                      ? stage_print(box->stage,
-                                    tr(box->language,
-                                       all - reads == 1 ? "# reads, " UI_TEXT("%s") " write/s"
-                                                        : "# reads, " UI_TEXT("%s") " writes/s",
-                                       "읽기 #/s, 쓰기 " UI_TEXT("%s") "/s"),
-                                    written)
-                      : stage_print(box->stage,
-                                    tr(box->language,
-                                       reads == 1 ? "# writes, " UI_TEXT("%s") " read/s"
-                                                  : "# writes, " UI_TEXT("%s") " reads/s",
-                                       "쓰기 #/s, 읽기 " UI_TEXT("%s") "/s"),
-                                    read),
-                  mostly_reads ? tr(box->language, "# reads/s", "읽기 #/s")
-                               : tr(box->language, "# writes/s", "쓰기 #/s"));
+    map_topic_add(
+        box, UI_TOPIC_RATE, STYLE_TEXT, mostly_reads ? read : written,
+        mostly_reads
+            ? frame_context_print(box->stage,
+                                  tr(box->language,
+                                     all - reads == 1 ? "# reads, " UI_TEXT("%s") " write/s"
+                                                      : "# reads, " UI_TEXT("%s") " writes/s",
+                                     "읽기 #/s, 쓰기 " UI_TEXT("%s") "/s"),
+                                  written)
+            : frame_context_print(box->stage,
+                                  tr(box->language,
+                                     reads == 1 ? "# writes, " UI_TEXT("%s") " read/s"
+                                                : "# writes, " UI_TEXT("%s") " reads/s",
+                                     "쓰기 #/s, 읽기 " UI_TEXT("%s") "/s"),
+                                  read),
+        mostly_reads ? tr(box->language, "# reads/s", "읽기 #/s")
+                     : tr(box->language, "# writes/s", "쓰기 #/s"));
 }
 
 static void sentinel_add(const struct map_box *box)
 {
     const char *master = is_hidden(box, "master") ? UI_HIDDEN : text_of(box, "master");
     if (number_of(box, "odown") || number_of(box, "sdown"))
-        map_line_add(
-            box, STYLE_WARN, NULL,
-            stage_print(box->stage, "%s %s", master, number_of(box, "odown") ? "ODOWN" : "SDOWN"),
-            number_of(box, "odown") ? "ODOWN" : "SDOWN");
+        map_line_add(box, STYLE_WARN, NULL,
+                     frame_context_print(box->stage, "%s %s", master,
+                                         number_of(box, "odown") ? "ODOWN" : "SDOWN"),
+                     number_of(box, "odown") ? "ODOWN" : "SDOWN");
     else /* It pings once a second, so after a longer silence it reports a stale state. */
         map_line_add(box,
                      number_of(box, "silence") > 1500 * (int64_t)MS_NS ? STYLE_WARN : STYLE_TEXT,
@@ -305,7 +316,7 @@ static void first_metrics_add(const struct map_box *box)
         const struct figure *figure = look_figure_of(box->look, box->part, name);
         if (figure && figure->known && !figure->hidden)
             map_line_add(box, STYLE_STRONG, map_value_words(box, &figure->value),
-                         stage_print(box->stage, "# %s", name), NULL);
+                         frame_context_print(box->stage, "# %s", name), NULL);
     }
 }
 
@@ -323,13 +334,14 @@ static void running_add(const struct map_box *box, const struct needs *needs)
                      tr(box->language, "breaker HALF_OPEN", "브레이커 HALF_OPEN"), "HALF_OPEN");
     else if (missing && !part_is_user(part) && part->kind != KIND_BALANCER && !part->hides)
         map_line_add(box, STYLE_BAD, NULL,
-                     stage_print(box->stage, tr(box->language, "cannot reach %s", "%s 접속 불가"),
-                                 missing->name),
-                     stage_print(box->stage,
-                                 box->stage->model->columns >= 120
-                                     ? tr(box->language, "%s outage", "%s 끊김")
-                                     : tr(box->language, "no %s", "%s ×"),
-                                 missing->name));
+                     frame_context_print(box->stage,
+                                         tr(box->language, "cannot reach %s", "%s 접속 불가"),
+                                         missing->name),
+                     frame_context_print(box->stage,
+                                         box->stage->model->columns >= 120
+                                             ? tr(box->language, "%s outage", "%s 끊김")
+                                             : tr(box->language, "no %s", "%s ×"),
+                                         missing->name));
     limited_add(box);
     map_metrics_add(box, true);
     if (part->kind == KIND_CLIENT)
@@ -355,12 +367,12 @@ static void running_add(const struct map_box *box, const struct needs *needs)
 static void stopped_add(const struct map_box *box)
 {
     const struct look *look = box->look;
-    const char *time = stage_age(box->stage, look->now_ns - box->part->stopped_ns);
+    const char *time = frame_context_age(box->stage, look->now_ns - box->part->stopped_ns);
     map_line_add(box, STYLE_BAD, NULL,
-                 stage_print(box->stage,
-                             box->part->up ? tr(box->language, "for %s", "%s 경과")
-                                           : tr(box->language, "down %s", "%s째 다운"),
-                             time),
+                 frame_context_print(box->stage,
+                                     box->part->up ? tr(box->language, "for %s", "%s 경과")
+                                                   : tr(box->language, "down %s", "%s째 다운"),
+                                     time),
                  time);
     if (number_of(box, "restart_wait"))
         map_line_add(box, STYLE_MUTED, NULL, tr(box->language, "restart pending", "재시작 대기"),
@@ -396,7 +408,7 @@ void map_box_fill(const struct map_box *box, const struct map_options *options,
     struct ui_box *to = &box->node->box;
     if (part->awaited && (!host || host->up))
         map_line_add(box, STYLE_WARN, NULL, tr(box->language, "starting", "시작 중"), NULL);
-    else if ((to->state = stage_state(box->stage, options->side, part)) != NULL)
+    else if ((to->state = frame_context_state(box->stage, options->side, part)) != NULL)
         stopped_add(box);
     else
         running_add(box, needs);
@@ -412,7 +424,8 @@ void map_box_fill(const struct map_box *box, const struct map_options *options,
     int at = 2 - (to->meter.total != 0); /* The host is the third row. */
     while (at > 0 && !to->lines[at - 1])
         at--;
-    to->lines[at] = stage_print(box->stage, tr(box->language, "on %s", "호스트 %s"), host->name);
+    to->lines[at] =
+        frame_context_print(box->stage, tr(box->language, "on %s", "호스트 %s"), host->name);
     to->short_lines[at] = host->name;
     to->topics[at] = UI_TOPIC_HOST;
 }

@@ -28,7 +28,7 @@ struct map_group {
 };
 
 struct map {
-    struct stage *stage;
+    struct frame_context *stage;
     const struct look *look;
     const struct map_options *options;
     struct map_node nodes[LOOK_PARTS]; /* By the index of the part; hosts have no `part`. */
@@ -45,7 +45,7 @@ struct map {
 
 /* A box that is being filled. */
 struct map_box {
-    struct stage *stage;
+    struct frame_context *stage;
     const struct look *look;
     const struct part *part;
     struct map_node *node;

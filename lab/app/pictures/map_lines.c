@@ -14,14 +14,15 @@ static const char *with_value(const struct map_box *box, const char *words, enum
 {
     const char *marker = words ? strchr(words, '#') : NULL;
     if (!marker)
-        return words ? stage_print(box->stage, UI_STYLED("%s"), UI_LETTER(style), words) : NULL;
+        return words ? frame_context_print(box->stage, UI_STYLED("%s"), UI_LETTER(style), words)
+                     : NULL;
     const char *rest = marker + 1;
     int noun = rest[0] == ' ' ? 1 + (int)strcspn(rest + 1, " /") : 0; /* "1 key" has no s. */
     bool singular = strcmp(value, "1") == 0 && noun && rest[noun - 1] == 's';
     bool ends_in_y = singular && noun > 3 && strncmp(rest + noun - 3, "ies", 3) == 0;
-    return stage_print(box->stage, "%.*s" UI_STYLED("%s") "%.*s%s%s", (int)(marker - words), words,
-                       UI_LETTER(style), value, noun - (ends_in_y ? 3 : singular), rest,
-                       ends_in_y ? "y" : "", rest + noun);
+    return frame_context_print(box->stage, "%.*s" UI_STYLED("%s") "%.*s%s%s", (int)(marker - words),
+                               words, UI_LETTER(style), value, noun - (ends_in_y ? 3 : singular),
+                               rest, ends_in_y ? "y" : "", rest + noun);
 }
 
 static int line_count(const struct ui_box *box)
@@ -193,11 +194,12 @@ const char *map_value_words(const struct map_box *box, const struct value *value
     double ms = (double)value->number / (double)MS_NS;
     if (value->unit == UNIT_DURATION && ms >= 0.1 && ms < 999000)
         return ms < 999.5
-                   ? stage_print(box->stage, "%.*f ms", (ms < 9.995) + (ms < 99.95), ms)
-                   : stage_print(box->stage, tr(box->language, "%.3g s", "%.3g초"), ms / 1000);
+                   ? frame_context_print(box->stage, "%.*f ms", (ms < 9.995) + (ms < 99.95), ms)
+                   : frame_context_print(box->stage, tr(box->language, "%.3g s", "%.3g초"),
+                                         ms / 1000);
     return value->unit == UNIT_DURATION || value->unit == UNIT_SIZE
-               ? stage_value(box->stage, value->unit, value->number)
-               : stage_count(box->stage, value->number);
+               ? frame_context_value(box->stage, value->unit, value->number)
+               : frame_context_count(box->stage, value->number);
 }
 
 static enum ui_topic metric_topic(const struct kind *kind, const char *name)
@@ -217,9 +219,9 @@ static void amount_add(const struct map_box *box, const struct fact_row *fact, c
     if (!box->stage->bare || !marker || (fact->style != STYLE_WARN && fact->style != STYLE_BAD))
         return;
     const char *format =
-        stage_print(box->stage, "%.*s%%s%s", (int)(marker - words), words, marker + 1);
-    stage_amount_add(box->stage,
-                     &(struct amount){line, fact->metric, format, count, fact->style, true});
+        frame_context_print(box->stage, "%.*s%%s%s", (int)(marker - words), words, marker + 1);
+    frame_context_amount_add(
+        box->stage, &(struct amount){line, fact->metric, format, count, fact->style, true});
 }
 
 /* Whether the server's CPU is saturated while another server's is not. */
@@ -249,7 +251,7 @@ static void fact_add(const struct map_box *box, const struct fact_row *fact)
             track.now < fact->min)
             return;
         count = track.now;
-        value = stage_count(box->stage, count);
+        value = frame_context_count(box->stage, count);
     } else {
         const struct figure *figure = look_figure_of(box->look, box->part, fact->metric);
         if (!figure || !figure->known ||

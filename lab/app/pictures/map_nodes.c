@@ -57,7 +57,7 @@ static bool is_active(const struct map_box *box, unsigned side)
     if (box->part->hides || box->part->stays || !rows)
         return true;
     if (box->part->kind == KIND_CLIENT)
-        return stage_client_is_active(box->stage, side, box->part);
+        return frame_context_client_is_active(box->stage, side, box->part);
     /* These kinds do not count traffic on connections that are already open. */
     if (box->part->kind == KIND_BALANCER || box->part->kind == KIND_ENDPOINT)
         return box->look->status.response != STATUS_IDLE;
@@ -79,8 +79,8 @@ static void marks_apply(const struct map_box *box, const struct map_marks *marks
             continue;
         box->node->candidate = true;
         to->selected = (int)i == marks->cursor;
-        to->title =
-            stage_print(box->stage, "%s %s", marks->marked >> i & 1 ? "■" : "○", box->part->name);
+        to->title = frame_context_print(box->stage, "%s %s", marks->marked >> i & 1 ? "■" : "○",
+                                        box->part->name);
         to->border = marks->marked >> i & 1 ? STYLE_YOU : to->border;
     }
 }

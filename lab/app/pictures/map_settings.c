@@ -15,7 +15,7 @@ static const char *format_choice_parameter(const struct map_box *box, const char
     const char *word = kind->parameters[index].named;
     for (uint64_t i = look_setting(box->look, box->part, parameter); i > 0; i--)
         word += strcspn(word, "|") + 1;
-    return stage_print(box->stage, "%.*s", (int)strcspn(word, "|"), word);
+    return frame_context_print(box->stage, "%.*s", (int)strcspn(word, "|"), word);
 }
 
 static bool is_master_of_replicas(const struct map_box *box)
@@ -32,16 +32,17 @@ static void add_persistence_mode_line(const struct map_box *box)
 {
     const char *mode = "RDB", *short_mode = "RDB";
     if (look_setting(box->look, box->part, "appendonly")) {
-        mode = stage_print(box->stage, "AOF %s", format_choice_parameter(box, "appendfsync"));
+        mode =
+            frame_context_print(box->stage, "AOF %s", format_choice_parameter(box, "appendfsync"));
         short_mode = "AOF";
     } else if (look_setting(box->look, box->part, "save") == TEXT_SETTING_EMPTIED) {
         mode = tr(box->language, "no persistence", "영속화 없음");
         short_mode = tr(box->language, "no RDB", "RDB 없음");
     }
     if (is_master_of_replicas(box)) {
-        short_mode =
-            stage_print(box->stage, tr(box->language, "master, %s", "마스터, %s"), short_mode);
-        mode = stage_print(box->stage, tr(box->language, "master, %s", "마스터, %s"), mode);
+        short_mode = frame_context_print(box->stage, tr(box->language, "master, %s", "마스터, %s"),
+                                         short_mode);
+        mode = frame_context_print(box->stage, tr(box->language, "master, %s", "마스터, %s"), mode);
     }
     map_line_add(box, STYLE_CODE, NULL, mode, short_mode);
 }
@@ -60,6 +61,6 @@ void map_add_main_setting(const struct map_box *box)
     /* The limit is worth showing only once the server has come near it. */
     else if (part->kind == KIND_SERVER &&
              (uint64_t)look_number(box->look, part, "connections") > max_connections / 2)
-        map_line_add(box, STYLE_CODE, stage_count(box->stage, (int64_t)max_connections),
+        map_line_add(box, STYLE_CODE, frame_context_count(box->stage, (int64_t)max_connections),
                      "maxConnections #", tr(box->language, "max #", "최대 #"));
 }

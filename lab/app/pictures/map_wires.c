@@ -95,12 +95,12 @@ void map_wires_annotate(struct map *map)
             !is_named_in_box(map, &wire))
             continue;
         struct ui_box *box = &wire.from->box;
-        const char *note = stage_print(map->stage, "%s%s%s %s", box->legend ? box->legend : "",
-                                       box->legend ? " " : "",
-                                       wire.state == WIRE_FAILING         ? UI_BAD_BOLD("×")
-                                       : map->look->calls[i].subscription ? "←"
-                                                                          : "→",
-                                       wire.to->part->name);
+        const char *note = frame_context_print(
+            map->stage, "%s%s%s %s", box->legend ? box->legend : "", box->legend ? " " : "",
+            wire.state == WIRE_FAILING         ? UI_BAD_BOLD("×")
+            : map->look->calls[i].subscription ? "←"
+                                               : "→",
+            wire.to->part->name);
         if (ui_width(note) + 5 <= wire.from->area.columns)
             box->legend = note;
     }

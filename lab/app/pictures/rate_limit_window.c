@@ -16,7 +16,7 @@
 #define WINDOW_BURST_NS     (2 * SECOND_NS) /* A label gives the duration of a burst only. */
 
 struct window_plot {
-    struct stage *stage;
+    struct frame_context *stage;
     struct canvas *canvas;
     const struct look *look;
     const struct request_log *log;
@@ -61,7 +61,7 @@ static bool window_has_stopped(const struct request_log *log)
 static void window_range_choose(struct window_plot *plot)
 {
     static const uint64_t spans[] = {4, 6, 8, 12, 16, 20};
-    const struct stage *stage = plot->stage;
+    const struct frame_context *stage = plot->stage;
     uint64_t now_ns = stage->exploring ? stage->span_ns : plot->look->now_ns;
     uint64_t first_ns = stage->exploring ? 0 : now_ns;
     for (int i = plot->log->client_count; i-- > 0;)
@@ -204,7 +204,7 @@ static bool window_cells_are_blank(const struct canvas *canvas, int row, int col
 /* Labels the first line that has room on its left, beside the totals or else between the bars. */
 static void window_expiry_label_draw(const struct window_plot *plot)
 {
-    struct stage *stage = plot->stage;
+    struct frame_context *stage = plot->stage;
     for (int row = 0; row < 2; row++) {
         const char *label = PRINT("key expires %s", "키 만료 %s", row ? "" : "▼");
         for (int i = plot->first_expiry; i < plot->log->expiry_count; i++) {
@@ -217,7 +217,8 @@ static void window_expiry_label_draw(const struct window_plot *plot)
     }
 }
 
-static const char *passed_label(struct stage *stage, const struct logged_client *client, int room)
+static const char *passed_label(struct frame_context *stage, const struct logged_client *client,
+                                int room)
 {
     const char *count = styled_count(stage, passed_count(client), STYLE_FLOW);
     const char *brief = PRINT("%s passed", "%s건 통과", count);
@@ -235,7 +236,8 @@ static const char *passed_label(struct stage *stage, const struct logged_client 
     return UI_FIT(room, whole, brief, count);
 }
 
-static const char *stopped_label(struct stage *stage, const struct logged_client *client, int room)
+static const char *stopped_label(struct frame_context *stage, const struct logged_client *client,
+                                 int room)
 {
     uint32_t unsent = client->counts[RESULT_UNSENT], errors = stopped_count(client) - unsent;
     const char *count = styled_count(stage, errors, STYLE_BAD);
@@ -245,13 +247,13 @@ static const char *stopped_label(struct stage *stage, const struct logged_client
         return UI_FIT(room, brief, count);
     const char *kept =
         PRINT("%s not sent", "%s건 보내지 않음", styled_count(stage, unsent, STYLE_WARN));
-    return UI_FIT(room, stage_print(stage, "%s, %s", brief, kept), errors ? brief : kept);
+    return UI_FIT(room, frame_context_print(stage, "%s, %s", brief, kept), errors ? brief : kept);
 }
 
-static const char *window_client_prefix(struct stage *stage, const struct part *client)
+static const char *window_client_prefix(struct frame_context *stage, const struct part *client)
 {
     const char *label = stage->label ? stage->label(stage->model, client->name) : NULL;
-    return stage_print(stage, "%s: ", label ? label : client->name);
+    return frame_context_print(stage, "%s: ", label ? label : client->name);
 }
 
 /* Each client's totals start where its requests do, unless the previous label needs the room. */
@@ -316,7 +318,7 @@ static struct logged_client window_read_counts(const struct request_log *log, in
 
 static void window_counts_draw(const struct window_plot *plot, int row, bool passed)
 {
-    struct stage *stage = plot->stage;
+    struct frame_context *stage = plot->stage;
     const struct request_log *log = plot->log;
     int first_label_end = 0;
     for (int i = plot->first_expiry, column = 0; i <= log->expiry_count; i++) {
@@ -358,7 +360,7 @@ static void window_parts_add(const struct window_plot *plot, bool passed)
     ui_parts_add(plot->canvas, area, passed ? "passed" : "rejected", NULL);
 }
 
-static void window_question_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+static void window_question_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                                  const struct endpoints *ends)
 {
     struct ui_node nodes[] = {
@@ -377,7 +379,7 @@ static void window_question_draw(struct stage *stage, unsigned side, struct canv
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
 }
 
-static void window_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void window_draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct endpoints ends;
     if (!endpoints_or_default(stage, side, canvas, &ends))

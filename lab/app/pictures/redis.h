@@ -9,14 +9,14 @@
 #include "lab/tui/ui/diagram.h"
 
 /* Formats a string in the stage's language.  It lasts as long as the stage. */
-#define LOCALIZED(stage, en, ko, ...)                                                              \
-    stage_print(stage, tr((stage)->model->language, en, ko), __VA_ARGS__)
+#define LOCALIZED(frame, en, ko, ...)                                                              \
+    frame_context_print(frame, tr((frame)->model->language, en, ko), __VA_ARGS__)
 
-const char *redis_number(struct stage *stage, enum style style, int64_t number);
+const char *redis_number(struct frame_context *frame, enum style style, int64_t number);
 /* "1,480 orders" or "1,480건", with only the number in the style. */
-const char *redis_amount(struct stage *stage, enum style style, int64_t number);
+const char *redis_amount(struct frame_context *frame, enum style style, int64_t number);
 /* The unit for the legend of a box's dots. */
-const char *redis_dot_unit(struct stage *stage);
+const char *redis_dot_unit(struct frame_context *frame);
 
 /* The first master of the scenario, even if it has since been replaced.  NULL if there is none. */
 const struct part *redis_first_master(const struct look *look);
@@ -27,10 +27,10 @@ bool redis_is_cluster_down(const struct look *look, const struct part *server);
 bool redis_is_out_of_memory(const struct look *look, const struct part *server);
 
 /* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
-struct ui_node redis_client_node(struct stage *stage, unsigned side, const struct part *client,
-                                 const struct canvas *canvas);
-struct ui_wire redis_request_wire(struct stage *stage, unsigned side, const struct part *client,
-                                  const struct part *server);
+struct ui_node redis_client_node(struct frame_context *frame, unsigned side,
+                                 const struct part *client, const struct canvas *canvas);
+struct ui_wire redis_request_wire(struct frame_context *frame, unsigned side,
+                                  const struct part *client, const struct part *server);
 
 /* Draws a row of boxes that keep their `columns` as their numbers change.  If they do not fit that
  * way, it is laid out by ui_chain(). */

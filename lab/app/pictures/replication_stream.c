@@ -15,18 +15,19 @@ struct replication {
     int64_t in_flight, lost, replica_keys;
 };
 
-static bool was_flushed(const struct stage *stage, unsigned side, const struct part *server)
+static bool was_flushed(const struct frame_context *frame, unsigned side, const struct part *server)
 {
-    for (const struct news *news = stage->news; news < stage->news + stage->news_count; news++)
+    for (const struct news *news = frame->news; news < frame->news + frame->news_count; news++)
         if (news->what == TRACE_FLUSHED && strcmp(news->who, server->name) == 0 &&
-            stage_has_news(stage, side, news))
+            frame_context_has_news(frame, side, news))
             return true;
     return false;
 }
 
-static bool replication_take(const struct stage *stage, unsigned side, struct replication *pair)
+static bool replication_take(const struct frame_context *frame, unsigned side,
+                             struct replication *pair)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     *pair = (struct replication){.master = redis_first_master(look)};
     for (uint32_t i = 0; i < look->part_count && !pair->replica; i++)
         if (part_keeps(&look->parts[i]) && &look->parts[i] != pair->master)
@@ -34,10 +35,11 @@ static bool replication_take(const struct stage *stage, unsigned side, struct re
     if (!pair->master || !pair->replica)
         return false;
     pair->promoted = redis_has_role(look, pair->replica, "master");
-    pair->broken = stage_is_dead(stage, side, pair->master) &&
-                   (pair->promoted || stage_is_cut(stage, side, pair->master, pair->replica));
-    pair->master_flushed = was_flushed(stage, side, pair->master);
-    pair->replica_flushed = pair->master_flushed && was_flushed(stage, side, pair->replica);
+    pair->broken =
+        frame_context_is_dead(frame, side, pair->master) &&
+        (pair->promoted || frame_context_is_cut(frame, side, pair->master, pair->replica));
+    pair->master_flushed = was_flushed(frame, side, pair->master);
+    pair->replica_flushed = pair->master_flushed && was_flushed(frame, side, pair->replica);
     pair->in_flight = look_number(look, pair->replica, "writes_behind");
     pair->lost = look->status.values[STATUS_LOST];
     pair->replica_keys = look_number(look, pair->replica, "keys");
@@ -48,7 +50,7 @@ static bool replication_take(const struct stage *stage, unsigned side, struct re
         look_number(look, pair->master, "keys") < (int64_t)pair->master->kept.acked / 2;
     const struct figure *link = look_figure_of(look, pair->replica, "master_link_status");
     bool unlinked = link && link->known && !link->hidden && strcmp(link->value.words, "down") == 0;
-    pair->syncing = !stage->open && !pair->master_flushed &&
+    pair->syncing = !frame->open && !pair->master_flushed &&
                     (pair->restarted_empty ? unlinked : pair->replica_keys == 0);
     if (pair->restarted_empty)
         pair->in_flight =
@@ -57,34 +59,35 @@ static bool replication_take(const struct stage *stage, unsigned side, struct re
 }
 
 /* The lost keys are the result, so they get the dots. */
-static void add_loss(struct stage *stage, const struct replication *pair, struct ui_box *box,
-                     int64_t keys)
+static void add_loss(struct frame_context *frame, const struct replication *pair,
+                     struct ui_box *box, int64_t keys)
 {
     box->border = STYLE_BAD;
-    /* The loss is not a stage_amount(), which Fix would turn green if it is any smaller. */
-    const char *lost = redis_number(stage, pair->lost ? STYLE_BAD : STYLE_STRONG, pair->lost);
-    box->lines[0] = pair->master_flushed ? LOCALIZED(stage, "%s deleted", "%s건 삭제", lost)
-                                         : LOCALIZED(stage, "%s lost", "%s건 유실", lost);
-    box->lines[1] = keys ? stage_amount(stage, STYLE_STRONG, keys, "%s stored", "%s건 보유")
-                         : tr(stage->model->language, "empty", "비어 있음");
+    /* The loss is not a frame_context_amount(), which Fix would turn green if it is any smaller. */
+    const char *lost = redis_number(frame, pair->lost ? STYLE_BAD : STYLE_STRONG, pair->lost);
+    box->lines[0] = pair->master_flushed ? LOCALIZED(frame, "%s deleted", "%s건 삭제", lost)
+                                         : LOCALIZED(frame, "%s lost", "%s건 유실", lost);
+    box->lines[1] = keys ? frame_context_amount(frame, STYLE_STRONG, keys, "%s stored", "%s건 보유")
+                         : tr(frame->model->language, "empty", "비어 있음");
     box->dots = (struct ui_dots){.groups = {{pair->lost, STYLE_BAD}, {keys, STYLE_FLOW}},
                                  .capacity = pair->lost + keys};
 }
 
-static struct ui_box master_box(struct stage *stage, unsigned side, const struct replication *pair)
+static struct ui_box master_box(struct frame_context *frame, unsigned side,
+                                const struct replication *pair)
 {
-    enum language language = stage->model->language;
-    struct ui_box box = endpoint_box(stage, side, pair->master, "master",
+    enum language language = frame->model->language;
+    struct ui_box box = endpoint_box(frame, side, pair->master, "master",
                                      pair->promoted ? tr(language, "old master", "이전 마스터")
                                                     : tr(language, "master", "마스터"));
-    const char *acked = redis_number(stage, STYLE_STRONG, (int64_t)pair->master->kept.acked);
-    if (stage->open) { /* The answer could be copied from a total. */
-        box.lines[0] = stage_amount(stage, STYLE_STRONG, stage->looks[side]->status.offered,
-                                    "%s writes/s", "초당 쓰기 %s건");
+    const char *acked = redis_number(frame, STYLE_STRONG, (int64_t)pair->master->kept.acked);
+    if (frame->open) { /* The answer could be copied from a total. */
+        box.lines[0] = frame_context_amount(frame, STYLE_STRONG, frame->looks[side]->status.offered,
+                                            "%s writes/s", "초당 쓰기 %s건");
     } else if (pair->master_flushed || pair->restarted_empty) {
-        add_loss(stage, pair, &box, look_number(stage->looks[side], pair->master, "keys"));
+        add_loss(frame, pair, &box, look_number(frame->looks[side], pair->master, "keys"));
     } else if (!pair->promoted) {
-        box.lines[0] = LOCALIZED(stage, "%s acknowledged", "성공 응답 %s건", acked);
+        box.lines[0] = LOCALIZED(frame, "%s acknowledged", "성공 응답 %s건", acked);
         box.short_lines[0] = acked;
     } else {
         box.lines[0] = tr(language, "replaced", "교체됨");
@@ -92,44 +95,46 @@ static struct ui_box master_box(struct stage *stage, unsigned side, const struct
     return box;
 }
 
-static struct ui_box replica_box(struct stage *stage, unsigned side, const struct replication *pair)
+static struct ui_box replica_box(struct frame_context *frame, unsigned side,
+                                 const struct replication *pair)
 {
-    enum language language = stage->model->language;
-    struct ui_box box = endpoint_box(stage, side, pair->replica, "replica",
+    enum language language = frame->model->language;
+    struct ui_box box = endpoint_box(frame, side, pair->replica, "replica",
                                      pair->promoted ? tr(language, "new master", "새 마스터")
                                                     : tr(language, "replica", "레플리카"));
-    if (stage->open) {
+    if (frame->open) {
         box.lines[0] = UI_HIDDEN;
     } else if (pair->replica_flushed ||
                (pair->restarted_empty && pair->replica_keys < pair->lost)) {
-        add_loss(stage, pair, &box, pair->replica_keys);
+        add_loss(frame, pair, &box, pair->replica_keys);
     } else if (pair->restarted_empty) {
-        box.lines[0] =
-            stage_amount(stage, STYLE_WARN, pair->replica_keys, "%s only here", "여기만 %s건");
+        box.lines[0] = frame_context_amount(frame, STYLE_WARN, pair->replica_keys, "%s only here",
+                                            "여기만 %s건");
     } else {
         /* A new master also has keys that were never acknowledged, which would hide the loss. */
-        int64_t acked = look_number(stage->looks[side], stage_user(stage, side), "acked");
+        int64_t acked = look_number(frame->looks[side], frame_context_user(frame, side), "acked");
         int64_t held = pair->promoted         ? acked - pair->lost
                        : pair->master_flushed ? pair->replica_keys
                                               : (int64_t)pair->master->kept.acked - pair->in_flight;
-        box.lines[0] = LOCALIZED(stage, "%s received", "%s건 수신",
-                                 redis_number(stage, STYLE_STRONG, pair->syncing ? 0 : held));
-        box.short_lines[0] = redis_number(stage, STYLE_STRONG, pair->syncing ? 0 : held);
+        box.lines[0] = LOCALIZED(frame, "%s received", "%s건 수신",
+                                 redis_number(frame, STYLE_STRONG, pair->syncing ? 0 : held));
+        box.short_lines[0] = redis_number(frame, STYLE_STRONG, pair->syncing ? 0 : held);
     }
     return box;
 }
 
-static struct ui_box link_box(struct stage *stage, unsigned side, const struct replication *pair)
+static struct ui_box link_box(struct frame_context *frame, unsigned side,
+                              const struct replication *pair)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     struct ui_box box = {
         .title = tr(language, "network", "네트워크"), .name = "network", .lines = {UI_HIDDEN}};
     int64_t writes = pair->broken ? pair->lost : pair->in_flight;
     enum style style = pair->broken ? STYLE_BAD : STYLE_WARN;
-    const char *number = redis_number(stage, style, writes);
-    if (stage->open)
+    const char *number = redis_number(frame, style, writes);
+    if (frame->open)
         return box;
-    if (stage_is_cut(stage, side, pair->master, pair->replica) || pair->broken)
+    if (frame_context_is_cut(frame, side, pair->master, pair->replica) || pair->broken)
         box.border = STYLE_BAD;
     if (pair->master_flushed && !pair->replica_flushed) {
         box.lines[0] = UI_BAD_BOLD("FLUSHALL");
@@ -153,15 +158,15 @@ static struct ui_box link_box(struct stage *stage, unsigned side, const struct r
         pair->syncing ? pair->master->stopped_ns ? tr(language, "full resync", "전체 재동기화 중")
                                                  : tr(language, "initial sync", "최초 동기화 중")
         : pair->broken
-            ? stage_amount(stage, style, writes, "%s lost in flight", "전송 중 %s건 유실")
-        : waiting ? stage_amount(stage, style, writes, "%s buffered", "버퍼에 %s건")
-                  : stage_amount(stage, style, writes, "%s in flight", "전송 중 %s건");
+            ? frame_context_amount(frame, style, writes, "%s lost in flight", "전송 중 %s건 유실")
+        : waiting ? frame_context_amount(frame, style, writes, "%s buffered", "버퍼에 %s건")
+                  : frame_context_amount(frame, style, writes, "%s in flight", "전송 중 %s건");
     box.short_lines[0] = pair->syncing  ? tr(language, "sync", "동기화")
-                         : pair->broken ? LOCALIZED(stage, "%s lost", "%s건 유실", number)
-                                        : LOCALIZED(stage, "%s sent", "%s건", number);
+                         : pair->broken ? LOCALIZED(frame, "%s lost", "%s건 유실", number)
+                                        : LOCALIZED(frame, "%s sent", "%s건", number);
     box.dots = (struct ui_dots){.groups = {{pair->syncing ? 0 : writes, style}},
                                 .capacity = writes > 75 && !pair->syncing ? writes : 75,
-                                .unit = redis_dot_unit(stage)};
+                                .unit = redis_dot_unit(frame)};
     return box;
 }
 
@@ -178,39 +183,40 @@ static void draw_flush(const struct replication *pair, struct canvas *canvas, st
     ui_text(canvas, free.row, free.column + done, 0, STYLE_BAD, "▶");
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && failover_draw_master_and_replica(stage, canvas))
+    if (frame->exploring && failover_draw_master_and_replica(frame, canvas))
         return;
     struct replication pair;
-    if (!replication_take(stage, side, &pair)) {
-        picture_map.draw(stage, side, canvas);
+    if (!replication_take(frame, side, &pair)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
     bool flushing = pair.master_flushed && !pair.replica_flushed, wide = canvas->columns >= 100;
-    struct ui_wire wire = {.state = pair.broken                               ? WIRE_FAILING
-                                    : stage_is_dead(stage, side, pair.master) ? WIRE_STILL
-                                                                              : WIRE_FLOWING,
-                           .beat = stage->beat};
+    struct ui_wire wire = {.state = pair.broken ? WIRE_FAILING
+                                    : frame_context_is_dead(frame, side, pair.master)
+                                        ? WIRE_STILL
+                                        : WIRE_FLOWING,
+                           .beat = frame->beat};
     struct ui_node nodes[] = {
-        {.box = master_box(stage, side, &pair), .columns = wide ? 26 : 23, .drop_order = 1},
+        {.box = master_box(frame, side, &pair), .columns = wide ? 26 : 23, .drop_order = 1},
         {.wire = wire,
-         .box = link_box(stage, side, &pair),
+         .box = link_box(frame, side, &pair),
          .columns = wide ? 35 : 21,
          .extra_rows = flushing,
-         .drop_order = stage->open ? 2 : 0},
-        {.wire = wire, .box = replica_box(stage, side, &pair), .columns = wide ? 26 : 23}};
+         .drop_order = frame->open ? 2 : 0},
+        {.wire = wire, .box = replica_box(frame, side, &pair), .columns = wide ? 26 : 23}};
     redis_draw_row(canvas, nodes, 3);
     if (flushing)
         draw_flush(&pair, canvas, nodes[1].free);
 }
 
-static bool count(struct stage *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
 {
     struct replication pair;
-    enum language language = stage->model->language;
-    const struct question *question = stage->now.question;
-    if (!question || !replication_take(stage, side, &pair))
+    enum language language = frame->model->language;
+    const struct question *question = frame->now.question;
+    if (!question || !replication_take(frame, side, &pair))
         return false;
     if (question->form != QUESTION_NUMBER && !pair.broken) {
         bool emptied = pair.replica_flushed;
@@ -221,13 +227,13 @@ static bool count(struct stage *stage, unsigned side, struct tally *tally)
                                 .style = emptied ? STYLE_BAD : STYLE_FLOW};
         return true;
     }
-    if (pair.broken || pair.lost > 0 || stage->ended ||
+    if (pair.broken || pair.lost > 0 || frame->ended ||
         !(question->metric.flags & METRIC_DATA_LOSS))
         return false;
     *tally = (struct tally){
         .known = true,
         .number = pair.syncing ? 0 : pair.in_flight,
-        .words = LOCALIZED(stage, "%s in flight", "%s 전송 중", word_unit(language, stage->unit)),
+        .words = LOCALIZED(frame, "%s in flight", "%s 전송 중", word_unit(language, frame->unit)),
         .style = STYLE_WARN,
         .provisional = true};
     return true;

@@ -31,7 +31,7 @@ struct ring_server {
 };
 
 struct ring_picture {
-    struct stage *stage;
+    struct frame_context *stage;
     struct canvas *canvas;
     const struct look *look;
     const struct hash_owners *now;
@@ -48,7 +48,7 @@ struct ring_picture {
 
 static void ring_read_servers(struct ring_picture *picture, unsigned side)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     for (uint32_t i = 0; i < picture->now->server_count; i++) {
         const struct part *part = look_part_id(picture->look, picture->now->servers[i]);
         if (!part)
@@ -59,7 +59,7 @@ static void ring_read_servers(struct ring_picture *picture, unsigned side)
         *server = (struct ring_server){
             .part = part,
             .label = picture->is_wide ? PRINT("server %s", "서버 %s", part->name) : part->name,
-            .state = stage_state(stage, side, part),
+            .state = frame_context_state(stage, side, part),
             .share = ring_count_share(picture->now, picture->previous, i),
             .rate = known ? requests.now : -1};
         if (server->rate > picture->servers[picture->busiest].rate)
@@ -109,14 +109,14 @@ static void ring_draw_remainders(const struct ring_picture *picture,
             picture->previous ? picture->previous->samples[hash] == server->part->id : owns;
         enum style style = server->state ? STYLE_BAD : owned ? STYLE_FLOW : STYLE_WARN | STYLE_BOLD;
         if (owns)
-            ui_right(picture->canvas, row, end, style, stage_count(picture->stage, hash));
+            ui_right(picture->canvas, row, end, style, frame_context_count(picture->stage, hash));
     }
 }
 
 /* The key's name is above the lanes if they have a heading, and otherwise in its server's lane. */
 static void ring_draw_hot_key(const struct ring_picture *picture, int owner_row)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     struct canvas *canvas = picture->canvas;
     const struct rect lanes = picture->lanes;
     int column = lanes.column + (lanes.columns / 2),
@@ -130,7 +130,7 @@ static void ring_draw_hot_key(const struct ring_picture *picture, int owner_row)
     ui_text(canvas, owner_row, column, 0, STYLE_WARN, "■");
     ui_text(canvas, row, column + 1, 0, STYLE_WARN | STYLE_BOLD,
             UI_FIT(room, PRINT(" %s: one IP, one hash ", " %s: IP 하나, 해시 값 하나 ", name),
-                   stage_print(stage, " %s ", name)));
+                   frame_context_print(stage, " %s ", name)));
     /* A callout's arrow is two columns from the left edge of its part. */
     ui_parts_add(canvas, (struct rect){row, column - 2, lanes.row + lanes.rows - row, 3}, "hot-key",
                  NULL);
@@ -139,7 +139,7 @@ static void ring_draw_hot_key(const struct ring_picture *picture, int owner_row)
 /* Follows the hash in the middle of the lanes to its server, as an example of a lookup. */
 static void ring_draw_example(const struct ring_picture *picture, int owner_row)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     const struct rect lanes = picture->lanes;
     int column = lanes.column + (lanes.columns / 2), row = lanes.row - 1;
     ui_text(picture->canvas, row, column, 0, STYLE_STRONG, "▼");
@@ -153,7 +153,7 @@ static void ring_draw_example(const struct ring_picture *picture, int owner_row)
 
 static void ring_draw_legend(const struct ring_picture *picture, int row)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     int room = picture->canvas->columns - picture->left;
     const char *legend;
     if (picture->is_ring) {
@@ -164,8 +164,8 @@ static void ring_draw_legend(const struct ring_picture *picture, int row)
                                                : "";
         legend = UI_FIT(
             room, PRINT("Part of the ring:  %s  %s%s", "펼친 구간:  %s  %s%s", node, range, change),
-            stage_print(stage, "%s  %s%s", node, range, change),
-            stage_print(stage, "%s%s", node, change), node);
+            frame_context_print(stage, "%s  %s%s", node, range, change),
+            frame_context_print(stage, "%s%s", node, change), node);
     } else {
         const char *heading = SAY("Hashes by server", "서버별 해시 값");
         legend = UI_FIT(room,
@@ -191,7 +191,7 @@ static void ring_draw_icon(const struct ring_picture *picture)
     static const char *const small_outline[RING_SMALL_ICON_ROWS] = {
         "   ╭─────────╮", " ╭─╯         " UI_FLOW("┗━┓"), " │             " UI_FLOW("┃") " ─▶",
         " ╰─╮         " UI_FLOW("┏━┛"), "   ╰─────────╯"};
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     bool is_small = picture->canvas->rows < RING_ICON_ROWS;
     int rows = is_small ? RING_SMALL_ICON_ROWS : RING_ICON_ROWS;
     int top = picture->canvas->rows > rows;
@@ -206,7 +206,7 @@ static void ring_draw_icon(const struct ring_picture *picture)
 static void ring_draw_users(const struct ring_picture *picture, const struct ring_server *server,
                             struct rect area)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     const struct ring_share *share = &server->share;
     const char *stayed = styled_count(stage, share->users - share->moved_in, STYLE_STRONG);
     const char *moved = styled_count(stage, share->moved_in, STYLE_WARN);
@@ -229,7 +229,7 @@ static void ring_draw_users(const struct ring_picture *picture, const struct rin
 static void ring_draw_load(const struct ring_picture *picture, const struct ring_server *server,
                            struct rect area)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     const struct look *look = picture->look;
     int percent = 0;
     for (int type = 0; type < RESOURCE_TYPES; type++)
@@ -250,7 +250,8 @@ static void ring_draw_load(const struct ring_picture *picture, const struct ring
              &(struct ui_meter){
                  .value = server->rate < 0
                               ? "-"
-                              : stage_print(stage, "%s/s", stage_count(stage, server->rate)),
+                              : frame_context_print(stage, "%s/s",
+                                                    frame_context_count(stage, server->rate)),
                  .used = server->rate,
                  .total = picture->total_rate,
                  .style = style,
@@ -313,7 +314,7 @@ static void ring_lay_out(struct ring_picture *picture)
 
 static void ring_draw_lanes(const struct ring_picture *picture)
 {
-    struct stage *stage = picture->stage;
+    struct frame_context *stage = picture->stage;
     struct canvas *canvas = picture->canvas;
     const struct rect lanes = picture->lanes;
     /* If the servers do not all fit, the visible ones include the busiest. */
@@ -345,7 +346,7 @@ static void ring_draw_lanes(const struct ring_picture *picture)
         ring_draw_legend(picture, 0);
 }
 
-static void ring_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void ring_draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const struct look_ring *ring = &look->ring;

@@ -68,9 +68,9 @@ unsigned sandbox_get_recording_flags(const struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static bool is_marked_spof(const struct stage *stage, const struct part *part)
+static bool is_marked_spof(const struct frame_context *frame, const struct part *part)
 {
-    return spof_marks_include_component(stage->model, part->name);
+    return spof_marks_include_component(frame->model, part->name);
 }
 
 static struct map_options make_diagram_options(const struct map_options *options)
@@ -81,14 +81,14 @@ static struct map_options make_diagram_options(const struct map_options *options
     return diagram;
 }
 
-int sandbox_measure_system_height(struct stage *stage, int columns, int max_rows,
+int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
                                   const struct map_options *options)
 {
     const struct map_options diagram = make_diagram_options(options);
-    int note_rows = spof_marks_are_enabled(stage->model);
-    if (is_inherited_picture_shown(stage->model))
+    int note_rows = spof_marks_are_enabled(frame->model);
+    if (is_inherited_picture_shown(frame->model))
         return ui_min(max_rows, KEPT_PICTURE_ROWS);
-    return map_height(stage, columns, max_rows - note_rows, &diagram) + note_rows;
+    return map_height(frame, columns, max_rows - note_rows, &diagram) + note_rows;
 }
 
 static bool highlight_box_if_selected(void *user, struct ui_box *box)
@@ -99,57 +99,57 @@ static bool highlight_box_if_selected(void *user, struct ui_box *box)
     return false;
 }
 
-static void draw_inherited_picture(struct stage *stage, struct canvas *canvas, struct rect area,
-                                   const char *selected)
+static void draw_inherited_picture(struct frame_context *frame, struct canvas *canvas,
+                                   struct rect area, const char *selected)
 {
     static struct ui_parts parts; /* It is too large for the web page's stack. */
-    const struct kept_picture *kept = &get_sandbox_view(stage->model)->kept;
+    const struct kept_picture *kept = &get_sandbox_view(frame->model)->kept;
     assert(kept->picture);
-    const struct picture *picture = stage->picture;
-    const char *unit = stage->unit;
+    const struct picture *picture = frame->picture;
+    const char *unit = frame->unit;
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
         return;
     parts = (struct ui_parts){.edit = highlight_box_if_selected, .user = (void *)&selected};
     part.parts = &parts;
-    stage->picture = kept->picture;
-    stage->unit = kept->unit ? kept->unit : unit;
-    stage->exploring = kept->exploring;
+    frame->picture = kept->picture;
+    frame->unit = kept->unit ? kept->unit : unit;
+    frame->exploring = kept->exploring;
     /* The sandbox runs on after the experiment's end, so a time axis has to grow. A picture of
      * packets extends its own axis, and only as far as there are packets. */
     bool grows = kept->span_ns && !(kept->picture->records & RECORDS_WIRE);
-    stage->span_ns = grows ? max_u64(kept->span_ns, stage->looks[0]->now_ns) : kept->span_ns;
-    stage->max_at_risk = kept->max_at_risk;
-    picture_draw_stage(stage, &part);
+    frame->span_ns = grows ? max_u64(kept->span_ns, frame->looks[0]->now_ns) : kept->span_ns;
+    frame->max_at_risk = kept->max_at_risk;
+    picture_draw_stage(frame, &part);
     ui_part_end(&part, canvas, area);
     for (const struct ui_part *box = parts.list; box < parts.list + parts.count; box++) {
         const struct part *component =
-            box->box.component ? look_part(stage->looks[0], box->box.component) : NULL;
+            box->box.component ? look_part(frame->looks[0], box->box.component) : NULL;
         if (component)
             canvas_spot(canvas, box->area.row, box->area.column, box->area.rows, box->area.columns,
                         spot_part(component->name));
     }
-    stage->picture = picture;
-    stage->unit = unit;
-    stage->exploring = false;
+    frame->picture = picture;
+    frame->unit = unit;
+    frame->exploring = false;
 }
 
-void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect area,
+void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct map_options *options)
 {
     const struct map_options diagram = make_diagram_options(options);
-    if (is_inherited_picture_shown(stage->model)) {
-        draw_inherited_picture(stage, canvas, area, options->selected);
+    if (is_inherited_picture_shown(frame->model)) {
+        draw_inherited_picture(frame, canvas, area, options->selected);
         return;
     }
-    if (spof_marks_are_enabled(stage->model) && area.rows > 0) {
+    if (spof_marks_are_enabled(frame->model) && area.rows > 0) {
         char note[LINE_BYTES] = "";
-        spof_marks_append_status(&TEXT(note), stage->model);
+        spof_marks_append_status(&TEXT(note), frame->model);
         area.rows--;
         ui_text_ellipsis(canvas, area.row + area.rows, area.column, area.column + area.columns,
                          STYLE_STRONG, note);
     }
-    map_show(stage, canvas, area, &diagram);
+    map_show(frame, canvas, area, &diagram);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */

@@ -8,7 +8,7 @@
 #include "lab/app/model/actions.h"
 #include "lab/app/pictures/map.h"
 
-/* A picture, and the members of struct stage that give it the same look as before. */
+/* A picture, and the members of struct frame_context that give it the same look as before. */
 struct kept_picture {
     const struct picture *picture;
     const char *unit; /* A string that outlives the lesson, or NULL. */
@@ -25,9 +25,9 @@ void sandbox_update_view_after_edit(struct model *model);
 unsigned sandbox_get_recording_flags(const struct model *model); /* For struct screen. */
 
 /* These take the place of map_height and map_show. */
-int sandbox_measure_system_height(struct stage *stage, int columns, int max_rows,
+int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
                                   const struct map_options *options);
-void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect area,
+void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct map_options *options);
 
 /* `d` switches between the picture and the diagram, and `!` marks single points of failure. */

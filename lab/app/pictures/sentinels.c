@@ -11,13 +11,13 @@ struct group {
     int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
 };
 
-static struct group group_of(const struct stage *stage, unsigned side)
+static struct group group_of(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     struct group group = {.first_master = redis_first_master(look)};
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         group.sentinels += part->kind == KIND_SENTINEL;
-        if (part->kind != KIND_SENTINEL || stage_is_dead(stage, side, part))
+        if (part->kind != KIND_SENTINEL || frame_context_is_dead(frame, side, part))
             continue;
         const struct figure *name = look_figure_of(look, part, "master");
         const struct part *master =
@@ -26,19 +26,20 @@ static struct group group_of(const struct stage *stage, unsigned side)
         group.running++;
         group.suspecting += look_number(look, part, "sdown") != 0;
         group.silence_ns = silence_ns > group.silence_ns ? silence_ns : group.silence_ns;
-        group.timeout_ns = stage_setting(stage, side, part, "down-after-milliseconds");
+        group.timeout_ns = frame_context_setting(frame, side, part, "down-after-milliseconds");
         if (master && master != group.first_master)
             group.new_master = master;
     }
     return group;
 }
 
-static struct ui_node sentinels_node(struct stage *stage, unsigned side, const struct group *group)
+static struct ui_node sentinels_node(struct frame_context *frame, unsigned side,
+                                     const struct group *group)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     struct ui_node node = {
         .wire = {.state = WIRE_NONE},
-        .box = {.title = LOCALIZED(stage, "%d Sentinels", "Sentinel %d대", group->sentinels),
+        .box = {.title = LOCALIZED(frame, "%d Sentinels", "Sentinel %d대", group->sentinels),
                 .name = "sentinels"}};
     struct ui_box *box = &node.box;
     if (group->sentinels > 0 && group->running == 0) {
@@ -48,43 +49,44 @@ static struct ui_node sentinels_node(struct stage *stage, unsigned side, const s
         return node;
     }
     if (group->running < group->sentinels)
-        box->legend = LOCALIZED(stage, UI_BAD("%d down"), UI_BAD("%d대 다운"),
+        box->legend = LOCALIZED(frame, UI_BAD("%d down"), UI_BAD("%d대 다운"),
                                 group->sentinels - group->running);
     if (group->new_master) {
         box->lines[0] = tr(language, UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
-        box->lines[1] = LOCALIZED(stage, "promoted %s", "%s 승격",
-                                  stage_machine(stage, side, group->new_master));
+        box->lines[1] = LOCALIZED(frame, "promoted %s", "%s 승격",
+                                  frame_context_machine(frame, side, group->new_master));
         return node;
     }
-    if (!stage_is_dead(stage, side, group->first_master) && !group->suspecting) {
+    if (!frame_context_is_dead(frame, side, group->first_master) && !group->suspecting) {
         box->lines[0] = tr(language, "master responds", "마스터 응답 정상");
         return node;
     }
-    const char *timeout = stage_seconds(stage, group->timeout_ns);
+    const char *timeout = frame_context_seconds(frame, group->timeout_ns);
     box->border = STYLE_WARN;
     if (group->suspecting) {
         box->lines[0] = 2 * group->running > group->sentinels
                             ? tr(language, UI_WARN("failing over"), UI_WARN("페일오버 진행 중"))
                             : tr(language, UI_BAD("no majority"), UI_BAD("과반 미달"));
-        box->lines[1] = LOCALIZED(stage, "after %s s timeout", "타임아웃 %s초 경과", timeout);
+        box->lines[1] = LOCALIZED(frame, "after %s s timeout", "타임아웃 %s초 경과", timeout);
         return node;
     }
     box->lines[0] = tr(language, "waiting for a reply", "응답을 기다리는 중");
     box->short_lines[0] = tr(language, "waiting", "대기 중");
-    box->meter =
-        (struct ui_meter){.value = LOCALIZED(stage, "%s/%s s", "%s/%s초",
-                                             stage_seconds(stage, group->silence_ns), timeout),
-                          .used = group->silence_ns,
-                          .total = group->timeout_ns,
-                          .style = STYLE_WARN};
+    box->meter = (struct ui_meter){
+        .value = LOCALIZED(frame, "%s/%s s", "%s/%s초",
+                           frame_context_seconds(frame, group->silence_ns), timeout),
+        .used = group->silence_ns,
+        .total = group->timeout_ns,
+        .style = STYLE_WARN};
     return node;
 }
 
 /* Lists every server except the current master. */
-static struct ui_box replicas_box(struct stage *stage, unsigned side, const struct part *master)
+static struct ui_box replicas_box(struct frame_context *frame, unsigned side,
+                                  const struct part *master)
 {
-    const struct look *look = stage->looks[side];
-    enum language language = stage->model->language;
+    const struct look *look = frame->looks[side];
+    enum language language = frame->model->language;
     struct ui_box box = {.title = master == redis_first_master(look)
                                       ? tr(language, "replicas", "레플리카")
                                       : tr(language, "other nodes", "다른 Redis 노드"),
@@ -93,45 +95,46 @@ static struct ui_box replicas_box(struct stage *stage, unsigned side, const stru
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         if (!part_keeps(part) || part == master || count == UI_BOX_LINES)
             continue;
-        const char *state = stage_state(stage, side, part);
-        const char *note = state ? stage_print(stage, UI_BAD("%s"), state)
+        const char *state = frame_context_state(frame, side, part);
+        const char *note = state ? frame_context_print(frame, UI_BAD("%s"), state)
                            : !redis_has_role(look, part, "master") ? ""
                            : part == redis_first_master(look)
                                ? tr(language, UI_WARN("master"), UI_WARN("마스터"))
                                : tr(language, UI_WARN("promoted"), UI_WARN("승격됨"));
-        box.lines[count++] =
-            stage_print(stage, UI_TEXT("%s") " %s", stage_machine(stage, side, part), note);
+        box.lines[count++] = frame_context_print(frame, UI_TEXT("%s") " %s",
+                                                 frame_context_machine(frame, side, part), note);
     }
     return box;
 }
 
-static void draw_failover(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_failover(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && failover_draw_master_and_replica(stage, canvas))
+    if (frame->exploring && failover_draw_master_and_replica(frame, canvas))
         return;
-    enum language language = stage->model->language;
-    struct group group = group_of(stage, side);
+    enum language language = frame->model->language;
+    struct group group = group_of(frame, side);
     const struct part *master = group.new_master ? group.new_master : group.first_master;
-    const struct part *client = stage_user(stage, side);
+    const struct part *client = frame_context_user(frame, side);
     if (!master) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    bool down = stage_is_dead(stage, side, master), wide = canvas->columns >= 100;
+    bool down = frame_context_is_dead(frame, side, master), wide = canvas->columns >= 100;
     struct ui_node nodes[] = {
-        redis_client_node(stage, side, client, canvas),
-        {.wire = redis_request_wire(stage, side, client, master),
-         .box = endpoint_box(stage, side, master, "master",
+        redis_client_node(frame, side, client, canvas),
+        {.wire = redis_request_wire(frame, side, client, master),
+         .box = endpoint_box(frame, side, master, "master",
                              group.new_master ? tr(language, "new master", "새 마스터")
                                               : tr(language, "master", "마스터")),
          .columns = wide ? 20 : 18,
          .drop_order = 1},
-        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING, .beat = stage->beat},
-         .box = replicas_box(stage, side, master),
+        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING, .beat = frame->beat},
+         .box = replicas_box(frame, side, master),
          .columns = 20},
-        sentinels_node(stage, side, &group)};
+        sentinels_node(frame, side, &group)};
     nodes[1].box.tag = NULL;
-    nodes[1].box.lines[0] = stage_print(stage, UI_TEXT("%s"), stage_machine(stage, side, master));
+    nodes[1].box.lines[0] =
+        frame_context_print(frame, UI_TEXT("%s"), frame_context_machine(frame, side, master));
     nodes[3].columns = 26;
     if (!wide)
         nodes[2] = nodes[3];
@@ -158,31 +161,34 @@ static const struct part *fixed_address_client(const struct look *look, const st
     return client;
 }
 
-static struct ui_node old_master_node(struct stage *stage, unsigned side, const struct group *group)
+static struct ui_node old_master_node(struct frame_context *frame, unsigned side,
+                                      const struct group *group)
 {
-    const struct look *look = stage->looks[side];
-    enum language language = stage->model->language;
+    const struct look *look = frame->looks[side];
+    enum language language = frame->model->language;
     const struct part *master = group->first_master, *client = fixed_address_client(look, master);
     bool demoted;
     int64_t writes = diverged_writes(look, group, &demoted);
-    struct ui_node node = {.wire = redis_request_wire(stage, side, client, master),
-                           .box = endpoint_box(stage, side, master, "old-master",
+    struct ui_node node = {.wire = redis_request_wire(frame, side, client, master),
+                           .box = endpoint_box(frame, side, master, "old-master",
                                                group->new_master
                                                    ? tr(language, "old master", "이전 마스터")
                                                    : tr(language, "master", "마스터")),
                            .columns = 20};
     const char **lines = node.box.lines;
     node.box.tag = NULL;
-    bool rejects = demoted || stage_setting(stage, side, master, "min-replicas-to-write") >
+    bool rejects = demoted || frame_context_setting(frame, side, master, "min-replicas-to-write") >
                                   look_number(look, master, "min_slaves_good_slaves");
     if (node.box.state) {
         lines[0] = tr(language, "no response", "응답 없음");
     } else if (writes > 0) {
-        const char *number = redis_number(stage, demoted ? STYLE_BAD : STYLE_WARN, writes);
-        /* The loss is not a stage_amount(), which Fix would turn green if it is any smaller. */
+        const char *number = redis_number(frame, demoted ? STYLE_BAD : STYLE_WARN, writes);
+        /* The loss is not a frame_context_amount(), which Fix would turn green if it is any
+         * smaller. */
         node.box.border = demoted ? STYLE_BAD : STYLE_WARN;
-        lines[0] = demoted ? LOCALIZED(stage, "%s lost", "%s건 유실", number)
-                           : stage_amount(stage, STYLE_WARN, writes, "%s only here", "여기만 %s건");
+        lines[0] = demoted ? LOCALIZED(frame, "%s lost", "%s건 유실", number)
+                           : frame_context_amount(frame, STYLE_WARN, writes, "%s only here",
+                                                  "여기만 %s건");
         node.box.short_lines[0] = number;
     } else {
         lines[0] = rejects && group->new_master ? tr(language, "rejects writes", "쓰기 거절")
@@ -197,17 +203,18 @@ static struct ui_node old_master_node(struct stage *stage, unsigned side, const 
     return node;
 }
 
-static void draw_masters(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_masters(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    enum language language = stage->model->language;
-    struct group group = group_of(stage, side);
+    enum language language = frame->model->language;
+    struct group group = group_of(frame, side);
     if (!group.first_master) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    const struct part *client = fixed_address_client(stage->looks[side], group.first_master);
-    bool demoted, replicates = !group.new_master && !stage_is_dead(stage, side, group.first_master);
-    diverged_writes(stage->looks[side], &group, &demoted);
+    const struct part *client = fixed_address_client(frame->looks[side], group.first_master);
+    bool demoted,
+        replicates = !group.new_master && !frame_context_is_dead(frame, side, group.first_master);
+    diverged_writes(frame->looks[side], &group, &demoted);
     struct ui_node nodes[] = {
         {.box = {.title = client ? client->name : NULL,
                  .name = "client",
@@ -215,35 +222,36 @@ static void draw_masters(struct stage *stage, unsigned side, struct canvas *canv
                  .lines = {tr(language, "fixed", "고정"), tr(language, "address", "주소")}},
          .columns = 11,
          .drop_order = 2},
-        old_master_node(stage, side, &group),
+        old_master_node(frame, side, &group),
         {.wire = {.state = replicates || demoted ? WIRE_FLOWING
                            : group.new_master    ? WIRE_NONE
                                                  : WIRE_UNUSED,
                   .leftward = demoted,
-                  .beat = stage->beat},
-         .box = replicas_box(stage, side, group.first_master),
+                  .beat = frame->beat},
+         .box = replicas_box(frame, side, group.first_master),
          .columns = 16,
          .drop_order = 1}};
     if (group.new_master)
-        nodes[2].box = (struct ui_box){.title = tr(language, "new master", "새 마스터"),
-                                       .lines = {stage_machine(stage, side, group.new_master)}};
+        nodes[2].box =
+            (struct ui_box){.title = tr(language, "new master", "새 마스터"),
+                            .lines = {frame_context_machine(frame, side, group.new_master)}};
     nodes[2].box.name = "new-master";
     nodes[2].box.component = group.new_master ? group.new_master->name : NULL;
     bool has_client = client && canvas->columns >= 53;
     redis_draw_row(canvas, nodes + !has_client, 2 + has_client);
 }
 
-static bool count_diverged(struct stage *stage, unsigned side, struct tally *tally)
+static bool count_diverged(struct frame_context *frame, unsigned side, struct tally *tally)
 {
-    struct group group = group_of(stage, side);
+    struct group group = group_of(frame, side);
     bool demoted;
-    int64_t writes = diverged_writes(stage->looks[side], &group, &demoted);
-    enum language language = stage->model->language;
-    const char *unit = word_counted(language, stage->unit, writes);
+    int64_t writes = diverged_writes(frame->looks[side], &group, &demoted);
+    enum language language = frame->model->language;
+    const char *unit = word_counted(language, frame->unit, writes);
     *tally = (struct tally){.known = true,
                             .number = writes,
-                            .words = demoted ? LOCALIZED(stage, "%s lost", "%s 유실", unit)
-                                             : LOCALIZED(stage, "%s at risk", "%s 유실 위험", unit),
+                            .words = demoted ? LOCALIZED(frame, "%s lost", "%s 유실", unit)
+                                             : LOCALIZED(frame, "%s at risk", "%s 유실 위험", unit),
                             .style = writes == 0 ? STYLE_FLOW
                                      : demoted   ? STYLE_BAD
                                                  : STYLE_WARN,

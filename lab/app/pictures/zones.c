@@ -36,27 +36,28 @@ static struct zone *zone_named(struct layout *layout, const char *name)
 }
 
 /* A server that is down keeps the role that it had at the fault. */
-static enum member_role role_of(const struct stage *stage, unsigned side, const struct part *part)
+static enum member_role role_of(const struct frame_context *frame, unsigned side,
+                                const struct part *part)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     if (!part_keeps(part))
         return part->kind == KIND_SENTINEL ? SENTINELS : OTHERS;
     const struct part *then =
-        stage->before[side] ? look_part(stage->before[side], part->name) : NULL;
+        frame->before[side] ? look_part(frame->before[side], part->name) : NULL;
     if (part->up)
         return redis_has_role(look, part, "master") ? MASTERS : REPLICAS;
     if (then && then->up)
-        return redis_has_role(stage->before[side], then, "master") ? MASTERS : REPLICAS;
+        return redis_has_role(frame->before[side], then, "master") ? MASTERS : REPLICAS;
     return part->family == part->id ? MASTERS : REPLICAS;
 }
 
-static void layout_take(struct stage *stage, unsigned side, struct layout *layout)
+static void layout_take(struct frame_context *frame, unsigned side, struct layout *layout)
 {
     static const struct words names[ROLES] = {{{"master ", "마스터 "}},
                                               {{"Sentinel ", "Sentinel "}},
                                               {{"replica ", "레플리카 "}},
                                               {{"", ""}}};
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     *layout = (struct layout){0};
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         const struct part *host = look_part_id(look, part->machine);
@@ -64,8 +65,8 @@ static void layout_take(struct stage *stage, unsigned side, struct layout *layou
             host && host != part && host->zone[0] ? zone_named(layout, host->zone) : NULL;
         if (!zone)
             continue;
-        enum member_role role = role_of(stage, side, part);
-        bool down = stage_is_dead(stage, side, part);
+        enum member_role role = role_of(frame, side, part);
+        bool down = frame_context_is_dead(frame, side, part);
         const char **members = &zone->members[role];
         zone->powered = zone->powered || host->up;
         zone->lines += !*members;
@@ -74,38 +75,38 @@ static void layout_take(struct stage *stage, unsigned side, struct layout *layou
         layout->shards += part->family == part->id && look_setting(look, part, "cluster-enabled");
         layout->all[role]++;
         layout->running[role] += !down;
-        *members = stage_print(stage, "%s%s%s" UI_STYLED("%s"),
-                               *members ? *members : stage_translate(stage, &names[role]),
-                               *members ? " " : "",
-                               part_is_user(part) ? tr(stage->model->language, "app ", "앱 ") : "",
-                               UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), part->name);
+        *members = frame_context_print(
+            frame, "%s%s%s" UI_STYLED("%s"),
+            *members ? *members : frame_context_translate(frame, &names[role]), *members ? " " : "",
+            part_is_user(part) ? tr(frame->model->language, "app ", "앱 ") : "",
+            UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), part->name);
     }
 }
 
-static const char *format_master_majority(struct stage *stage, const struct layout *layout)
+static const char *format_master_majority(struct frame_context *frame, const struct layout *layout)
 {
     int all = layout->shards, running = ui_min(layout->running[MASTERS], all);
     if (layout->running[MASTERS] == layout->all[MASTERS])
         return NULL;
     if (running == all)
-        return LOCALIZED(stage, UI_GOOD("✓ all %d shards have a master"),
+        return LOCALIZED(frame, UI_GOOD("✓ all %d shards have a master"),
                          UI_GOOD("✓ 샤드 %d개 모두 마스터 있음"), all);
-    return 2 * running > all ? LOCALIZED(stage, UI_WARN("%d of %d masters: a majority"),
+    return 2 * running > all ? LOCALIZED(frame, UI_WARN("%d of %d masters: a majority"),
                                          UI_WARN("마스터 %d/%d대: 과반"), running, all)
-                             : LOCALIZED(stage, UI_BAD("× %d of %d masters: no majority"),
+                             : LOCALIZED(frame, UI_BAD("× %d of %d masters: no majority"),
                                          UI_BAD("× 마스터 %d/%d대: 과반 미달"), running, all);
 }
 
-static const char *majority_line(struct stage *stage, const struct layout *layout)
+static const char *majority_line(struct frame_context *frame, const struct layout *layout)
 {
     if (layout->shards > 0)
-        return format_master_majority(stage, layout);
+        return format_master_majority(frame, layout);
     int all = layout->all[SENTINELS], running = layout->running[SENTINELS];
     if (running == all)
         return NULL;
-    return 2 * running > all ? LOCALIZED(stage, UI_GOOD("✓ %d of %d Sentinels: a majority"),
+    return 2 * running > all ? LOCALIZED(frame, UI_GOOD("✓ %d of %d Sentinels: a majority"),
                                          UI_GOOD("✓ Sentinel %d/%d대: 과반"), running, all)
-                             : LOCALIZED(stage, UI_BAD("× %d of %d Sentinels: no majority"),
+                             : LOCALIZED(frame, UI_BAD("× %d of %d Sentinels: no majority"),
                                          UI_BAD("× Sentinel %d/%d대: 과반 미달"), running, all);
 }
 
@@ -120,18 +121,18 @@ static void members_name(const struct look *look, const struct zone *zone,
     }
 }
 
-static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct layout layout;
-    layout_take(stage, side, &layout);
+    layout_take(frame, side, &layout);
     if (layout.count == 0) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
     int pitch = ui_min((canvas->columns + 1) / layout.count, 36);
     int rows = ui_min(canvas->rows, ROLES + 2), top = ui_max(0, canvas->rows - rows - 1) / 2;
     bool line_above =
-        stage->bare && pitch > MIN_BOX_COLUMNS; /* The callouts are below the boxes. */
+        frame->bare && pitch > MIN_BOX_COLUMNS; /* The callouts are below the boxes. */
     if (line_above) {
         top = canvas->rows > layout.max_lines + 2;
         rows = ui_min(canvas->rows, layout.max_lines + 2);
@@ -139,12 +140,12 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     int left = (canvas->columns + 1 - pitch * layout.count) / 2;
     for (int i = 0; i < layout.count; i++) {
         const struct zone *zone = &layout.zones[i];
-        struct ui_box box = {.title = LOCALIZED(stage, "zone %s", "AZ %s", zone->name),
+        struct ui_box box = {.title = LOCALIZED(frame, "zone %s", "AZ %s", zone->name),
                              .name = zone->powered ? "surviving-zone" : "failed-zone"};
         memcpy(box.lines, zone->members, sizeof zone->members);
         if (!zone->powered) {
             box.border = STYLE_BAD;
-            box.state = tr(stage->model->language, "DOWN", "다운");
+            box.state = tr(frame->model->language, "DOWN", "다운");
         } else if (zone->rejects) {
             box.border = STYLE_WARN;
             box.state = "CLUSTERDOWN";
@@ -152,7 +153,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
         if (pitch > MIN_BOX_COLUMNS) {
             struct rect area = {top, left + i * pitch, rows, pitch - 1};
             ui_box(canvas, area, &box);
-            members_name(stage->looks[side], zone, canvas, area);
+            members_name(frame->looks[side], zone, canvas, area);
             continue;
         }
         int column = ui_text_ellipsis(canvas, top + i, 0, 0, STYLE_STRONG, box.title) + 2;
@@ -165,7 +166,7 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     }
     ui_center(canvas, line_above ? top - 1 : top + (pitch > MIN_BOX_COLUMNS ? rows : layout.count),
               0, canvas->columns, STYLE_TEXT,
-              UI_FIT(canvas->columns, majority_line(stage, &layout)));
+              UI_FIT(canvas->columns, majority_line(frame, &layout)));
 }
 
 const struct picture picture_zones = {.name = "zones", .draw = draw};

@@ -21,7 +21,7 @@ struct pointer {
 };
 
 struct plan {
-    struct stage *stage;
+    struct frame_context *frame;
     const struct canvas *like;
     struct rect area;
     struct pointer pointers[PICTURE_MAX_CALLOUTS];
@@ -38,24 +38,24 @@ static bool names_case(const struct picture_callout *callout)
     return callout->variant && callout->variant[0];
 }
 
-static const char *variant_name(const struct stage *stage, uint32_t variant)
+static const char *variant_name(const struct frame_context *frame, uint32_t variant)
 {
-    return session_variant(stage->model->session, variant)->name;
+    return session_variant(frame->model->session, variant)->name;
 }
 
 /* Returns the side that shows a variant.  A third or fourth variant takes the place of `spare`. */
-static unsigned side_of_variant(struct stage *stage, const char *name, unsigned spare)
+static unsigned side_of_variant(struct frame_context *frame, const char *name, unsigned spare)
 {
-    for (unsigned side = 0; side < stage->sides; side++)
-        if (strcmp(variant_name(stage, stage->variants[side]), name) == 0)
+    for (unsigned side = 0; side < frame->sides; side++)
+        if (strcmp(variant_name(frame, frame->variants[side]), name) == 0)
             return side;
-    for (uint32_t i = 0; i < session_variants(stage->model->session); i++) {
-        if (strcmp(variant_name(stage, i), name) != 0)
+    for (uint32_t i = 0; i < session_variants(frame->model->session); i++) {
+        if (strcmp(variant_name(frame, i), name) != 0)
             continue;
-        stage->variants[spare] = i;
-        stage->looks[spare] = &stage->model->twins.looks[i];
-        stage->before[spare] = NULL;
-        stage->cases[spare] = variant_name(stage, i);
+        frame->variants[spare] = i;
+        frame->looks[spare] = &frame->model->twins.looks[i];
+        frame->before[spare] = NULL;
+        frame->cases[spare] = variant_name(frame, i);
     }
     return spare;
 }
@@ -63,39 +63,39 @@ static unsigned side_of_variant(struct stage *stage, const char *name, unsigned 
 /* A listing has columns for each case, and keeps only one if the callouts name no other. */
 static void listing_case_choose(const struct plan *plan)
 {
-    struct stage *stage = plan->stage;
+    struct frame_context *frame = plan->frame;
     const struct picture_callout *first = plan->pointers[0].callout;
     for (int i = 0; i < plan->count; i++)
         if (!names_case(plan->pointers[i].callout) ||
             strcmp(plan->pointers[i].callout->variant, first->variant) != 0)
             return;
-    unsigned side = side_of_variant(stage, first->variant, 0);
-    stage->sides = 1;
-    stage->looks[0] = stage->looks[side];
-    stage->before[0] = stage->before[side];
-    stage->variants[0] = stage->variants[side];
-    stage->cases[0] = "";
+    unsigned side = side_of_variant(frame, first->variant, 0);
+    frame->sides = 1;
+    frame->looks[0] = frame->looks[side];
+    frame->before[0] = frame->before[side];
+    frame->variants[0] = frame->variants[side];
+    frame->cases[0] = "";
 }
 
 /* A callout without a case follows the other callout, or else the question. */
 static void sides_choose(struct plan *plan)
 {
-    struct stage *stage = plan->stage;
-    if (plan->count && stage->sides > 1 && stage->picture->whole && stage->picture->rows)
+    struct frame_context *frame = plan->frame;
+    if (plan->count && frame->sides > 1 && frame->picture->whole && frame->picture->rows)
         listing_case_choose(plan);
-    unsigned named = 0, fallback = stage->sides > 1 && stage->now.question &&
-                                   stage->asks[1].question == stage->now.question;
-    for (int i = 0; i < plan->count && stage->sides > 1 && !stage->picture->whole; i++) {
+    unsigned named = 0, fallback = frame->sides > 1 && frame->now.question &&
+                                   frame->asks[1].question == frame->now.question;
+    for (int i = 0; i < plan->count && frame->sides > 1 && !frame->picture->whole; i++) {
         struct pointer *pointer = &plan->pointers[i];
         if (!names_case(pointer->callout))
             continue;
-        fallback = pointer->side = side_of_variant(stage, pointer->callout->variant, named == 1);
+        fallback = pointer->side = side_of_variant(frame, pointer->callout->variant, named == 1);
         named |= 1U << pointer->side;
     }
-    for (int i = 0; i < plan->count && !stage->picture->whole; i++)
+    for (int i = 0; i < plan->count && !frame->picture->whole; i++)
         if (!names_case(plan->pointers[i].callout))
             plan->pointers[i].side = fallback;
-    plan->side = named == 1 || (stage->sides == 1 && !stage->picture->whole) ? 0
+    plan->side = named == 1 || (frame->sides == 1 && !frame->picture->whole) ? 0
                  : named == 2                                                ? 1
                                                                              : OFFSCREEN_ALL_SIDES;
 }
@@ -106,7 +106,7 @@ static bool points_at(const struct plan *plan, const struct pointer *pointer,
 {
     const struct picture_callout *callout = pointer->callout;
     return ui_box_has_name(box, callout->part) &&
-           (!plan->stage->picture->whole || !names_case(callout) ||
+           (!plan->frame->picture->whole || !names_case(callout) ||
             ui_box_has_name(box, callout->variant));
 }
 
@@ -311,7 +311,7 @@ static int list_item_draw(struct plan *plan, const struct ui_part *part, struct 
         return row;
     struct rect area = {row, 0, canvas ? canvas->rows - row : 0, plan->area.columns};
     area.rows =
-        offscreen_row_draw(plan->stage, canvas, area, &part->box, named && plan->height > 1);
+        offscreen_row_draw(plan->frame, canvas, area, &part->box, named && plan->height > 1);
     if (canvas && !named && plan->count)
         offscreen_dim(canvas, area, NULL, 0);
     row += area.rows;
@@ -324,19 +324,19 @@ static int list_item_draw(struct plan *plan, const struct ui_part *part, struct 
 /* Each box of the wide picture becomes a row, and each case gets its own list. */
 static int list_draw(struct plan *plan, struct canvas *canvas)
 {
-    struct stage *stage = plan->stage;
-    bool both = plan->side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    struct frame_context *frame = plan->frame;
+    bool both = plan->side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole;
     int row = 0, number = 0;
     for (unsigned i = 0; i <= both; i++) {
         unsigned side = plan->side == OFFSCREEN_ALL_SIDES ? i : plan->side;
-        offscreen_draw(&plan->sketch, stage, side, &(struct canvas){.large = true},
+        offscreen_draw(&plan->sketch, frame, side, &(struct canvas){.large = true},
                        PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
         for (int k = 0; k < plan->count; k++)
             if (plan->pointers[k].side == side)
                 target_find(plan, &plan->pointers[k]);
         row += i > 0 && plan->height > 1;
         if (both && canvas)
-            ui_text_ellipsis(canvas, row, 0, 0, STYLE_FLOW | STYLE_BOLD, stage->cases[side]);
+            ui_text_ellipsis(canvas, row, 0, 0, STYLE_FLOW | STYLE_BOLD, frame->cases[side]);
         row += both;
         for (int k = 0; k < plan->sketch.parts.count; k++)
             if (plan->sketch.parts.list[k].is_box)
@@ -365,22 +365,22 @@ static int picture_form_draw(struct plan *plan, struct canvas *canvas)
     struct offscreen *sketch = &plan->sketch;
     struct pointer *pointers = plan->pointers;
     struct rect kept[PICTURE_MAX_CALLOUTS + 1] = {0};
-    offscreen_draw(sketch, plan->stage, plan->side, plan->like, plan->height, plan->area.columns);
+    offscreen_draw(sketch, plan->frame, plan->side, plan->like, plan->height, plan->area.columns);
     /* A listing is a box too, although it cannot be shown as one row. */
-    bool by_row = !(offscreen_has_boxes(sketch) || plan->stage->picture->rows) ||
+    bool by_row = !(offscreen_has_boxes(sketch) || plan->frame->picture->rows) ||
                   plan->like->phone || !plan->count;
     for (int i = 0; i < plan->count; i++) {
         target_find(plan, &pointers[i]);
         /* No arrow could reach a route that has another one below it. */
         by_row = by_row || !pointers[i].found ||
-                 (plan->stage->picture->rows && target_end(&pointers[i]) < sketch->bottom);
+                 (plan->frame->picture->rows && target_end(&pointers[i]) < sketch->bottom);
         kept[i] = pointers[i].found ? pointers[i].target : ui_whole(&sketch->canvas);
         /* A packet's notes are at both ends of its row. */
         if (!offscreen_has_boxes(sketch) && plan->side != OFFSCREEN_ALL_SIDES &&
             kept[i].rows < plan->height)
             kept[i] = (struct rect){kept[i].row, 0, kept[i].rows, plan->area.columns};
     }
-    if (plan->side == OFFSCREEN_ALL_SIDES && plan->stage->sides > 1 && !plan->stage->picture->whole)
+    if (plan->side == OFFSCREEN_ALL_SIDES && plan->frame->sides > 1 && !plan->frame->picture->whole)
         kept[plan->count] =
             (struct rect){sketch->top, 0, 1, plan->area.columns}; /* The cases' headings. */
     if (plan->count)
@@ -398,10 +398,10 @@ typedef int layout_function(struct plan *plan, struct canvas *canvas);
 /* Lowers the plan's height until the layout fits, and returns its rows. */
 static int layout_fit(struct plan *plan, layout_function *layout, int max_height, int min_height)
 {
-    size_t used = plan->stage->used;
+    size_t used = plan->frame->used;
     for (plan->height = ui_max(max_height, min_height);; plan->height--) {
         int rows = layout(plan, NULL);
-        stage_rewind(plan->stage, used);
+        frame_context_rewind(plan->frame, used);
         if (rows <= plan->area.rows || plan->height == min_height)
             return rows;
     }
@@ -409,13 +409,13 @@ static int layout_fit(struct plan *plan, layout_function *layout, int max_height
 
 static struct callout_layout callouts_draw(struct plan *plan, struct canvas *canvas)
 {
-    struct stage *stage = plan->stage;
-    int max_height = offscreen_rows(stage, plan->side, plan->area.columns, plan->area.rows);
-    bool headings = plan->side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    struct frame_context *frame = plan->frame;
+    int max_height = offscreen_rows(frame, plan->side, plan->area.columns, plan->area.rows);
+    bool headings = plan->side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole;
     layout_function *layout = picture_form_draw;
     int rows = layout_fit(plan, layout, max_height, OFFSCREEN_MIN_ROWS + headings);
     if (plan->like->phone || !all_found(plan) || rows > plan->area.rows) {
-        offscreen_draw(&plan->sketch, stage, plan->side % OFFSCREEN_ALL_SIDES,
+        offscreen_draw(&plan->sketch, frame, plan->side % OFFSCREEN_ALL_SIDES,
                        &(struct canvas){.large = true}, PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
         if (offscreen_has_boxes(&plan->sketch) && plan->count) {
             layout = list_draw;
@@ -437,16 +437,16 @@ static struct callout_layout callouts_draw(struct plan *plan, struct canvas *can
     return (struct callout_layout){rows, all_found(plan)};
 }
 
-static struct callout_layout plan_run(struct stage *stage, const struct canvas *like,
+static struct callout_layout plan_run(struct frame_context *frame, const struct canvas *like,
                                       struct canvas *canvas, struct rect area,
                                       const struct picture_callout *callouts, int count)
 {
     static struct plan plan; /* It is too large for the web page's stack. */
-    char saved[offsetof(struct stage, amounts)];
+    char saved[offsetof(struct frame_context, amounts)];
     /* The choice of cases and the stage's new strings are undone below. */
-    memcpy(saved, stage, sizeof saved);
+    memcpy(saved, frame, sizeof saved);
     plan = (struct plan){
-        .stage = stage, .like = like, .area = area, .count = ui_min(count, PICTURE_MAX_CALLOUTS)};
+        .frame = frame, .like = like, .area = area, .count = ui_min(count, PICTURE_MAX_CALLOUTS)};
     for (int i = 0; i < plan.count; i++)
         plan.pointers[i].callout = &callouts[i];
     plan.sketch.parts.edit = box_edit;
@@ -454,20 +454,20 @@ static struct callout_layout plan_run(struct stage *stage, const struct canvas *
     sides_choose(&plan);
     struct callout_layout layout = callouts_draw(&plan, canvas);
     offscreen_release(&plan.sketch);
-    memcpy(stage, saved, sizeof saved);
+    memcpy(frame, saved, sizeof saved);
     return layout;
 }
 
-struct callout_layout picture_draw_callouts(struct stage *stage, struct canvas *canvas,
+struct callout_layout picture_draw_callouts(struct frame_context *frame, struct canvas *canvas,
                                             struct rect area,
                                             const struct picture_callout *callouts, int count)
 {
-    return plan_run(stage, canvas, canvas, area, callouts, count);
+    return plan_run(frame, canvas, canvas, area, callouts, count);
 }
 
-struct callout_layout picture_callout_rows(struct stage *stage, const struct canvas *canvas,
+struct callout_layout picture_callout_rows(struct frame_context *frame, const struct canvas *canvas,
                                            struct rect area, const struct picture_callout *callouts,
                                            int count)
 {
-    return plan_run(stage, canvas, NULL, area, callouts, count);
+    return plan_run(frame, canvas, NULL, area, callouts, count);
 }

@@ -18,25 +18,25 @@ enum {
     MAX_NOUNS = 8
 };
 
-static const char *code_translate(const struct stage *stage, const char *en, const char *ko)
+static const char *code_translate(const struct frame_context *frame, const char *en, const char *ko)
 {
-    return tr(stage->model->language, en, ko);
+    return tr(frame->model->language, en, ko);
 }
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-const char *code_title(struct stage *stage, const struct code_listing *listing)
+const char *code_title(struct frame_context *frame, const struct code_listing *listing)
 {
     const char *owners = "";
     for (uint32_t i = 0; i < listing->owner_count; i++) {
-        const struct part *part = look_part_id(stage->looks[0], listing->owners[i]);
+        const struct part *part = look_part_id(frame->looks[0], listing->owners[i]);
         if (part && i < 2)
-            owners = stage_print(stage, "%s%s%s", owners, *owners ? ", " : "", part->name);
+            owners = frame_context_print(frame, "%s%s%s", owners, *owners ? ", " : "", part->name);
     }
     if (listing->owner_count > 2)
-        owners = stage_print(stage, "%s, ...", owners);
-    return stage_print(stage, "%s%s%s", owners, *owners && *listing->name ? ": " : "",
-                       listing->name);
+        owners = frame_context_print(frame, "%s, ...", owners);
+    return frame_context_print(frame, "%s%s%s", owners, *owners && *listing->name ? ": " : "",
+                               listing->name);
 }
 
 static bool runs_in(const struct code_box *box, const struct part *part)
@@ -47,27 +47,27 @@ static bool runs_in(const struct code_box *box, const struct part *part)
     return false;
 }
 
-const char *code_footer(struct stage *stage, const struct code_box *box)
+const char *code_footer(struct frame_context *frame, const struct code_box *box)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *look = frame->looks[0];
     const char *footer = "";
     int64_t queued = 0;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         if (!runs_in(box, part))
             continue;
-        const char *state = stage_state(stage, 0, part);
-        const struct part *other = look_part(stage->looks[box->sides - 1], part->name);
+        const char *state = frame_context_state(frame, 0, part);
+        const struct part *other = look_part(frame->looks[box->sides - 1], part->name);
         queued += look_number(look, part, "queued");
-        if (state && other && stage_state(stage, box->sides - 1, other))
-            footer = stage_print(stage, "%s%s" UI_BAD_BOLD("%s %s"), footer, *footer ? ", " : "",
-                                 part->name, state);
+        if (state && other && frame_context_state(frame, box->sides - 1, other))
+            footer = frame_context_print(frame, "%s%s" UI_BAD_BOLD("%s %s"), footer,
+                                         *footer ? ", " : "", part->name, state);
     }
     if (*footer || !queued || box->sides > 1)
         return footer;
-    return stage_print(stage,
-                       code_translate(stage, UI_WARN("%s") " waiting for a thread",
-                                      UI_WARN("%s") "건은 스레드 대기 중"),
-                       stage_count(stage, queued));
+    return frame_context_print(frame,
+                               code_translate(frame, UI_WARN("%s") " waiting for a thread",
+                                              UI_WARN("%s") "건은 스레드 대기 중"),
+                               frame_context_count(frame, queued));
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -178,8 +178,8 @@ int code_margin_draw(struct canvas *canvas, int row, int column, int number, int
     return column + (lanes > 0);
 }
 
-static const char *code_anomaly_noun(const struct stage *stage, const struct code_line *line,
-                                     int64_t count)
+static const char *code_anomaly_noun(const struct frame_context *frame,
+                                     const struct code_line *line, int64_t count)
 {
     static const struct {
         const char *singular, *plural, *ko;
@@ -191,34 +191,37 @@ static const char *code_anomaly_noun(const struct stage *stage, const struct cod
         [ANOMALY_STALE_READ] = {"stale read", "stale reads", "오래된 값"},
         [ANOMALY_LOCK_OVERLAP] = {"lock overlap", "lock overlaps", "락 중복 획득"},
         [ANOMALY_DEADLOCK] = {"deadlock", "deadlocks", "데드락"}};
-    return code_translate(stage,
+    return code_translate(frame,
                           count == 1 ? nouns[line->anomaly].singular : nouns[line->anomaly].plural,
                           nouns[line->anomaly].ko);
 }
 
-const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
-                              const char *number)
+const char *code_anomaly_text(struct frame_context *frame, const struct code_line *line,
+                              int64_t count, const char *number)
 {
-    const char *noun = code_anomaly_noun(stage, line, count);
-    return stage->model->language == LANGUAGE_KO ? stage_print(stage, "%s %s건", noun, number)
-                                                 : stage_print(stage, "%s %s", number, noun);
+    const char *noun = code_anomaly_noun(frame, line, count);
+    return frame->model->language == LANGUAGE_KO
+               ? frame_context_print(frame, "%s %s건", noun, number)
+               : frame_context_print(frame, "%s %s", number, noun);
 }
 
 /* Draws a line's anomaly count. Its noun takes priority over the request count, and the text may
  * extend left as far as `free_from`. Returns whether the noun fits. */
-static bool anomalies_draw(struct stage *stage, struct canvas *canvas, int row, int free_from,
-                           int column, const struct layout *layout, const struct code_line *line,
-                           bool is_repeated)
+static bool anomalies_draw(struct frame_context *frame, struct canvas *canvas, int row,
+                           int free_from, int column, const struct layout *layout,
+                           const struct code_line *line, bool is_repeated)
 {
     int64_t count = (int64_t)line->anomalies;
-    const char *number = stage_print(stage, UI_BAD_BOLD("%s"), stage_count(stage, count));
-    const char *words = stage_print(stage, "× %s", code_anomaly_text(stage, line, count, number));
+    const char *number =
+        frame_context_print(frame, UI_BAD_BOLD("%s"), frame_context_count(frame, count));
+    const char *words =
+        frame_context_print(frame, "× %s", code_anomaly_text(frame, line, count, number));
     int end = column + layout->requests, at = column + 1 + layout->count, width = ui_width(words);
     if (width >= end - free_from) {
         if (!is_repeated)
             ui_text(canvas, row, column + 1, 0, STYLE_BAD,
-                    UI_FIT(layout->requests - 1, stage_print(stage, "× %s", number),
-                           stage_print(stage, "×%s", GROUPED(line->anomalies)), "×"));
+                    UI_FIT(layout->requests - 1, frame_context_print(frame, "× %s", number),
+                           frame_context_print(frame, "×%s", GROUPED(line->anomalies)), "×"));
         return false;
     }
     if (line->view.requests && at + 3 + width <= end) {
@@ -234,7 +237,7 @@ static bool anomalies_draw(struct stage *stage, struct canvas *canvas, int row, 
     return true;
 }
 
-static void requests_draw(struct stage *stage, struct canvas *canvas, int row, int column,
+static void requests_draw(struct frame_context *frame, struct canvas *canvas, int row, int column,
                           const struct layout *layout, const struct code_line *line)
 {
     static const struct words reasons[RUN_WAITS_COUNT] = {
@@ -257,13 +260,13 @@ static void requests_draw(struct stage *stage, struct canvas *canvas, int row, i
     if (!requests)
         return;
     ui_right(canvas, row, at, reason ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG, GROUPED(requests));
-    const char *words = reasons[reason].in[stage->model->language];
+    const char *words = reasons[reason].in[frame->model->language];
     if (running)
-        words =
-            UI_FIT(end - at - 1,
-                   stage_print(stage, code_translate(stage, "%s, %u running", "%s, %u건 실행 중"),
-                               words, running),
-                   words);
+        words = UI_FIT(
+            end - at - 1,
+            frame_context_print(frame, code_translate(frame, "%s, %u running", "%s, %u건 실행 중"),
+                                words, running),
+            words);
     for (int i = 0; i < (int)dots && i < ui_max(1, layout->dots) &&
                     at + 3 + ui_width(UI_FIT(end - at - 1, words)) <= end;
          i++)
@@ -272,11 +275,11 @@ static void requests_draw(struct stage *stage, struct canvas *canvas, int row, i
     ui_text(canvas, row, at, 0, STYLE_MUTED, UI_FIT(end - at, words));
 }
 
-static void mean_draw(const struct stage *stage, struct canvas *canvas, int row, int end,
+static void mean_draw(const struct frame_context *frame, struct canvas *canvas, int row, int end,
                       const struct line_view *view)
 {
     char time[32];
-    status_duration_add(&TEXT(time), (int64_t)view->mean_ns, stage->model->language);
+    status_duration_add(&TEXT(time), (int64_t)view->mean_ns, frame->model->language);
     if (view->mean_ns >= MS_NS / 100)
         ui_right(canvas, row, end,
                  view->requests > view->waiting[RUN_WAIT_NONE] ? STYLE_WARN : STYLE_MUTED, time);
@@ -291,7 +294,7 @@ static void record_legend_noun(const char *nouns[MAX_NOUNS], const char *noun, b
     nouns[i] = shown ? "" : noun;
 }
 
-static void row_draw(struct stage *stage, struct canvas *canvas, struct rect at,
+static void row_draw(struct frame_context *frame, struct canvas *canvas, struct rect at,
                      const struct code_box *box, const struct layout *layout, int index,
                      const char *nouns[MAX_NOUNS])
 {
@@ -319,31 +322,32 @@ static void row_draw(struct stage *stage, struct canvas *canvas, struct rect at,
     int end = ui_text_ellipsis(
         canvas, at.row, column + (row->from ? CODE_INDENT_COLUMNS : 0), column + layout->text,
         selected ? STYLE_YOU | STYLE_BOLD : STYLE_CODE,
-        stage_print(stage, "%.*s", row->bytes ? row->bytes : -1, line->text + row->from));
+        frame_context_print(frame, "%.*s", row->bytes ? row->bytes : -1, line->text + row->from));
     column += layout->text;
     /* Beside a count of anomalies, the iterations would read as a product. */
     bool marked = line->anomalies || (row->lines[1] && row->lines[1]->anomalies);
     if (line->view.iterations && !marked && !row->bytes)
         ui_text(canvas, at.row, end + 1, 0, STYLE_WARN | STYLE_BOLD,
-                UI_FIT(column - end - 1, stage_print(stage, "x%" PRIu64, line->view.iterations)));
+                UI_FIT(column - end - 1,
+                       frame_context_print(frame, "x%" PRIu64, line->view.iterations)));
     if (row->from)
         return;
     if (layout->spring)
-        ui_text(canvas, at.row, column + 2, 0, STYLE_MUTED, line->spring[stage->model->language]);
+        ui_text(canvas, at.row, column + 2, 0, STYLE_MUTED, line->spring[frame->model->language]);
     column += layout->spring;
     for (unsigned side = 0; side < box->sides; side++) {
         if (row->lines[side] && row->lines[side]->anomalies) {
             int free_from = box->sides > 1 || layout->spring ? column : ui_min(end + 1, column);
             bool shown =
-                anomalies_draw(stage, canvas, at.row, free_from, column, layout, row->lines[side],
+                anomalies_draw(frame, canvas, at.row, free_from, column, layout, row->lines[side],
                                code_consumer_repeats(box, index, side, layout->rows));
-            record_legend_noun(nouns, code_anomaly_noun(stage, row->lines[side], 0), shown);
+            record_legend_noun(nouns, code_anomaly_noun(frame, row->lines[side], 0), shown);
         } else if (row->lines[side]) {
-            requests_draw(stage, canvas, at.row, column, layout, row->lines[side]);
+            requests_draw(frame, canvas, at.row, column, layout, row->lines[side]);
         }
         column += layout->requests + layout->mean;
         if (row->lines[side] && layout->mean)
-            mean_draw(stage, canvas, at.row,
+            mean_draw(frame, canvas, at.row,
                       box->sides > 1 ? column - 1 : at.column + at.columns - layout->padding,
                       &row->lines[side]->view);
     }
@@ -362,13 +366,14 @@ int code_border_label(struct canvas *canvas, int row, int from, int to, bool rig
     return right ? from : end;
 }
 
-const char *code_hidden_lines(struct stage *stage, const struct code_box *box, int below)
+const char *code_hidden_lines(struct frame_context *frame, const struct code_box *box, int below)
 {
-    return stage_print(stage, code_translate(stage, "%s %d more", "%s %d줄 더"),
-                       below > 0 ? UI_YOU("↓") : UI_YOU("↑"), below > 0 ? below : box->first);
+    return frame_context_print(frame, code_translate(frame, "%s %d more", "%s %d줄 더"),
+                               below > 0 ? UI_YOU("↓") : UI_YOU("↑"),
+                               below > 0 ? below : box->first);
 }
 
-void code_heading_draw(struct stage *stage, struct canvas *canvas, struct rect line,
+void code_heading_draw(struct frame_context *frame, struct canvas *canvas, struct rect line,
                        const struct code_listing *listing)
 {
     int right = line.column + line.columns;
@@ -376,12 +381,12 @@ void code_heading_draw(struct stage *stage, struct canvas *canvas, struct rect l
     ui_repeat(canvas, line.row, line.column, line.columns, STYLE_LINE, "─");
     ui_text(canvas, line.row, right, 0, STYLE_LINE, "┤");
     code_border_label(canvas, line.row, line.column + 1, right, false, STYLE_STRONG,
-                      code_title(stage, listing));
+                      code_title(frame, listing));
 }
 
 /* Facts that are the same in both cases appear once, and those that are wider than their columns
  * share one label.  Returns false if each case shows its own. */
-static bool shared_facts_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static bool shared_facts_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                               const struct code_box *box, const struct layout *layout, int foot)
 {
     const char *const *a = box->legends[0], *const *b = box->legends[1];
@@ -396,27 +401,27 @@ static bool shared_facts_draw(struct stage *stage, struct canvas *canvas, struct
         return false;
     code_border_label(canvas, area.row + area.rows - 1, foot, end, !same, STYLE_MUTED,
                       same ? ui_fit(end - foot - 2, a + 1, CODE_FACTS)
-                           : stage_print(stage, "%s | %s", a[last], b[last]));
+                           : frame_context_print(frame, "%s | %s", a[last], b[last]));
     return true;
 }
 
 /* Labels each case's columns, starting at column `from`. `foot` is the column where the footer
  * ends. */
-static void cases_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void cases_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct code_box *box, const struct layout *layout, int from, int foot,
                        bool named)
 {
-    bool shared = shared_facts_draw(stage, canvas, area, box, layout, foot);
+    bool shared = shared_facts_draw(frame, canvas, area, box, layout, foot);
     int bottom = area.row + area.rows - 1;
     for (unsigned side = 0; side < box->sides; side++, from += layout->requests + layout->mean) {
         int to = ui_min(from + layout->requests + layout->mean, area.column + area.columns - 1);
         int name = code_border_label(canvas, area.row, from, to, false, STYLE_STRONG,
-                                     named ? stage->cases[side] : "");
+                                     named ? frame->cases[side] : "");
         if (layout->mean && named)
             code_border_label(canvas, area.row, name, to, true, STYLE_MUTED,
                               UI_FIT(to - name - 2,
-                                     code_translate(stage, "mean since 0 s", "0초부터의 평균"),
-                                     code_translate(stage, "mean time", "평균 시간")));
+                                     code_translate(frame, "mean since 0 s", "0초부터의 평균"),
+                                     code_translate(frame, "mean time", "평균 시간")));
         if (!shared)
             code_border_label(
                 canvas, bottom, ui_max(from, foot), to, false, STYLE_MUTED,
@@ -424,7 +429,7 @@ static void cases_draw(struct stage *stage, struct canvas *canvas, struct rect a
     }
 }
 
-static void borders_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void borders_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct code_box *box, const struct layout *layout,
                          const char *nouns[MAX_NOUNS])
 {
@@ -433,56 +438,57 @@ static void borders_draw(struct stage *stage, struct canvas *canvas, struct rect
     int requests = spring + layout->spring, below = box->count - box->first - (area.rows - 2);
     const struct code_listing *listing = box->rows[box->first].listing;
     /* Names that are wider than their columns share one label, in the order of the columns. */
-    bool named = ui_max(ui_width(stage->cases[0]), ui_width(stage->cases[1])) + 2 <=
+    bool named = ui_max(ui_width(frame->cases[0]), ui_width(frame->cases[1])) + 2 <=
                  layout->requests + layout->mean;
     int names =
         box->sides == 1 ? end
-        : named
-            ? requests
-            : code_border_label(
-                  canvas, area.row, area.column + 1, end + 1, true, STYLE_STRONG,
-                  UI_FIT(area.columns - 4,
-                         stage_print(stage, "%s | %s", stage->cases[0], stage->cases[1]), "A | B"));
+        : named         ? requests
+                : code_border_label(canvas, area.row, area.column + 1, end + 1, true, STYLE_STRONG,
+                                    UI_FIT(area.columns - 4,
+                                           frame_context_print(frame, "%s | %s", frame->cases[0],
+                                                               frame->cases[1]),
+                                           "A | B"));
     int top = code_border_label(
         canvas, area.row, area.column + 2, end, false, STYLE_STRONG,
-        UI_FIT(names - area.column - 4, code_title(stage, listing), listing->name));
+        UI_FIT(names - area.column - 4, code_title(frame, listing), listing->name));
     int foot = area.column + 2;
     if (below > 0 || box->first)
         foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED,
-                                 code_hidden_lines(stage, box, below)) +
+                                 code_hidden_lines(frame, box, below)) +
                1;
     foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED, box->footer);
     const char *legend = "";
     for (int i = 0; i < MAX_NOUNS && nouns[i]; i++)
         if (*nouns[i])
-            legend = stage_print(stage, "%s%s%s", legend, *legend ? ", " : "× = ", nouns[i]);
+            legend =
+                frame_context_print(frame, "%s%s%s", legend, *legend ? ", " : "× = ", nouns[i]);
     foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED, legend);
     if (box->sides > 1) {
-        cases_draw(stage, canvas, area, box, layout, requests, foot, named);
+        cases_draw(frame, canvas, area, box, layout, requests, foot, named);
         return;
     }
     if (layout->spring && top <= spring)
         code_border_label(canvas, area.row, spring + 1, end, false, STYLE_MUTED,
-                          code_translate(stage, "in Spring", "Spring에서는"));
+                          code_translate(frame, "in Spring", "Spring에서는"));
     int limit =
         code_border_label(canvas, area.row, top, end, true, STYLE_MUTED,
-                          layout->mean ? code_translate(stage, "mean time", "평균 시간") : "");
+                          layout->mean ? code_translate(frame, "mean time", "평균 시간") : "");
     bool is_narrow = layout->requests < WORDS_COLUMNS;
     int from = is_narrow ? top + 1 : ui_max(top + 1, requests);
     code_border_label(canvas, area.row, from, limit, is_narrow, STYLE_MUTED,
                       UI_FIT(limit - from - 2,
-                             code_translate(stage, "requests here now", "지금 이 줄의 요청"),
-                             code_translate(stage, "requests", "요청")));
+                             code_translate(frame, "requests here now", "지금 이 줄의 요청"),
+                             code_translate(frame, "requests", "요청")));
     const char *scale =
-        stage_print(stage, code_translate(stage, "● = up to %s requests", "● = 최대 %s건"),
-                    stage_count(stage, layout->per_dot));
+        frame_context_print(frame, code_translate(frame, "● = up to %s requests", "● = 최대 %s건"),
+                            frame_context_count(frame, layout->per_dot));
     code_border_label(canvas, bottom, foot + 1, end, true, STYLE_MUTED,
                       box->legends[0][0] ? ui_fit(end - foot - 3, box->legends[0], CODE_FACTS + 1)
-                      : layout->per_dot > 1 && !stage->bare ? scale
+                      : layout->per_dot > 1 && !frame->bare ? scale
                                                             : "");
 }
 
-void code_box_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void code_box_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                    const struct code_box *box)
 {
     struct layout layout = lay_out(box, canvas->large, area.columns);
@@ -495,9 +501,9 @@ void code_box_draw(struct stage *stage, struct canvas *canvas, struct rect area,
     line.rows = 1;
     for (int i = box->first; i < end; i++, line.row++) {
         if (code_row_line(&box->rows[i]))
-            row_draw(stage, canvas, line, box, &layout, i, nouns);
+            row_draw(frame, canvas, line, box, &layout, i, nouns);
         else
-            code_heading_draw(stage, canvas, line, box->rows[i].listing);
+            code_heading_draw(frame, canvas, line, box->rows[i].listing);
     }
-    borders_draw(stage, canvas, area, box, &layout, nouns);
+    borders_draw(frame, canvas, area, box, &layout, nouns);
 }

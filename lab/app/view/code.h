@@ -20,7 +20,8 @@ struct code_box {
     int count, first, selected;
     struct code_row {
         const struct code_listing *listing;
-        const struct code_line *lines[STAGE_SIDES]; /* Both are NULL in a route's heading. */
+        const struct code_line
+            *lines[FRAME_CONTEXT_SIDES]; /* Both are NULL in a route's heading. */
         int number;
         /* The byte range of a wrapped line that this row shows. Both are 0 if the line is not
          * wrapped. */
@@ -28,7 +29,7 @@ struct code_box {
     } rows[CODE_LISTINGS * (2 * CODE_LINES + 1)];
     const char *footer; /* At the bottom left. */
     /* At the bottom right, or below each case's column.  The first text that fits is shown. */
-    const char *legends[STAGE_SIDES][CODE_FACTS + 1];
+    const char *legends[FRAME_CONTEXT_SIDES][CODE_FACTS + 1];
 };
 
 /* Returns NULL for a route's heading. */
@@ -49,7 +50,7 @@ void code_box_wrap_at(struct code_box *box, int width);
 /* Returns the box width at which no line is truncated and each case has `request_columns` for
  * its requests. */
 int code_box_columns(const struct code_box *box, int request_columns);
-void code_box_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void code_box_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                    const struct code_box *box);
 
 /* Returns the name that a lesson's `label TABLE.value` gives the command's column, or NULL. Code
@@ -59,38 +60,38 @@ const char *code_column_name(const struct model *model,
                              const struct route_command *command);
 
 /* Returns the title of a listing, such as "shop: issue". */
-const char *code_title(struct stage *stage, const struct code_listing *listing);
+const char *code_title(struct frame_context *frame, const struct code_listing *listing);
 /* Returns the footer text, which lists the processes that are down or counts the requests
  * waiting for a thread. Returns "" if there are none. */
-const char *code_footer(struct stage *stage, const struct code_box *box);
+const char *code_footer(struct frame_context *frame, const struct code_box *box);
 
 /* Describes a line's anomalies, as in "100 → 0 lost updates". `number` is the formatted count. */
-const char *code_anomaly_text(struct stage *stage, const struct code_line *line, int64_t count,
-                              const char *number);
+const char *code_anomaly_text(struct frame_context *frame, const struct code_line *line,
+                              int64_t count, const char *number);
 /* Returns whether the row counts duplicate events and a later row among the `visible` rows has
  * the same number of duplicate rows. In that case, the first count can be omitted if its noun
  * does not fit. */
 bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible);
 /* Returns a scroll hint such as "↓ 3 more". It counts the lines above if there are none `below`. */
-const char *code_hidden_lines(struct stage *stage, const struct code_box *box, int below);
+const char *code_hidden_lines(struct frame_context *frame, const struct code_box *box, int below);
 /* Draws a label on a border between columns `from` and `to`, aligned left or right. Returns the
  * column at which the remaining free space begins or ends. */
 int code_border_label(struct canvas *canvas, int row, int from, int to, bool right,
                       enum style style, const char *text);
 /* Draws the rule that starts another route, on a row inside a box. */
-void code_heading_draw(struct stage *stage, struct canvas *canvas, struct rect line,
+void code_heading_draw(struct frame_context *frame, struct canvas *canvas, struct rect line,
                        const struct code_listing *listing);
 
 /* --- Static listings, without requests (code_listing.c) --------------------------------------- */
 
 /* These functions use the layout of the Guess step if `stage->open` is set, and the layout of
  * the Fix step otherwise. */
-int code_still_columns(const struct stage *stage, const struct code_box *box);
-void code_still_wrap(const struct stage *stage, struct code_box *box, int columns);
-void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+int code_still_columns(const struct frame_context *frame, const struct code_box *box);
+void code_still_wrap(const struct frame_context *frame, struct code_box *box, int columns);
+void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                      const struct code_box *box);
 /* Whether the line is new, or has moved, since `stage->baseline`. */
-bool code_row_is_changed(const struct stage *stage, const struct code_row *row);
+bool code_row_is_changed(const struct frame_context *frame, const struct code_row *row);
 /* Rewrites a listing that has `is_synchronized_method` set as a Java method. This form does not
  * reveal whether the unlock or the commit comes first. */
 void code_listing_as_method(struct code_listing *method, const struct code_listing *listing);
@@ -98,9 +99,9 @@ void code_listing_as_method(struct code_listing *method, const struct code_listi
 /* --- The editor (code_editor.c) --------------------------------------------------------------- */
 
 /* Draws the lines in a card with the instructions and buttons, as Fix does. */
-void code_editor_card_draw(struct stage *stage, struct canvas *canvas, struct rect area);
+void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
 /* Draws the code view of a running system, and the instructions if `editable`. */
-void code_editor_live_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void code_editor_live_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                            bool editable);
 /* Draws a line's number (unless it is 0) and brackets, and returns the column of its text. */
 int code_margin_draw(struct canvas *canvas, int row, int column, int number, int lanes,

@@ -47,14 +47,15 @@ struct help {
     const char *text, *commands;
 };
 
-static void editor_help_init(struct help *help, struct stage *stage,
+static void editor_help_init(struct help *help, struct frame_context *frame,
                              const struct code_subject *subject)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const char *text = modes[code_editor_of(model)->mode].text.in[model->language];
     struct plan plan;
     code_editor_plan(model, &plan);
-    help->commands = stage_print(stage, "%.*s", (int)plan.used - (plan.used > 0), plan.lines);
+    help->commands =
+        frame_context_print(frame, "%.*s", (int)plan.used - (plan.used > 0), plan.lines);
     help->text = text ? text : "";
     help->choices.count = 0;
     if (code_editor_of(model)->mode > CODE_MOVING)
@@ -140,12 +141,13 @@ static int first_visible(int selected, int visible, int count)
     return ui_max(0, ui_min(selected - visible / 2, count - visible));
 }
 
-static const char *route_position(struct stage *stage, const struct code_subject *subject)
+static const char *route_position(struct frame_context *frame, const struct code_subject *subject)
 {
     return subject->route_count < 2
                ? ""
-               : stage_print(stage, tr(stage->model->language, "route %u of %u", "라우트 %u/%u"),
-                             subject->index + 1, subject->route_count);
+               : frame_context_print(frame,
+                                     tr(frame->model->language, "route %u of %u", "라우트 %u/%u"),
+                                     subject->index + 1, subject->route_count);
 }
 
 /* Returns the number of rows that the lines from `first` up to `end` occupy after wrapping. */
@@ -157,10 +159,10 @@ static int wrapped_rows(const struct code_listing *listing, int first, int end, 
     return rows;
 }
 
-static void lines_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void lines_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct code_listing *listing, int selected)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     int count = (int)listing->line_count, end = area.column + area.columns, widest = 0;
     int first = first_visible(selected, area.rows, count);
     while (first < selected && wrapped_rows(listing, first, selected + 1, area.columns) > area.rows)
@@ -177,12 +179,13 @@ static void lines_draw(struct stage *stage, struct canvas *canvas, struct rect a
         if (i == selected)
             ui_selection(canvas, at);
         if (i == selected && code_editor_of(model)->mode == CODE_MOVING)
-            note = stage_print(
-                stage,
+            note = frame_context_print(
+                frame,
                 tr(model->language, UI_YOU("↑↓") " was line %u", UI_YOU("↑↓") " 원래 %u번 줄"),
                 code_editor_of(model)->line + 1);
         else if (area.rows == 0 && i + 1 < count)
-            note = stage_print(stage, tr(model->language, "↓ %d more", "↓ %d줄 더"), count - i - 1);
+            note = frame_context_print(frame, tr(model->language, "↓ %d more", "↓ %d줄 더"),
+                                       count - i - 1);
         int column =
             code_margin_draw(canvas, at.row, at.column + 1, i + 1, (int)listing->lanes, line);
         ui_paragraph(canvas, (struct rect){at.row, column, at.rows, end - column}, 0,
@@ -236,42 +239,42 @@ static void phone_choices_draw(const struct model *model, struct canvas *canvas,
     }
 }
 
-static void phone_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void phone_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct code_listing *listing, int selected, const struct help *help)
 {
-    phone_buttons_draw(stage->model, canvas, live_take_last_rows(&area, 2 * TAP_ROWS));
+    phone_buttons_draw(frame->model, canvas, live_take_last_rows(&area, 2 * TAP_ROWS));
     int choice_rows = TAP_ROWS * (int)help->choices.count;
     int rows = ui_min(ui_max(MIN_LINES, area.rows - choice_rows),
                       wrapped_rows(listing, 0, (int)listing->line_count, area.columns));
-    lines_draw(stage, canvas, live_take_rows(&area, rows), listing, selected);
-    phone_choices_draw(stage->model, canvas, area, &help->choices);
+    lines_draw(frame, canvas, live_take_rows(&area, rows), listing, selected);
+    phone_choices_draw(frame->model, canvas, area, &help->choices);
     if (ui_paragraph_rows(area.columns, help->text) < area.rows) {
         live_take_rows(&area, 1);
         ui_paragraph(canvas, area, 0, STYLE_TEXT, help->text);
     }
 }
 
-void code_editor_card_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     struct code_subject subject = code_subject(model);
     struct code_listing listing;
     struct help help;
     int selected = editor_listing_build(&listing, model, &subject);
     const char *title = modes[code_editor_of(model)->mode].title.in[model->language];
-    const char *tag = code_title(stage, &listing), *position = route_position(stage, &subject);
-    editor_help_init(&help, stage, &subject);
+    const char *tag = code_title(frame, &listing), *position = route_position(frame, &subject);
+    editor_help_init(&help, frame, &subject);
     if (!canvas->large) {
         ui_heading(canvas, area.row, area.column, area.columns, title,
-                   stage_print(stage, "%s%s%s", tag, *position ? ", " : "", position));
+                   frame_context_print(frame, "%s%s%s", tag, *position ? ", " : "", position));
         live_take_rows(&area, 1);
         if (canvas->phone) {
-            phone_draw(stage, canvas, area, &listing, selected, &help);
+            phone_draw(frame, canvas, area, &listing, selected, &help);
             return;
         }
         int rows = ui_max(MIN_LINES, area.rows - help_rows(&help, area.columns));
         lines_draw(
-            stage, canvas,
+            frame, canvas,
             live_take_rows(&area, ui_min(rows, wrapped_rows(&listing, 0, (int)listing.line_count,
                                                             area.columns))),
             &listing, selected);
@@ -282,7 +285,7 @@ void code_editor_card_draw(struct stage *stage, struct canvas *canvas, struct re
     }
     area = ui_frame(canvas, area, 3, &(struct ui_frame){title, tag, position, STYLE_YOU});
     live_take_rows(&area, 1);
-    lines_draw(stage, canvas,
+    lines_draw(frame, canvas,
                (struct rect){area.row, area.column + PANEL_COLUMNS + 2, area.rows - 1,
                              area.columns - PANEL_COLUMNS - 2},
                &listing, selected);
@@ -290,26 +293,26 @@ void code_editor_card_draw(struct stage *stage, struct canvas *canvas, struct re
     help_draw(model, canvas, area, &help);
 }
 
-void code_editor_live_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void code_editor_live_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                            bool editable)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     struct code_subject subject = code_subject(model);
     struct code_listing listing;
-    struct code_box box = {.sides = 1, .legends = {{route_position(stage, &subject)}}};
+    struct code_box box = {.sides = 1, .legends = {{route_position(frame, &subject)}}};
     struct help help;
     box.selected = 1 + editor_listing_build(&listing, model, &subject);
     box.legends[0][0] = subject.route_count > 1 ? box.legends[0][0] : NULL;
     code_box_add(&box, &listing, NULL);
     code_box_wrap(&box, ui_min(area.columns, PAGE_TEXT_COLUMNS));
-    editor_help_init(&help, stage, &subject);
+    editor_help_init(&help, frame, &subject);
     int below = editable ? help_rows(&help, area.columns) + 1 : 0;
     int lines = ui_min(box.count, ui_max(MIN_LINES, area.rows - below - 2));
     box.first = first_visible(box.selected - 1, lines, box.count);
-    box.footer = code_footer(stage, &box);
+    box.footer = code_footer(frame, &box);
     struct rect top = live_take_rows(&area, lines + 2);
     top.columns = ui_min(top.columns, PAGE_TEXT_COLUMNS);
-    code_box_draw(stage, canvas, top, &box);
+    code_box_draw(frame, canvas, top, &box);
     if (code_editor_of(model)->mode !=
         CODE_BROWSING) /* A click must not step through the choices. */
         canvas_spot(canvas, top.row, top.column, top.rows, top.columns, (struct spot){0});

@@ -22,10 +22,10 @@ struct still_layout {
 
 /* --- Comparing with "No change" --------------------------------------------------------------- */
 
-static const struct code_listing *baseline_listing(const struct stage *stage,
+static const struct code_listing *baseline_listing(const struct frame_context *frame,
                                                    const struct code_listing *listing)
 {
-    return stage->baseline ? code_listing_named(stage->baseline->looks[0], listing->name) : NULL;
+    return frame->baseline ? code_listing_named(frame->baseline->looks[0], listing->name) : NULL;
 }
 
 /* Returns a bit for each line that is not in the longest common subsequence of the listings. */
@@ -51,10 +51,10 @@ static uint32_t lines_changed(const struct code_listing *now, const struct code_
     return changed;
 }
 
-bool code_row_is_changed(const struct stage *stage, const struct code_row *row)
+bool code_row_is_changed(const struct frame_context *frame, const struct code_row *row)
 {
-    return stage->baseline && row->lines[0] &&
-           lines_changed(row->listing, baseline_listing(stage, row->listing)) >>
+    return frame->baseline && row->lines[0] &&
+           lines_changed(row->listing, baseline_listing(frame, row->listing)) >>
                    (row->lines[0] - row->listing->lines) &
                1;
 }
@@ -82,9 +82,9 @@ static const struct code_line *corresponding_line(const struct code_listing *lis
 }
 
 /* Returns "100 → 0 lost updates", or "" for a line without anomalies. */
-static const char *anomaly_note(struct stage *stage, const struct code_row *row)
+static const char *anomaly_note(struct frame_context *frame, const struct code_row *row)
 {
-    const struct code_listing *before = baseline_listing(stage, row->listing);
+    const struct code_listing *before = baseline_listing(frame, row->listing);
     const struct code_line *line = row->lines[0], *named = line;
     int64_t count = (int64_t)line->anomalies, old_count = 0;
     for (uint32_t i = 0; before && i < before->line_count; i++)
@@ -95,38 +95,39 @@ static const char *anomaly_note(struct stage *stage, const struct code_row *row)
         }
     if (!count && !old_count)
         return line->view.iterations
-                   ? stage_print(stage, UI_WARN_BOLD("x%" PRIu64), line->view.iterations)
+                   ? frame_context_print(frame, UI_WARN_BOLD("x%" PRIu64), line->view.iterations)
                    : "";
     const char *number =
-        stage_print(stage, UI_STYLED("%s"),
-                    UI_LETTER((count < old_count ? STYLE_GOOD : STYLE_BAD) | STYLE_BOLD),
-                    stage_count(stage, count));
+        frame_context_print(frame, UI_STYLED("%s"),
+                            UI_LETTER((count < old_count ? STYLE_GOOD : STYLE_BAD) | STYLE_BOLD),
+                            frame_context_count(frame, count));
     if (old_count && old_count != count)
-        number = stage_print(stage, "%s → %s", stage_count(stage, old_count), number);
-    return code_anomaly_text(stage, named, count, number);
+        number =
+            frame_context_print(frame, "%s → %s", frame_context_count(frame, old_count), number);
+    return code_anomaly_text(frame, named, count, number);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 /* The lock bar is hidden if neither version of the code requests a lock explicitly. Its writes
  * still lock rows, but locking is not the topic. */
-static bool shows_lock(const struct stage *stage, const struct code_row *row)
+static bool shows_lock(const struct frame_context *frame, const struct code_row *row)
 {
-    const struct code_listing *before = baseline_listing(stage, row->listing);
-    return !stage->open && code_row_line(row)->holds_lock &&
+    const struct code_listing *before = baseline_listing(frame, row->listing);
+    return !frame->open && code_row_line(row)->holds_lock &&
            (row->listing->asks_for_lock || (before && before->asks_for_lock));
 }
 
 /* Fills in a row's brackets and returns the number of lanes used. The Fix step marks locks with
  * a bar, so it keeps only the transaction brackets. */
-static int fill_row_margin(const struct stage *stage, const struct code_row *row,
+static int fill_row_margin(const struct frame_context *frame, const struct code_row *row,
                            struct code_line *margin)
 {
     const struct code_line *line = code_row_line(row);
     int lanes = 0, used = 0;
     for (int lane = 0; lane < CODE_LANES; lane++) {
         uint8_t bracket = line->brackets[lane];
-        if (!stage->open && (!bracket || line->lock_lanes >> lane & 1))
+        if (!frame->open && (!bracket || line->lock_lanes >> lane & 1))
             continue;
         if (row->from)
             bracket = bracket && bracket != BRACKET_CLOSES ? BRACKET_CONTINUES : BRACKET_NONE;
@@ -147,22 +148,23 @@ static int still_columns(const struct still_layout *layout)
     return margin_columns(layout) + layout->text + layout->spring + layout->padding + 1;
 }
 
-static struct still_layout still_measure(const struct stage *stage, const struct code_box *box)
+static struct still_layout still_measure(const struct frame_context *frame,
+                                         const struct code_box *box)
 {
     struct still_layout layout = {.padding = LISTING_PADDING};
     for (const struct code_row *row = box->rows; row < box->rows + box->count; row++) {
         const struct code_line *line = code_row_line(row);
         if (!line)
             continue;
-        layout.lanes = ui_max(layout.lanes, fill_row_margin(stage, row, &(struct code_line){0}));
+        layout.lanes = ui_max(layout.lanes, fill_row_margin(frame, row, &(struct code_line){0}));
         layout.text = ui_max(layout.text, ui_width(line->text));
         if (box->sides > 1 && (!row->lines[0] || !row->lines[1]))
             layout.mark = 2;
-        if (stage->open && !box->unnumbered)
+        if (frame->open && !box->unnumbered)
             layout.number = LISTING_NUMBER_COLUMNS;
-        if (stage->open && line->spring[stage->model->language][0])
+        if (frame->open && line->spring[frame->model->language][0])
             layout.spring = LISTING_SPRING_COLUMNS;
-        if (shows_lock(stage, row))
+        if (shows_lock(frame, row))
             layout.lock = 2;
     }
     return layout;
@@ -170,10 +172,10 @@ static struct still_layout still_measure(const struct stage *stage, const struct
 
 /* If the box is too narrow, this drops the padding, then the Spring column, then the line
  * numbers. After that, lines wrap. */
-static struct still_layout still_lay_out(const struct stage *stage, const struct code_box *box,
-                                         int columns)
+static struct still_layout still_lay_out(const struct frame_context *frame,
+                                         const struct code_box *box, int columns)
 {
-    struct still_layout layout = still_measure(stage, box);
+    struct still_layout layout = still_measure(frame, box);
     if (still_columns(&layout) > columns)
         layout.padding = 1;
     if (still_columns(&layout) > columns)
@@ -185,45 +187,47 @@ static struct still_layout still_lay_out(const struct stage *stage, const struct
     return layout;
 }
 
-int code_still_columns(const struct stage *stage, const struct code_box *box)
+int code_still_columns(const struct frame_context *frame, const struct code_box *box)
 {
-    struct still_layout layout = still_measure(stage, box);
+    struct still_layout layout = still_measure(frame, box);
     return still_columns(&layout);
 }
 
-void code_still_wrap(const struct stage *stage, struct code_box *box, int columns)
+void code_still_wrap(const struct frame_context *frame, struct code_box *box, int columns)
 {
-    code_box_wrap_at(box, still_lay_out(stage, box, columns).text);
+    code_box_wrap_at(box, still_lay_out(frame, box, columns).text);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Returns the line's note if it has no room beside the line, and otherwise "". */
-static const char *still_row_draw(struct stage *stage, struct canvas *canvas, struct rect at,
-                                  const struct still_layout *layout, const struct code_row *row)
+static const char *still_row_draw(struct frame_context *frame, struct canvas *canvas,
+                                  struct rect at, const struct still_layout *layout,
+                                  const struct code_row *row)
 {
     const struct code_line *line = code_row_line(row);
     struct code_line margin = {0};
     int right = at.column + at.columns - layout->padding;
-    fill_row_margin(stage, row, &margin);
+    fill_row_margin(frame, row, &margin);
     int column = code_margin_draw(
         canvas, at.row, at.column + layout->padding + (row->from ? layout->number : 0),
         layout->number && !row->from ? row->number : 0, layout->lanes, &margin);
-    if (shows_lock(stage, row))
+    if (shows_lock(frame, row))
         ui_text(canvas, at.row, column, 0, STYLE_FLOW, "┃");
     if (layout->mark && !row->from && (!row->lines[0] || !row->lines[1]))
         ui_text(canvas, at.row, column, 0, STYLE_STRONG, row->lines[0] ? "-" : "+");
     column += layout->lock + layout->mark;
-    enum style style = code_row_is_changed(stage, row) ? STYLE_STRONG
-                       : stage->baseline               ? STYLE_MUTED
+    enum style style = code_row_is_changed(frame, row) ? STYLE_STRONG
+                       : frame->baseline               ? STYLE_MUTED
                                                        : STYLE_CODE;
     int end = ui_text_ellipsis(
         canvas, at.row, column + (row->from ? CODE_INDENT_COLUMNS : 0), column + layout->text,
-        style, stage_print(stage, "%.*s", row->bytes ? row->bytes : -1, line->text + row->from));
+        style,
+        frame_context_print(frame, "%.*s", row->bytes ? row->bytes : -1, line->text + row->from));
     if (layout->spring && !row->from)
         ui_text(canvas, at.row, column + layout->text + 2, 0, STYLE_MUTED,
-                line->spring[stage->model->language]);
-    const char *note = stage->open || row->bytes ? "" : anomaly_note(stage, row);
+                line->spring[frame->model->language]);
+    const char *note = frame->open || row->bytes ? "" : anomaly_note(frame, row);
     int start = ui_min(ui_max(end + 3, column + LISTING_NOTE_COLUMN), right - ui_width(note));
     if (start <= end)
         return note;
@@ -231,41 +235,42 @@ static const char *still_row_draw(struct stage *stage, struct canvas *canvas, st
     return "";
 }
 
-static void still_top_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void still_top_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                            const struct code_box *box, const struct still_layout *layout)
 {
     const struct code_listing *listing = box->rows[box->first].listing;
     int end = area.column + area.columns - 2;
     int top =
         code_border_label(canvas, area.row, area.column + 2, end, false, STYLE_STRONG,
-                          UI_FIT(area.columns - 6, code_title(stage, listing), listing->name));
+                          UI_FIT(area.columns - 6, code_title(frame, listing), listing->name));
     int spring = area.column + margin_columns(layout) + layout->text + 1;
     if (layout->spring && top < spring)
         code_border_label(canvas, area.row, spring, end, false, STYLE_MUTED,
-                          tr(stage->model->language, "in Spring", "Spring에서는"));
+                          tr(frame->model->language, "in Spring", "Spring에서는"));
 }
 
 /* Draws the labels of the bottom border in order of importance. */
-static void still_bottom_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void still_bottom_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                               const struct code_box *box, const struct still_layout *layout,
                               const char *note)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     int row = area.row + area.rows - 1, below = box->count - box->first - (area.rows - 2);
     int from = area.column + 2, to = area.column + area.columns - 2;
     if (below > 0 || box->first) {
         int start = from;
         from = code_border_label(canvas, row, from, to, false, STYLE_MUTED,
-                                 code_hidden_lines(stage, box, below));
+                                 code_hidden_lines(frame, box, below));
         canvas_spot(canvas, row, start, 1, from - start, spot_key(below > 0 ? "PgDn" : "PgUp"));
     }
     from = code_border_label(canvas, row, from, to, false, STYLE_MUTED, note);
     if (layout->mark)
-        code_border_label(canvas, row, from, to, true, STYLE_MUTED,
-                          UI_FIT(to - from - 2,
-                                 stage_print(stage, UI_STRONG("-") " %s  " UI_STRONG("+") " %s",
-                                             stage->cases[0], stage->cases[1]),
-                                 stage_print(stage, UI_STRONG("+") " %s", stage->cases[1])));
+        code_border_label(
+            canvas, row, from, to, true, STYLE_MUTED,
+            UI_FIT(to - from - 2,
+                   frame_context_print(frame, UI_STRONG("-") " %s  " UI_STRONG("+") " %s",
+                                       frame->cases[0], frame->cases[1]),
+                   frame_context_print(frame, UI_STRONG("+") " %s", frame->cases[1])));
     /* If no route requests a lock explicitly, the bar marks the row lock of a write. */
     bool asks_for_lock = false;
     for (int i = 0; i < box->count; i++)
@@ -280,10 +285,10 @@ static void still_bottom_draw(struct stage *stage, struct canvas *canvas, struct
                       ui_fit(to - from - 2, box->legends[0], CODE_FACTS + 1));
 }
 
-void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                      const struct code_box *box)
 {
-    struct still_layout layout = still_lay_out(stage, box, area.columns);
+    struct still_layout layout = still_lay_out(frame, box, area.columns);
     struct rect line = ui_frame(canvas, area, 0, &(struct ui_frame){0});
     const char *note = "";
     if (line.rows <= 0 || !box->count)
@@ -291,14 +296,14 @@ void code_still_draw(struct stage *stage, struct canvas *canvas, struct rect are
     for (int i = box->first; i < ui_min(box->count, box->first + area.rows - 2); i++, line.row++) {
         const char *left_over = "";
         if (code_row_line(&box->rows[i]))
-            left_over = still_row_draw(stage, canvas, line, &layout, &box->rows[i]);
+            left_over = still_row_draw(frame, canvas, line, &layout, &box->rows[i]);
         else
-            code_heading_draw(stage, canvas, line, box->rows[i].listing);
+            code_heading_draw(frame, canvas, line, box->rows[i].listing);
         if (!note[0] && !code_consumer_repeats(box, i, 0, area.rows - 2))
             note = left_over;
     }
-    still_top_draw(stage, canvas, area, box, &layout);
-    still_bottom_draw(stage, canvas, area, box, &layout, note);
+    still_top_draw(frame, canvas, area, box, &layout);
+    still_bottom_draw(frame, canvas, area, box, &layout, note);
 }
 
 /* --- Formatting a listing as a Java method ---------------------------------------------------- */

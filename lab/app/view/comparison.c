@@ -4,7 +4,7 @@
 #include "lab/app/view/offscreen_picture.h"
 
 struct comparison {
-    struct stage *stage, *baseline;
+    struct frame_context *frame, *baseline;
     struct offscreen before, after;
 };
 
@@ -30,12 +30,12 @@ static const struct ui_part *counterpart(const struct offscreen *sketch, const s
 }
 
 /* Returns the box's line or legend that shows the same amount, or NULL. */
-static const char **line_find(const struct stage *stage, struct ui_box *box,
+static const char **line_find(const struct frame_context *frame, struct ui_box *box,
                               const struct amount *wanted)
 {
     for (int i = 0; i <= UI_BOX_LINES; i++) {
         const char **line = i < UI_BOX_LINES ? &box->lines[i] : &box->legend;
-        const struct amount *amount = stage_amount_of(stage, *line);
+        const struct amount *amount = frame_context_amount_of(frame, *line);
         if (amount && strcmp(amount->key, wanted->key) == 0)
             return line;
     }
@@ -44,10 +44,10 @@ static const char **line_find(const struct stage *stage, struct ui_box *box,
 
 /* Returns the line at `index` after shifting the existing lines down. A line that is empty or
  * shows an unhighlighted zero is overwritten instead. */
-static const char **line_insert(const struct stage *stage, struct ui_box *box, int index)
+static const char **line_insert(const struct frame_context *frame, struct ui_box *box, int index)
 {
     size_t moved = (size_t)(UI_BOX_LINES - 1 - index) * sizeof *box->lines;
-    const struct amount *replaced = stage_amount_of(stage, box->lines[index]);
+    const struct amount *replaced = frame_context_amount_of(frame, box->lines[index]);
     if (box->lines[index] && box->lines[index][0] &&
         !(replaced && !replaced->value && !replaced->alarm)) {
         memmove((void *)&box->lines[index + 1], (const void *)&box->lines[index], moved);
@@ -59,31 +59,31 @@ static const char **line_insert(const struct stage *stage, struct ui_box *box, i
 
 /* Rewrites a box's amount as "before → after". Pictures omit amounts that are zero, so the line
  * may have to be added. */
-static void amount_compare(struct stage *stage, struct ui_box *box, const struct amount *before,
-                           int index, int columns)
+static void amount_compare(struct frame_context *frame, struct ui_box *box,
+                           const struct amount *before, int index, int columns)
 {
-    const char **line = line_find(stage, box, before);
-    struct amount after = line ? *stage_amount_of(stage, *line) : *before;
+    const char **line = line_find(frame, box, before);
+    struct amount after = line ? *frame_context_amount_of(frame, *line) : *before;
     after.value = line ? after.value : 0;
     after.alarm = true;
     if (!line || line == &box->legend) {
         box->legend = line ? NULL : box->legend;
-        line = line_insert(stage, box, index);
+        line = line_insert(frame, box, index);
     }
     /* Only zero is green, because a reduced amount is still harmful. */
     enum style style = !after.value                  ? STYLE_GOOD
                        : after.value < before->value ? STYLE_WARN
                                                      : STYLE_BAD;
-    const char *change =
-        stage_print(stage, "%s → " UI_STYLED("%s"), stage_count(stage, before->value),
-                    UI_LETTER(style | STYLE_BOLD), stage_count(stage, after.value));
+    const char *change = frame_context_print(
+        frame, "%s → " UI_STYLED("%s"), frame_context_count(frame, before->value),
+        UI_LETTER(style | STYLE_BOLD), frame_context_count(frame, after.value));
     if (after.value == before->value)
-        change = stage_print(stage, UI_STYLED("%s"), UI_LETTER(before->style | STYLE_BOLD),
-                             stage_count(stage, after.value));
+        change = frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(before->style | STYLE_BOLD),
+                                     frame_context_count(frame, after.value));
     /* The box keeps its width, so the noun is dropped if it does not fit. */
-    const char *whole = stage_print(stage, after.format, change);
+    const char *whole = frame_context_print(frame, after.format, change);
     after.text = ui_width(whole) <= columns ? whole : change;
-    stage_amount_add(stage, &after);
+    frame_context_amount_add(frame, &after);
     *line = after.text;
     box->short_lines[line - box->lines] = change;
 }
@@ -100,12 +100,12 @@ static bool box_compare(void *user, struct ui_box *box)
         box->dots.capacity = part->box.dots.capacity;
     int columns = comparison->after.canvas.phone ? CANVAS_PHONE_COLUMNS : part->area.columns - 4;
     for (int i = 0; i <= UI_BOX_LINES; i++) {
-        const struct amount *before = stage_amount_of(
+        const struct amount *before = frame_context_amount_of(
             comparison->baseline, i < UI_BOX_LINES ? part->box.lines[i] : part->box.legend);
         if (before && before->alarm)
-            amount_compare(comparison->stage, box, before, i < UI_BOX_LINES ? i : 1, columns);
+            amount_compare(comparison->frame, box, before, i < UI_BOX_LINES ? i : 1, columns);
     }
-    return offscreen_box_has_alarm(comparison->stage, box);
+    return offscreen_box_has_alarm(comparison->frame, box);
 }
 
 static bool box_keep_alarms(void *user, struct ui_box *box)
@@ -113,13 +113,13 @@ static bool box_keep_alarms(void *user, struct ui_box *box)
     return offscreen_box_has_alarm(user, box);
 }
 
-static bool is_highlighted(const struct stage *stage, const struct ui_part *part)
+static bool is_highlighted(const struct frame_context *frame, const struct ui_part *part)
 {
     bool dotted = false; /* The dots of a limit, such as a pool's, count as a meter. */
     for (int i = 0; i < UI_DOT_GROUPS && part->box.dots.is_limit; i++)
         dotted = dotted ||
                  (part->box.dots.groups[i].amount && part->box.dots.groups[i].style == STYLE_WARN);
-    return part->is_box && (dotted || offscreen_box_has_alarm(stage, &part->box) ||
+    return part->is_box && (dotted || offscreen_box_has_alarm(frame, &part->box) ||
                             offscreen_meter_has_alarm(&part->box.meter));
 }
 
@@ -128,7 +128,7 @@ static bool is_highlighted(const struct stage *stage, const struct ui_part *part
 static bool has_highlight(const struct comparison *comparison)
 {
     for (int i = 0; i < comparison->after.parts.count; i++)
-        if (is_highlighted(comparison->stage, &comparison->after.parts.list[i]))
+        if (is_highlighted(comparison->frame, &comparison->after.parts.list[i]))
             return true;
     return false;
 }
@@ -141,7 +141,7 @@ static int boxes_draw(struct comparison *comparison, struct canvas *canvas, stru
     bool dims = has_highlight(comparison);
     for (int i = 0; dims && i < after->parts.count; i++) {
         const struct ui_part *part = &after->parts.list[i];
-        if (part->is_box && !is_highlighted(comparison->stage, part))
+        if (part->is_box && !is_highlighted(comparison->frame, part))
             offscreen_dim(&after->canvas, part->area, NULL, 0);
     }
     if (canvas)
@@ -159,14 +159,14 @@ static void list_fit(const struct comparison *comparison, struct rect area, int 
     for (int i = 0; i < parts->count; i++) {
         const struct ui_part *part = &parts->list[i];
         rows[i] =
-            part->is_box ? offscreen_row_draw(comparison->stage, NULL, area, &part->box, false) : 0;
+            part->is_box ? offscreen_row_draw(comparison->frame, NULL, area, &part->box, false) : 0;
         excess += rows[i];
     }
     for (int pass = 0; pass < 2; pass++)
         for (int i = parts->count; i > 0 && excess > 0; i--) {
             int index = i % parts->count;
             const struct ui_part *part = &parts->list[index];
-            if (is_highlighted(comparison->stage, part) || (part->box.state && pass == 0))
+            if (is_highlighted(comparison->frame, part) || (part->box.state && pass == 0))
                 continue;
             excess -= rows[index];
             rows[index] = 0;
@@ -184,8 +184,8 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
         struct rect item = {area.row + row, area.column, rows[i], area.columns};
         if (!item.rows || row + item.rows > area.rows)
             continue;
-        row += offscreen_row_draw(comparison->stage, canvas, item, &parts->list[i].box, false);
-        if (dims && !is_highlighted(comparison->stage, &parts->list[i]))
+        row += offscreen_row_draw(comparison->frame, canvas, item, &parts->list[i].box, false);
+        if (dims && !is_highlighted(comparison->frame, &parts->list[i]))
             offscreen_dim(canvas, item, NULL, 0);
     }
     return row;
@@ -194,53 +194,53 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
 static void sketches_draw(struct comparison *comparison, unsigned side, const struct canvas *like,
                           int rows, int columns)
 {
-    struct stage *stage = comparison->stage, *baseline = comparison->baseline;
+    struct frame_context *frame = comparison->frame, *baseline = comparison->baseline;
     comparison->before.parts.edit = box_keep_alarms;
     comparison->before.parts.user = baseline;
     comparison->after.parts.edit = baseline ? box_compare : box_keep_alarms;
-    comparison->after.parts.user = baseline ? (void *)comparison : stage;
+    comparison->after.parts.user = baseline ? (void *)comparison : frame;
     if (baseline)
         offscreen_draw(&comparison->before, baseline, side < baseline->sides ? side : 0, like, rows,
                        columns);
-    stage->baseline = baseline;
-    offscreen_draw(&comparison->after, stage, side < stage->sides ? side : 0, like, rows, columns);
-    stage->baseline = NULL;
+    frame->baseline = baseline;
+    offscreen_draw(&comparison->after, frame, side < frame->sides ? side : 0, like, rows, columns);
+    frame->baseline = NULL;
 }
 
-static int compared_draw(struct stage *stage, struct stage *baseline, unsigned side,
+static int compared_draw(struct frame_context *frame, struct frame_context *baseline, unsigned side,
                          const struct canvas *like, struct canvas *canvas, struct rect area)
 {
     /* Static because it is too large for the web build's stack. */
     static struct comparison comparison;
-    size_t used = stage->used, baseline_used = baseline ? baseline->used : 0;
-    comparison.stage = stage;
-    comparison.baseline = baseline == stage ? NULL : baseline;
-    bool as_list = !stage->picture->rows && (like->phone || area.rows < OFFSCREEN_MIN_ROWS);
+    size_t used = frame->used, baseline_used = baseline ? baseline->used : 0;
+    comparison.frame = frame;
+    comparison.baseline = baseline == frame ? NULL : baseline;
+    bool as_list = !frame->picture->rows && (like->phone || area.rows < OFFSCREEN_MIN_ROWS);
     if (as_list) {
         sketches_draw(&comparison, side, &(struct canvas){.large = true, .phone = true},
                       PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
         as_list = offscreen_has_boxes(&comparison.after);
     }
     if (!as_list)
-        sketches_draw(&comparison, side, like, offscreen_rows(stage, side, area.columns, area.rows),
+        sketches_draw(&comparison, side, like, offscreen_rows(frame, side, area.columns, area.rows),
                       area.columns);
     int rows = (as_list ? list_draw : boxes_draw)(&comparison, canvas, area);
     offscreen_release(&comparison.before);
     offscreen_release(&comparison.after);
-    stage_rewind(stage, used);
+    frame_context_rewind(frame, used);
     if (baseline)
-        stage_rewind(baseline, baseline_used);
+        frame_context_rewind(baseline, baseline_used);
     return rows;
 }
 
-int picture_draw_compared(struct stage *stage, struct stage *baseline, unsigned side,
-                          struct canvas *canvas, struct rect area)
+int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
+                          unsigned side, struct canvas *canvas, struct rect area)
 {
-    return compared_draw(stage, baseline, side, canvas, canvas, area);
+    return compared_draw(frame, baseline, side, canvas, canvas, area);
 }
 
-int picture_compared_rows(struct stage *stage, struct stage *baseline, unsigned side,
-                          const struct canvas *canvas, struct rect area)
+int picture_compared_rows(struct frame_context *frame, struct frame_context *baseline,
+                          unsigned side, const struct canvas *canvas, struct rect area)
 {
-    return compared_draw(stage, baseline, side, canvas, NULL, area);
+    return compared_draw(frame, baseline, side, canvas, NULL, area);
 }

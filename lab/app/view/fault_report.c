@@ -6,7 +6,7 @@
 #include "sim/engine/trace.h"
 
 /* The Korean subject includes its particle, which depends on the last syllable. */
-static const char *format_fault_sentence_subject(struct stage *stage,
+static const char *format_fault_sentence_subject(struct frame_context *frame,
                                                  const struct fault_result *result)
 {
     static const struct {
@@ -19,10 +19,11 @@ static const char *format_fault_sentence_subject(struct stage *stage,
                     {TRACE_CUT, {{"This partition", "이번 네트워크 단절로"}}},
                     {TRACE_OOM_KILL, {{"This OOM kill", "이번 OOM 강제 종료로"}}},
                     {TRACE_DESTROYED, {{"This host failure", "이번 호스트 파괴로"}}}};
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     if (result->faults > 1)
-        return stage_print(stage, tr(language, "These %u overlapping faults", "겹친 장애 %u건으로"),
-                           result->faults);
+        return frame_context_print(
+            frame, tr(language, "These %u overlapping faults", "겹친 장애 %u건으로"),
+            result->faults);
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
         if (subjects[i].what == result->what)
             return subjects[i].subject.in[language];
@@ -30,13 +31,15 @@ static const char *format_fault_sentence_subject(struct stage *stage,
 }
 
 /* Ends a sentence with the previous fault's figure, unless that is FAULT_UNKNOWN. */
-static const char *end_sentence_with_previous_value(struct stage *stage, const char *sentence,
-                                                    int64_t previous, const char *unit)
+static const char *end_sentence_with_previous_value(struct frame_context *frame,
+                                                    const char *sentence, int64_t previous,
+                                                    const char *unit)
 {
     if (previous == FAULT_UNKNOWN)
-        return stage_print(stage, "%s.", sentence);
-    return stage_print(stage, tr(stage->model->language, "%s (previous: %s%s).", "%s(이전: %s%s)."),
-                       sentence, stage_count(stage, previous), unit);
+        return frame_context_print(frame, "%s.", sentence);
+    return frame_context_print(
+        frame, tr(frame->model->language, "%s (previous: %s%s).", "%s(이전: %s%s)."), sentence,
+        frame_context_count(frame, previous), unit);
 }
 
 static bool has_acknowledged_writes(const struct look *look)
@@ -60,102 +63,106 @@ static bool is_recovery_pending(const struct look *look)
 }
 
 /* Returns NULL if the system has nothing to lose, or if the loss is hidden or unknown. */
-static const char *format_loss_sentence(struct stage *stage, const struct fault_result *result,
+static const char *format_loss_sentence(struct frame_context *frame,
+                                        const struct fault_result *result,
                                         const struct fault_result *previous)
 {
     static const char *const units[][3] = {
         [STATUS_WRITES] = {"writes", "write", "쓰기"},
         [STATUS_MESSAGES] = {"messages", "message", "메시지"},
         [STATUS_DELIVERIES] = {"deliveries", "delivery", "메시지 전달"}};
-    const struct look *look = stage->looks[0];
-    enum language language = stage->model->language;
+    const struct look *look = frame->looks[0];
+    enum language language = frame->model->language;
     if (look->status.hidden[STATUS_LOST] || result->lost == FAULT_UNKNOWN ||
         result->lost_unit >= STATUS_LOST_UPDATES ||
         (!result->lost && result->lost_unit != STATUS_DELIVERIES && !has_acknowledged_writes(look)))
         return NULL;
-    const char *subject = format_fault_sentence_subject(stage, result);
+    const char *subject = format_fault_sentence_subject(frame, result);
     const char *unit = units[result->lost_unit][language == LANGUAGE_KO ? 2 : result->lost == 1];
-    const char *count = stage_print(stage, UI_BAD_BOLD("%s"), stage_count(stage, result->lost));
+    const char *count =
+        frame_context_print(frame, UI_BAD_BOLD("%s"), frame_context_count(frame, result->lost));
     const char *sentence;
     if (result->lost && language == LANGUAGE_KO)
-        sentence = stage_print(stage, "%s %s %s건이 유실되었습니다", subject, unit, count);
+        sentence = frame_context_print(frame, "%s %s %s건이 유실되었습니다", subject, unit, count);
     else if (result->lost)
-        sentence = stage_print(stage, "%s lost %s %s", subject, count, unit);
+        sentence = frame_context_print(frame, "%s lost %s %s", subject, count, unit);
     else if (is_recovery_pending(look))
-        sentence =
-            stage_print(stage, tr(language, "%s lost no %s so far", "%s 유실된 %s: 현재까지 0건"),
-                        subject, unit);
+        sentence = frame_context_print(
+            frame, tr(language, "%s lost no %s so far", "%s 유실된 %s: 현재까지 0건"), subject,
+            unit);
     else
-        sentence =
-            stage_print(stage, tr(language, "%s lost no %s", "%s 유실된 %s: 0건"), subject, unit);
+        sentence = frame_context_print(frame, tr(language, "%s lost no %s", "%s 유실된 %s: 0건"),
+                                       subject, unit);
     bool comparable = previous && (previous->lost_unit == result->lost_unit || !previous->lost);
     return end_sentence_with_previous_value(
-        stage, sentence, comparable ? previous->lost : FAULT_UNKNOWN, tr(language, "", "건"));
+        frame, sentence, comparable ? previous->lost : FAULT_UNKNOWN, tr(language, "", "건"));
 }
 
-static bool is_downtime_hidden(const struct stage *stage)
+static bool is_downtime_hidden(const struct frame_context *frame)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *look = frame->looks[0];
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         if (part_is_user(part) && metric_is_hidden(look, part, "dark"))
             return true;
     return look->status.hidden[STATUS_FAILURES] || look->status.hidden[STATUS_THROUGHPUT] ||
-           session_hidden(stage->model->session, "world.dark");
+           session_hidden(frame->model->session, "world.dark");
 }
 
 /* The simulator measures downtime in whole seconds. The report's first sentence names the fault. */
-static const char *format_downtime_sentence(struct stage *stage, const struct fault_result *result,
+static const char *format_downtime_sentence(struct frame_context *frame,
+                                            const struct fault_result *result,
                                             const struct fault_result *previous, bool is_first)
 {
-    enum language language = stage->model->language;
-    const char *seconds = stage_count(stage, result->down_ns / (int64_t)SECOND_NS);
+    enum language language = frame->model->language;
+    const char *seconds = frame_context_count(frame, result->down_ns / (int64_t)SECOND_NS);
     const char *sentence =
-        is_first ? stage_print(stage,
-                               tr(language, "%s caused %s s of downtime",
-                                  "%s 발생한 다운타임은 %s초입니다"),
-                               format_fault_sentence_subject(stage, result), seconds)
-                 : stage_print(stage, tr(language, "Downtime: %s s", "다운타임: %s초"), seconds);
+        is_first
+            ? frame_context_print(
+                  frame,
+                  tr(language, "%s caused %s s of downtime", "%s 발생한 다운타임은 %s초입니다"),
+                  format_fault_sentence_subject(frame, result), seconds)
+            : frame_context_print(frame, tr(language, "Downtime: %s s", "다운타임: %s초"), seconds);
     return end_sentence_with_previous_value(
-        stage, sentence, previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
+        frame, sentence, previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
         tr(language, " s", "초"));
 }
 
-static const char *format_failed_requests_sentence(struct stage *stage,
+static const char *format_failed_requests_sentence(struct frame_context *frame,
                                                    const struct fault_result *result,
                                                    const struct fault_result *previous)
 {
-    enum language language = stage->model->language;
-    if (stage->looks[0]->status.hidden[STATUS_FAILURES] || result->failed == FAULT_UNKNOWN)
+    enum language language = frame->model->language;
+    if (frame->looks[0]->status.hidden[STATUS_FAILURES] || result->failed == FAULT_UNKNOWN)
         return "";
     return end_sentence_with_previous_value(
-        stage,
-        stage_print(stage, tr(language, "Failed requests: %s", "실패한 요청: %s건"),
-                    stage_count(stage, result->failed)),
+        frame,
+        frame_context_print(frame, tr(language, "Failed requests: %s", "실패한 요청: %s건"),
+                            frame_context_count(frame, result->failed)),
         previous ? previous->failed : FAULT_UNKNOWN, tr(language, "", "건"));
 }
 
-struct fault_report format_fault_report(struct stage *stage, int columns)
+struct fault_report format_fault_report(struct frame_context *frame, int columns)
 {
     struct fault_result results[2];
-    int count = compute_latest_fault_results(results, stage->looks[0], stage->variants[0],
-                                             stage->news, stage->news_count);
-    if (count == 0 || results[0].is_outdated || !look_user(stage->looks[0]))
+    int count = compute_latest_fault_results(results, frame->looks[0], frame->variants[0],
+                                             frame->news, frame->news_count);
+    if (count == 0 || results[0].is_outdated || !look_user(frame->looks[0]))
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;
-    const char *loss = format_loss_sentence(stage, results, previous);
+    const char *loss = format_loss_sentence(frame, results, previous);
     /* A chat counts as down only while its users are disconnected, so reporting zero downtime
      * would seem to contradict its lost messages. */
     bool misleads =
         results[0].lost_unit == STATUS_DELIVERIES && results[0].down_ns < (int64_t)SECOND_NS;
-    const char *downtime = misleads || is_downtime_hidden(stage)
+    const char *downtime = misleads || is_downtime_hidden(frame)
                                ? NULL
-                               : format_downtime_sentence(stage, results, previous, !loss);
-    const char *failures = format_failed_requests_sentence(stage, results, previous);
+                               : format_downtime_sentence(frame, results, previous, !loss);
+    const char *failures = format_failed_requests_sentence(frame, results, previous);
     if (!loss && !downtime)
         return (struct fault_report){.lines = {"", ""}};
     const char *second = failures;
     if (loss && downtime)
-        second = UI_FIT(columns, stage_print(stage, "%s %s", downtime, failures), downtime);
+        second = UI_FIT(columns, frame_context_print(frame, "%s %s", downtime, failures), downtime);
     return (struct fault_report){{UI_FIT(columns, loss ? loss : downtime), second},
                                  .exists = true,
                                  .covers_loss = loss != NULL};

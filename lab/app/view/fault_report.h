@@ -15,6 +15,6 @@ struct fault_report {
     /* The report states the loss, so the caption should omit its running total. */
     bool covers_loss;
 };
-struct fault_report format_fault_report(struct stage *stage, int columns);
+struct fault_report format_fault_report(struct frame_context *frame, int columns);
 
 #endif

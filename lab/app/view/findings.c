@@ -11,17 +11,18 @@
 #include "sim/net/sql.h"
 
 struct scene {
-    struct stage *stage;
+    struct frame_context *frame;
     unsigned side;
     const struct look *look;
 };
 
 #define FINDING_TEXT(en, ko, ...)                                                                  \
-    stage_print(scene->stage, tr(scene->stage->model->language, en, ko), __VA_ARGS__)
+    frame_context_print(scene->frame, tr(scene->frame->model->language, en, ko), __VA_ARGS__)
 #define NO_FINDING ((struct finding){0})
 
 #define SUGGEST(label, ...)                                                                        \
-    ((struct suggestion){SUGGEST_COMMAND, label, .command = stage_print(scene->stage, __VA_ARGS__)})
+    ((struct suggestion){SUGGEST_COMMAND, label,                                                   \
+                         .command = frame_context_print(scene->frame, __VA_ARGS__)})
 
 static const char *metric_text_of(const struct scene *scene, const struct part *part,
                                   const char *metric)
@@ -33,12 +34,12 @@ static const char *metric_text_of(const struct scene *scene, const struct part *
 static const char *metric_count_text_of(const struct scene *scene, const struct part *part,
                                         const char *metric)
 {
-    return stage_count(scene->stage, look_number(scene->look, part, metric));
+    return frame_context_count(scene->frame, look_number(scene->look, part, metric));
 }
 
 static bool is_component_running(const struct scene *scene, const struct part *part)
 {
-    return part && !stage_is_dead(scene->stage, scene->side, part);
+    return part && !frame_context_is_dead(scene->frame, scene->side, part);
 }
 
 /* Returns the Redis server (if `redis` is set), or else the database or PgBouncer, to which the
@@ -83,7 +84,7 @@ static const char *sentinels_of(const struct scene *scene, const struct part *st
                                           : NULL;
         if (!reported || reported->family != store->family)
             continue;
-        names = stage_print(scene->stage, "%s%s%s", names, names[0] ? "," : "", part->name);
+        names = frame_context_print(scene->frame, "%s%s%s", names, names[0] ? "," : "", part->name);
         if (is_component_running(scene, part) && (!*master || *master == store))
             *master = reported;
     }
@@ -136,7 +137,7 @@ static struct finding replica_is_not_promoted(const struct scene *scene, const s
                                              master->name),
                                 .advice = NULL};
     return (struct finding){
-        tr(scene->stage->model->language, "Without Sentinel, no replica is promoted.",
+        tr(scene->frame->model->language, "Without Sentinel, no replica is promoted.",
            "Sentinel이 없으면 레플리카는 승격되지 않습니다."),
         .suggestion = SUGGEST(
             FINDING_TEXT("Promote %s (REPLICAOF NO ONE)", "%s 승격 (REPLICAOF NO ONE)", part->name),
@@ -146,12 +147,12 @@ static struct finding replica_is_not_promoted(const struct scene *scene, const s
 /* A master that restarts with fewer keys than its replica has makes the replica drop them. */
 static struct finding replica_resyncs(const struct scene *scene, const struct part *part)
 {
-    const struct model *model = scene->stage->model;
+    const struct model *model = scene->frame->model;
     const struct part *master = look_part(scene->look, metric_text_of(scene, part, "replicaof"));
     const struct news *start = NULL;
     for (uint32_t i = 0; is_component_running(scene, master) && i < model->news_count; i++)
         if (model->news[i].what == TRACE_READY && strcmp(model->news[i].who, master->name) == 0 &&
-            stage_has_news(scene->stage, scene->side, &model->news[i]))
+            frame_context_has_news(scene->frame, scene->side, &model->news[i]))
             start = &model->news[i];
     struct track track;
     int64_t had;
@@ -160,7 +161,7 @@ static struct finding replica_resyncs(const struct scene *scene, const struct pa
         !track_at(&track, (uint32_t)(start->time_ns / track.chart->step_ns) - 1, &had) ||
         had <= (int64_t)start->number)
         return NO_FINDING;
-    const char *keys = stage_count(scene->stage, had - (int64_t)start->number);
+    const char *keys = frame_context_count(scene->frame, had - (int64_t)start->number);
     bool linked = strcmp(metric_text_of(scene, part, "master_link_status"), "up") == 0;
     if (!linked && look_number(scene->look, part, "keys") == had)
         return (struct finding){
@@ -193,7 +194,7 @@ static struct finding database_is_down(const struct scene *scene, const struct p
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
         if (other->family == database->family && is_component_running(scene, other))
             return (struct finding){
-                tr(scene->stage->model->language, "The replica is not promoted automatically.",
+                tr(scene->frame->model->language, "The replica is not promoted automatically.",
                    "레플리카는 자동으로 승격되지 않습니다."),
                 .suggestion = SUGGEST(FINDING_TEXT("Promote %s", "%s 승격", other->name),
                                       "promote %s", other->name)};
@@ -212,7 +213,7 @@ static const struct backend_view *dead_backend(const struct scene *scene,
             view->balancer == balancer->id ? look_part_id(scene->look, view->server) : NULL;
         if (server && view->up == in_rotation && !server->awaited &&
             (!is_component_running(scene, server) ||
-             stage_is_cut(scene->stage, scene->side, balancer, server)))
+             frame_context_is_cut(scene->frame, scene->side, balancer, server)))
             return view;
     }
     return NULL;
@@ -276,7 +277,7 @@ static struct finding subscriber_is_cut_off(const struct scene *scene, const str
     const char *state = metric_text_of(scene, part, "bus_state");
     if (!state[0] || strcmp(state, "subscribed") == 0 || scene->look->now_ns < SECOND_NS)
         return NO_FINDING;
-    enum language language = scene->stage->model->language;
+    enum language language = scene->frame->model->language;
     if (strcmp(state, "old_master") == 0) {
         const char *fact = FINDING_TEXT("%s is still subscribed to the old master.",
                                         "%s에서 아직 이전 마스터를 구독하고 있습니다.", part->name);
@@ -334,13 +335,13 @@ static struct finding chat_has_no_broker(const struct scene *scene, const struct
         if (user->kind == KIND_CLIENT && !user->hides && look_setting(look, user, "room") > 1 &&
             look_number(look, user, "missed"))
             return (struct finding){
-                tr(scene->stage->model->language, "The chat servers share no broker.",
+                tr(scene->frame->model->language, "The chat servers share no broker.",
                    "채팅 서버끼리 공유하는 브로커가 없습니다."),
-                tr(scene->stage->model->language,
+                tr(scene->frame->model->language,
                    "Users miss the messages that are sent to another server.",
                    "그래서 다른 서버로 보낸 메시지는 사용자에게 전달되지 않습니다."),
                 {SUGGEST_PUBSUB,
-                 tr(scene->stage->model->language, "Add Redis Pub/Sub", "Redis Pub/Sub 추가"),
+                 tr(scene->frame->model->language, "Add Redis Pub/Sub", "Redis Pub/Sub 추가"),
                  .component = isolated->name, .can_wait = true}};
     return NO_FINDING;
 }
@@ -390,7 +391,7 @@ static struct finding is_in_retry_storm(const struct scene *scene, const struct 
 {
     const struct look *look = scene->look;
     const struct part *user = look_user(look);
-    if (part->kind != KIND_SERVER || scene->stage->model->guide || !user || user->hides ||
+    if (part->kind != KIND_SERVER || scene->frame->model->guide || !user || user->hides ||
         !user->dark || !look_number(look, user, "retries") || !look_number(look, part, "useless") ||
         !look_number(look, part, "queued"))
         return NO_FINDING;
@@ -418,9 +419,10 @@ static struct finding threads_are_exhausted(const struct scene *scene, const str
     return (struct finding){
         FINDING_TEXT("All threads on %s are busy, so requests are queuing.",
                      "%s의 스레드가 모두 사용 중이라 요청이 대기합니다.", part->name),
-        .suggestion = SUGGEST(FINDING_TEXT("Give %s %s threads", "%s의 스레드를 %s개로 늘리기",
-                                           part->name, stage_count(scene->stage, threads * 4)),
-                              "set %s maxThreads=%lld", part->name, (long long)threads * 4)};
+        .suggestion =
+            SUGGEST(FINDING_TEXT("Give %s %s threads", "%s의 스레드를 %s개로 늘리기", part->name,
+                                 frame_context_count(scene->frame, threads * 4)),
+                    "set %s maxThreads=%lld", part->name, (long long)threads * 4)};
 }
 
 static struct finding only_reads(const struct scene *scene, const struct part *part)
@@ -443,7 +445,7 @@ static struct finding only_reads(const struct scene *scene, const struct part *p
     return finding;
 }
 
-struct finding finding_most_urgent(struct stage *stage, unsigned side)
+struct finding finding_most_urgent(struct frame_context *frame, unsigned side)
 {
     static struct finding (*const rules[])(const struct scene *,
                                            const struct part *) = {uses_old_master,
@@ -460,8 +462,8 @@ struct finding finding_most_urgent(struct stage *stage, unsigned side)
                                                                    chat_has_no_broker,
                                                                    balancer_removed_backend,
                                                                    only_reads};
-    const struct look *look = stage->looks[side];
-    const struct scene scene = {stage, side, look};
+    const struct look *look = frame->looks[side];
+    const struct scene scene = {frame, side, look};
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
             bool applies = catalog[part->kind]->role != ROLE_GROUND && !part->hides &&

@@ -27,6 +27,6 @@ struct finding {
     struct suggestion suggestion;
 };
 /* Returns the most urgent finding. */
-struct finding finding_most_urgent(struct stage *stage, unsigned side);
+struct finding finding_most_urgent(struct frame_context *frame, unsigned side);
 
 #endif

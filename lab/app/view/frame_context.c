@@ -20,143 +20,143 @@
 /* The placeholder for `stage->picture`. A screen that draws a picture replaces it. */
 static const struct picture no_picture;
 
-void stage_init(struct stage *stage, const struct model *model)
+void frame_context_init(struct frame_context *frame, const struct model *model)
 {
-    memset(stage, 0, offsetof(struct stage, amounts));
-    stage->model = model;
-    stage->sides = 1;
-    stage->news = model->news;
-    stage->news_count = model->news_count;
-    stage->looks[0] = &model->look;
-    stage->cases[0] = stage->cases[1] = "";
-    stage->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
-    stage->before[0] = pre_fault_get_snapshot(
-        pre_fault_of(model), twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
-    stage->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
-    stage->picture = &no_picture;
-    stage->unit = figures_unit(model);
+    memset(frame, 0, offsetof(struct frame_context, amounts));
+    frame->model = model;
+    frame->sides = 1;
+    frame->news = model->news;
+    frame->news_count = model->news_count;
+    frame->looks[0] = &model->look;
+    frame->cases[0] = frame->cases[1] = "";
+    frame->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
+    frame->before[0] = pre_fault_get_snapshot(
+        pre_fault_of(model), twins_exist(model) && frame->variants[0] == twins_variant(model, 1));
+    frame->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
+    frame->picture = &no_picture;
+    frame->unit = figures_unit(model);
 }
 
-void stage_init_comparison(struct stage *stage)
+void frame_context_init_comparison(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     if (!twins_exist(model) || model->twins.large)
         return;
-    stage->sides = STAGE_SIDES;
-    for (unsigned side = 0; side < stage->sides; side++) {
+    frame->sides = FRAME_CONTEXT_SIDES;
+    for (unsigned side = 0; side < frame->sides; side++) {
         uint32_t variant = twins_variant(model, side);
-        stage->variants[side] = variant;
-        stage->before[side] = pre_fault_get_snapshot(pre_fault_of(model), side);
-        stage->looks[side] = &model->twins.looks[variant];
-        stage->cases[side] = session_variant(model->session, variant)->name;
+        frame->variants[side] = variant;
+        frame->before[side] = pre_fault_get_snapshot(pre_fault_of(model), side);
+        frame->looks[side] = &model->twins.looks[variant];
+        frame->cases[side] = session_variant(model->session, variant)->name;
     }
 }
 
-bool stage_figure(const struct stage *stage, const char *name, struct value *value)
+bool frame_context_figure(const struct frame_context *frame, const char *name, struct value *value)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     char qualified[LINE_BYTES];
-    return model->session && !stage->recorded && !session_hidden(model->session, name) &&
+    return model->session && !frame->recorded && !session_hidden(model->session, name) &&
            session_figure(model->session, twins_figure_name(model, name, qualified), value);
 }
 
-const char *stage_print(struct stage *stage, const char *format, ...)
+const char *frame_context_print(struct frame_context *frame, const char *format, ...)
 {
-    char *at = stage->words + stage->used;
-    size_t room = sizeof stage->words - stage->used;
+    char *at = frame->words + frame->used;
+    size_t room = sizeof frame->words - frame->used;
     va_list arguments;
     va_start(arguments, format);
     int length = vsnprintf(at, room, format, arguments);
     va_end(arguments);
     if (length < 0 || (size_t)length + 1 > room)
         return "";
-    stage->used += (size_t)length + 1;
+    frame->used += (size_t)length + 1;
     return at;
 }
 
-void stage_rewind(struct stage *stage, size_t used)
+void frame_context_rewind(struct frame_context *frame, size_t used)
 {
-    stage->used = used;
-    while (stage->amount_count &&
-           stage->amounts[stage->amount_count - 1].text >= stage->words + used)
-        stage->amount_count--;
+    frame->used = used;
+    while (frame->amount_count &&
+           frame->amounts[frame->amount_count - 1].text >= frame->words + used)
+        frame->amount_count--;
 }
 
-void stage_amount_add(struct stage *stage, const struct amount *amount)
+void frame_context_amount_add(struct frame_context *frame, const struct amount *amount)
 {
-    if (stage->amount_count < STAGE_AMOUNTS && amount->text[0])
-        stage->amounts[stage->amount_count++] = *amount;
+    if (frame->amount_count < FRAME_CONTEXT_AMOUNTS && amount->text[0])
+        frame->amounts[frame->amount_count++] = *amount;
 }
 
-const char *stage_amount(struct stage *stage, enum style style, int64_t count, const char *en,
-                         const char *ko)
+const char *frame_context_amount(struct frame_context *frame, enum style style, int64_t count,
+                                 const char *en, const char *ko)
 {
-    const char *format = tr(stage->model->language, en, ko);
+    const char *format = tr(frame->model->language, en, ko);
     if (style == STYLE_YOU)
-        return stage_print(stage, format, UI_HIDDEN);
-    if (count == 1 && stage->model->language == LANGUAGE_EN && strncmp(en, "%s ", 3) == 0)
-        format = stage_print(stage, "%%s %s", word_counted(LANGUAGE_EN, en + 3, count));
+        return frame_context_print(frame, format, UI_HIDDEN);
+    if (count == 1 && frame->model->language == LANGUAGE_EN && strncmp(en, "%s ", 3) == 0)
+        format = frame_context_print(frame, "%%s %s", word_counted(LANGUAGE_EN, en + 3, count));
     struct amount amount = {.key = en,
                             .format = format,
                             .value = count > 0 ? count : 0,
                             .style = count > 0 ? style : STYLE_STRONG};
     amount.alarm = amount.style == STYLE_WARN || amount.style == STYLE_BAD;
-    amount.text =
-        stage_print(stage, format,
-                    stage_print(stage, UI_STYLED("%s"), UI_LETTER(amount.style | STYLE_BOLD),
-                                stage_count(stage, amount.value)));
-    stage_amount_add(stage, &amount);
+    amount.text = frame_context_print(
+        frame, format,
+        frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(amount.style | STYLE_BOLD),
+                            frame_context_count(frame, amount.value)));
+    frame_context_amount_add(frame, &amount);
     return amount.text;
 }
 
-const struct amount *stage_amount_of(const struct stage *stage, const char *line)
+const struct amount *frame_context_amount_of(const struct frame_context *frame, const char *line)
 {
-    for (int i = stage->amount_count; line && i-- > 0;)
-        if (stage->amounts[i].text == line)
-            return &stage->amounts[i];
+    for (int i = frame->amount_count; line && i-- > 0;)
+        if (frame->amounts[i].text == line)
+            return &frame->amounts[i];
     return NULL;
 }
 
-const char *stage_translate(const struct stage *stage, const struct words *word)
+const char *frame_context_translate(const struct frame_context *frame, const struct words *word)
 {
-    return model_say(stage->model, word);
+    return model_say(frame->model, word);
 }
 
-const char *stage_count(struct stage *stage, int64_t number)
+const char *frame_context_count(struct frame_context *frame, int64_t number)
 {
     char words[40];
     figures_add_count(&TEXT_CLEARED(words), number);
-    return stage_print(stage, "%s", words);
+    return frame_context_print(frame, "%s", words);
 }
 
-const char *stage_value(struct stage *stage, enum unit unit, int64_t number)
+const char *frame_context_value(struct frame_context *frame, enum unit unit, int64_t number)
 {
     char words[40];
-    figures_add_value(&TEXT_CLEARED(words), stage->model,
+    figures_add_value(&TEXT_CLEARED(words), frame->model,
                       &(struct value){.unit = unit, .number = number});
-    return stage_print(stage, "%s", words);
+    return frame_context_print(frame, "%s", words);
 }
 
-const char *stage_age(struct stage *stage, uint64_t age_ns)
+const char *frame_context_age(struct frame_context *frame, uint64_t age_ns)
 {
     char words[32];
     uint64_t step_ns = age_ns >= 600 * SECOND_NS  ? 60 * SECOND_NS
                        : age_ns >= 10 * SECOND_NS ? SECOND_NS
                                                   : 100 * MS_NS;
-    ui_format_time(words, sizeof words, age_ns / step_ns * step_ns, stage->model->language);
-    return stage_print(stage, "%s", words);
+    ui_format_time(words, sizeof words, age_ns / step_ns * step_ns, frame->model->language);
+    return frame_context_print(frame, "%s", words);
 }
 
 /* --- Components ------------------------------------------------------------------------------- */
 
-const struct part *stage_user(const struct stage *stage, unsigned side)
+const struct part *frame_context_user(const struct frame_context *frame, unsigned side)
 {
-    return look_user(stage->looks[side]);
+    return look_user(frame->looks[side]);
 }
 
-const struct part *stage_store(const struct stage *stage, unsigned side)
+const struct part *frame_context_store(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct part *first = NULL;
     for (uint32_t i = 0; i < look->part_count; i++) {
         const struct part *part = &look->parts[i];
@@ -169,51 +169,56 @@ const struct part *stage_store(const struct stage *stage, unsigned side)
     return first;
 }
 
-struct writes stage_writes(const struct stage *stage, unsigned side)
+struct writes frame_context_writes(const struct frame_context *frame, unsigned side)
 {
-    return writes_of_all(stage->looks[side]);
+    return writes_of_all(frame->looks[side]);
 }
 
-bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part)
+bool frame_context_is_dead(const struct frame_context *frame, unsigned side,
+                           const struct part *part)
 {
-    return stage_state(stage, side, part) != NULL;
+    return frame_context_state(frame, side, part) != NULL;
 }
 
-const char *stage_state(const struct stage *stage, unsigned side, const struct part *part)
+const char *frame_context_state(const struct frame_context *frame, unsigned side,
+                                const struct part *part)
 {
-    const struct part *machine = part ? look_part_id(stage->looks[side], part->machine) : NULL;
+    const struct part *machine = part ? look_part_id(frame->looks[side], part->machine) : NULL;
     if (!part || (part->up && !part->paused && (!machine || machine->up)))
         return NULL;
-    return machine && !machine->up ? tr(stage->model->language, "NO POWER", "전원 없음")
-           : !part->up             ? tr(stage->model->language, "DOWN", "다운")
-                                   : tr(stage->model->language, "FROZEN", "멈춤");
+    return machine && !machine->up ? tr(frame->model->language, "NO POWER", "전원 없음")
+           : !part->up             ? tr(frame->model->language, "DOWN", "다운")
+                                   : tr(frame->model->language, "FROZEN", "멈춤");
 }
 
-bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news)
+bool frame_context_has_news(const struct frame_context *frame, unsigned side,
+                            const struct news *news)
 {
-    return side < stage->sides && news->time_ns <= stage->looks[side]->now_ns &&
-           (news->variant < 0 || (uint32_t)news->variant == stage->variants[side]);
+    return side < frame->sides && news->time_ns <= frame->looks[side]->now_ns &&
+           (news->variant < 0 || (uint32_t)news->variant == frame->variants[side]);
 }
 
-bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part)
+bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
+                              const struct part *part)
 {
-    const struct part *machine = look_part_id(stage->looks[side], part->machine);
+    const struct part *machine = look_part_id(frame->looks[side], part->machine);
     /* At the instant of the fault, its event has not been recorded yet. */
     if (machine && !machine->up)
         return true;
-    for (uint32_t i = stage->news_count; machine && i-- > 0;) {
-        const struct news *news = &stage->news[i];
-        if (!stage_has_news(stage, side, news) || !(trace_roles(news->what) & TRACE_IS_FAULT))
+    for (uint32_t i = frame->news_count; machine && i-- > 0;) {
+        const struct news *news = &frame->news[i];
+        if (!frame_context_has_news(frame, side, news) ||
+            !(trace_roles(news->what) & TRACE_IS_FAULT))
             continue;
         return strcmp(news->who, machine->name) == 0;
     }
     return false;
 }
 
-bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a,
-                  const struct part *b)
+bool frame_context_is_cut(const struct frame_context *frame, unsigned side, const struct part *a,
+                          const struct part *b)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     for (uint32_t i = 0; i < look->call_count; i++) {
         const struct look_call *call = &look->calls[i];
         if (call->cut && ((call->from == a->id && call->to == b->id) ||
@@ -223,43 +228,45 @@ bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a
     return false;
 }
 
-int64_t stage_setting(const struct stage *stage, unsigned side, const struct part *part,
-                      const char *parameter)
+int64_t frame_context_setting(const struct frame_context *frame, unsigned side,
+                              const struct part *part, const char *parameter)
 {
     int row = parameter_find(catalog[part->kind], parameter);
-    int64_t number = (int64_t)look_setting(stage->looks[side], part, parameter);
+    int64_t number = (int64_t)look_setting(frame->looks[side], part, parameter);
     bool ms = row >= 0 && catalog[part->kind]->parameters[row].unit == UNIT_MS;
     return ms ? number * (int64_t)MS_NS : number;
 }
 
-const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part)
+const char *frame_context_machine(const struct frame_context *frame, unsigned side,
+                                  const struct part *part)
 {
-    const struct part *machine = part ? look_part_id(stage->looks[side], part->machine) : NULL;
+    const struct part *machine = part ? look_part_id(frame->looks[side], part->machine) : NULL;
     return machine ? machine->name : "";
 }
 
-const char *stage_display_name(const struct stage *stage, const char *name)
+const char *frame_context_display_name(const struct frame_context *frame, const char *name)
 {
-    const struct part *part = look_part(stage->looks[0], name);
-    bool machine = stage->picture->machines && part && part_keeps(part);
-    return machine ? stage_machine(stage, 0, part) : name;
+    const struct part *part = look_part(frame->looks[0], name);
+    bool machine = frame->picture->machines && part && part_keeps(part);
+    return machine ? frame_context_machine(frame, 0, part) : name;
 }
 
-const char *stage_seconds(struct stage *stage, int64_t time_ns)
+const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns)
 {
     int64_t tenths = time_ns / (int64_t)(SECOND_NS / 10);
-    return stage_print(stage, "%d.%d", (int)(tenths / 10), (int)(tenths % 10));
+    return frame_context_print(frame, "%d.%d", (int)(tenths / 10), (int)(tenths % 10));
 }
 
-int64_t stage_offered_load(const struct look *look, const struct part *user)
+int64_t frame_context_offered_load(const struct look *look, const struct part *user)
 {
     int64_t due = look_number(look, user, "due");
     return look_number(look, user, "sent") > due ? due : look_number(look, user, "throughput");
 }
 
-bool stage_client_is_active(const struct stage *stage, unsigned side, const struct part *user)
+bool frame_context_client_is_active(const struct frame_context *frame, unsigned side,
+                                    const struct part *user)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct figure *due = look_figure_of(look, user, "due");
     uint64_t sent = (uint64_t)look_number(look, user, "sent");
     bool idle = due && due->known && due->value.number == 0;
@@ -275,10 +282,10 @@ static bool snapshot_component_is_running(const struct look *look, const struct 
 
 /* Returns whether any component that the client calls is running, or true if it calls none. The
  * throughput of the last second would reveal an outage too late. */
-static bool stage_has_running_target(const struct stage *stage, unsigned side,
-                                     const struct part *user)
+static bool frame_context_has_running_target(const struct frame_context *frame, unsigned side,
+                                             const struct part *user)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     bool calls = false;
     for (uint32_t i = 0; i < look->call_count; i++) {
         if (look->calls[i].from != user->id)
@@ -290,17 +297,18 @@ static bool stage_has_running_target(const struct stage *stage, unsigned side,
     return !calls;
 }
 
-bool stage_client_is_served(const struct stage *stage, unsigned side, const struct part *user)
+bool frame_context_client_is_served(const struct frame_context *frame, unsigned side,
+                                    const struct part *user)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct figure *throughput_figure = look_figure_of(look, user, "throughput");
     int64_t waiting = look_number(look, user, "in_flight");
     /* The throughput is hidden because the learner is guessing it. */
     if (throughput_figure && throughput_figure->hidden)
         return true;
-    if (!stage_has_running_target(stage, side, user))
+    if (!frame_context_has_running_target(frame, side, user))
         return false;
     return look_number(look, user, "throughput") > 0 ||
-           !stage_client_is_active(stage, side, user) ||
+           !frame_context_client_is_active(frame, side, user) ||
            look_number(look, user, "sent") == waiting; /* The first requests are still in flight. */
 }

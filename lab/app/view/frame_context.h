@@ -1,5 +1,5 @@
 /*
- * The context from which a frame of the live screen is drawn (`struct stage`). It holds the
+ * The context from which a frame of the live screen is drawn (`struct frame_context`). It holds the
  * snapshots of one simulation or of two compared cases, the current question, and a buffer for the
  * frame's strings. Nothing here accesses the simulator directly.
  */
@@ -10,9 +10,9 @@
 #include "lab/session/snapshot/writes.h"
 #include "lab/tui/canvas/canvas.h"
 
-#define STAGE_SIDES 2
+#define FRAME_CONTEXT_SIDES 2
 /* The size of the string buffer, which is enough for two cases with 250 components each. */
-#define STAGE_BYTES 65536
+#define FRAME_CONTEXT_BYTES 65536
 
 struct question;
 /* A question shown on the screen. Only screens that ask questions fill this in. */
@@ -31,19 +31,19 @@ struct amount {
     enum style style;
     bool alarm; /* The amount is red or amber, or is compared with an amount that was. */
 };
-#define STAGE_AMOUNTS 128
+#define FRAME_CONTEXT_AMOUNTS 128
 
 struct ladder_side;
 struct picture;
 struct prices;
 struct request_log;
-struct stage {
+struct frame_context {
     const struct model *model;
-    const struct look *looks[STAGE_SIDES];
+    const struct look *looks[FRAME_CONTEXT_SIDES];
     /* Snapshots taken just before the last fault, or NULL if there has been no fault. */
-    const struct look *before[STAGE_SIDES];
-    const char *cases[STAGE_SIDES]; /* The name of each case, or "" if there is only one. */
-    uint32_t variants[STAGE_SIDES];
+    const struct look *before[FRAME_CONTEXT_SIDES];
+    const char *cases[FRAME_CONTEXT_SIDES]; /* The name of each case, or "" if there is only one. */
+    uint32_t variants[FRAME_CONTEXT_SIDES];
     unsigned sides;
     const struct news *news; /* The events so far, of all cases. */
     uint32_t news_count;
@@ -55,7 +55,7 @@ struct stage {
     const struct ladder_side *capture;  /* The packets of that run, or NULL. */
     const struct request_log *requests; /* The requests of that run, or NULL. */
     /* The question for each case. With a single case, it is the current question. */
-    struct asked asks[STAGE_SIDES];
+    struct asked asks[FRAME_CONTEXT_SIDES];
     struct asked now;  /* The current question, or else the one that was asked first. */
     bool open;         /* A question in this part of the lesson is still unanswered. */
     bool ended;        /* The screen shows the result of a run that has ended. */
@@ -76,87 +76,95 @@ struct stage {
     unsigned selected;
     const char *detail; /* The part of the view that a tour reveals, or NULL. */
     /* The modes of picture_modes.h set these three while they draw. */
-    bool bare;                    /* Host tags, dot legends and footers are left out. */
-    bool alone;                   /* One case has the whole width, even if there are two. */
-    const struct stage *baseline; /* The stage that the picture is compared with, or NULL. */
+    bool bare;  /* Host tags, dot legends and footers are left out. */
+    bool alone; /* One case has the whole width, even if there are two. */
+    const struct frame_context
+        *baseline; /* The stage that the picture is compared with, or NULL. */
     size_t used;
     int amount_count;
-    struct amount amounts[STAGE_AMOUNTS];
-    char words[STAGE_BYTES];
+    struct amount amounts[FRAME_CONTEXT_AMOUNTS];
+    char words[FRAME_CONTEXT_BYTES];
 };
 
 /* Initializes the stage with a single case, no question and no picture. */
-void stage_init(struct stage *stage, const struct model *model);
-/* Call this after stage_init. If two variants are being compared and neither is shown alone, it
- * sets up one case for each, named after the variant. */
-void stage_init_comparison(struct stage *stage);
+void frame_context_init(struct frame_context *frame, const struct model *model);
+/* Call this after frame_context_init. If two variants are being compared and neither is shown
+ * alone, it sets up one case for each, named after the variant. */
+void frame_context_init_comparison(struct frame_context *frame);
 
 /* Reads a metric that belongs to no component of the snapshot, such as "world.dark",
  * "b:db.rows.since" or "shop.pool_active.peak". Returns false if the metric is hidden or has no
  * value, if the stage is recorded, or if there is no session, as on the home screen. */
-bool stage_figure(const struct stage *stage, const char *name, struct value *value);
+bool frame_context_figure(const struct frame_context *frame, const char *name, struct value *value);
 
 /* Formats a string that is valid for the lifetime of the stage. Returns "" if the buffer is
  * full. */
-const char *stage_print(struct stage *stage, const char *format, ...)
+const char *frame_context_print(struct frame_context *frame, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Frees the strings and amounts that were added since `stage->used` had the value `used`. */
-void stage_rewind(struct stage *stage, size_t used);
+void frame_context_rewind(struct frame_context *frame, size_t used);
 /* Formats a line with a bold count in place of the format's %s, and records the amount.
  * STYLE_YOU hides the count behind `?`, and a zero is never amber or red. */
-const char *stage_amount(struct stage *stage, enum style style, int64_t count, const char *en,
-                         const char *ko);
-void stage_amount_add(struct stage *stage, const struct amount *amount);
+const char *frame_context_amount(struct frame_context *frame, enum style style, int64_t count,
+                                 const char *en, const char *ko);
+void frame_context_amount_add(struct frame_context *frame, const struct amount *amount);
 /* Returns the amount whose text is this exact pointer, or NULL. */
-const struct amount *stage_amount_of(const struct stage *stage, const char *line);
-const char *stage_translate(const struct stage *stage, const struct words *word);
+const struct amount *frame_context_amount_of(const struct frame_context *frame, const char *line);
+const char *frame_context_translate(const struct frame_context *frame, const struct words *word);
 /* Formats a count, as in "39,370". */
-const char *stage_count(struct stage *stage, int64_t number);
+const char *frame_context_count(struct frame_context *frame, int64_t number);
 /* Formats an age, rounded down, as in "3.5 s", "12 s" or "10 min". */
-const char *stage_age(struct stage *stage, uint64_t age_ns);
+const char *frame_context_age(struct frame_context *frame, uint64_t age_ns);
 /* Formats a value with its unit, as in "2.5 ms". */
-const char *stage_value(struct stage *stage, enum unit unit, int64_t number);
+const char *frame_context_value(struct frame_context *frame, enum unit unit, int64_t number);
 
 /* Whether each of two cases has only half of the width. */
-static inline bool stage_is_split(const struct stage *stage)
+static inline bool frame_context_is_split(const struct frame_context *frame)
 {
-    return stage->sides > 1 && !stage->alone;
+    return frame->sides > 1 && !frame->alone;
 }
 
 /* --- Finding components by role, so that a picture works for any system of its type ----------- */
 
-const struct part *stage_user(const struct stage *stage, unsigned side);
+const struct part *frame_context_user(const struct frame_context *frame, unsigned side);
 /* Returns the first data store that has acknowledged writes, or else the first data store. */
-const struct part *stage_store(const struct stage *stage, unsigned side);
+const struct part *frame_context_store(const struct frame_context *frame, unsigned side);
 /* Returns the outcome of the writes to all data stores. `gone` counts a loss from the moment of
  * the fault. */
-struct writes stage_writes(const struct stage *stage, unsigned side);
+struct writes frame_context_writes(const struct frame_context *frame, unsigned side);
 /* Returns whether the component is down, frozen or without power. */
-bool stage_is_dead(const struct stage *stage, unsigned side, const struct part *part);
+bool frame_context_is_dead(const struct frame_context *frame, unsigned side,
+                           const struct part *part);
 /* Returns "NO POWER", "DOWN" or "FROZEN", or NULL if the component is running. */
-const char *stage_state(const struct stage *stage, unsigned side, const struct part *part);
+const char *frame_context_state(const struct frame_context *frame, unsigned side,
+                                const struct part *part);
 /* Returns whether the event has already happened in this case. */
-bool stage_has_news(const struct stage *stage, unsigned side, const struct news *news);
+bool frame_context_has_news(const struct frame_context *frame, unsigned side,
+                            const struct news *news);
 /* Returns whether the last fault cut the power to the component's host, rather than only
  * stopping the process. */
-bool stage_lost_power(const struct stage *stage, unsigned side, const struct part *part);
+bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
+                              const struct part *part);
 /* Returns whether the network link between the hosts of the two components is cut. */
-bool stage_is_cut(const struct stage *stage, unsigned side, const struct part *a,
-                  const struct part *b);
+bool frame_context_is_cut(const struct frame_context *frame, unsigned side, const struct part *a,
+                          const struct part *b);
 /* Returns the value of a component's parameter. Durations are in ns. */
-int64_t stage_setting(const struct stage *stage, unsigned side, const struct part *part,
-                      const char *parameter);
+int64_t frame_context_setting(const struct frame_context *frame, unsigned side,
+                              const struct part *part, const char *parameter);
 /* Returns the name of the component's host, which is how data stores are usually referred to. */
-const char *stage_machine(const struct stage *stage, unsigned side, const struct part *part);
+const char *frame_context_machine(const struct frame_context *frame, unsigned side,
+                                  const struct part *part);
 /* Returns the name under which a component appears in the events beside this picture. */
-const char *stage_display_name(const struct stage *stage, const char *name);
-const char *stage_seconds(struct stage *stage, int64_t time_ns);
+const char *frame_context_display_name(const struct frame_context *frame, const char *name);
+const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns);
 /* Returns a client's offered load per second. Until the client has sent a second's worth of
  * requests, it returns the throughput instead. */
-int64_t stage_offered_load(const struct look *look, const struct part *user);
+int64_t frame_context_offered_load(const struct look *look, const struct part *user);
 /* Returns whether the client is still sending requests or has requests in flight. */
-bool stage_client_is_active(const struct stage *stage, unsigned side, const struct part *user);
+bool frame_context_client_is_active(const struct frame_context *frame, unsigned side,
+                                    const struct part *user);
 /* Returns whether the client's requests are succeeding. */
-bool stage_client_is_served(const struct stage *stage, unsigned side, const struct part *user);
+bool frame_context_client_is_served(const struct frame_context *frame, unsigned side,
+                                    const struct part *user);
 
 #endif

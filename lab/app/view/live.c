@@ -31,59 +31,61 @@ struct rect live_take_last_rows(struct rect *area, int rows)
 
 /* --- The title row ---------------------------------------------------------------------------- */
 
-static const char *format_time(struct stage *stage, uint64_t time_ns, bool precise)
+static const char *format_time(struct frame_context *frame, uint64_t time_ns, bool precise)
 {
     unsigned long long seconds = time_ns / SECOND_NS;
     char digits[32];
     if (seconds >= 1000 && !precise)
-        return stage_print(stage, "%llu:%02llu:%02llu", seconds / 3600, seconds / 60 % 60,
-                           seconds % 60);
+        return frame_context_print(frame, "%llu:%02llu:%02llu", seconds / 3600, seconds / 60 % 60,
+                                   seconds % 60);
     text_add_fixed(&TEXT(digits), (int64_t)(time_ns / (precise ? MS_NS : 100 * MS_NS)),
                    precise ? 3 : 1);
-    return stage_print(stage, tr(stage->model->language, "%s s", "%s초"), digits);
+    return frame_context_print(frame, tr(frame->model->language, "%s s", "%s초"), digits);
 }
 
-const char *live_time(struct stage *stage, uint64_t time_ns)
+const char *live_time(struct frame_context *frame, uint64_t time_ns)
 {
-    return format_time(stage, time_ns, false);
+    return format_time(frame, time_ns, false);
 }
 
-static const char *speed_label(struct stage *stage)
+static const char *speed_label(struct frame_context *frame)
 {
-    const struct drive *drive = &stage->model->drive;
-    enum language language = stage->model->language;
+    const struct drive *drive = &frame->model->drive;
+    enum language language = frame->model->language;
     char speed[24], reached[24];
     text_add_decimal(&TEXT(speed), (int64_t)drive_speed(drive), 3);
     text_add_decimal(&TEXT(reached), (int64_t)(drive_behind(drive) + 99) / 100, 1);
     if (!drive_moving(drive))
         return drive_speed(drive) == 1000
                    ? tr(language, "paused", "일시 정지")
-                   : stage_print(stage, tr(language, "paused, %s×", "일시 정지, %s배속"), speed);
+                   : frame_context_print(frame, tr(language, "paused, %s×", "일시 정지, %s배속"),
+                                         speed);
     if (!drive->playing)
         return tr(language, "skipping", "건너뛰는 중");
     if (drive_behind(drive))
-        return stage_print(stage, tr(language, "%s× (actual %s×)", "%s배속 (실제 %s배)"), speed,
-                           reached);
-    return stage_print(stage, tr(language, "%s× speed", "%s배속"), speed);
+        return frame_context_print(frame, tr(language, "%s× (actual %s×)", "%s배속 (실제 %s배)"),
+                                   speed, reached);
+    return frame_context_print(frame, tr(language, "%s× speed", "%s배속"), speed);
 }
 
-const char *live_clock(struct stage *stage)
+const char *live_clock(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     bool precise = drive_speed(&model->drive) < 200;
-    const char *end = model->look.now_ns + SECOND_NS / 10 > past_of(model)->end_ns
-                          ? ""
-                          : stage_print(stage, " / %s", live_time(stage, past_of(model)->end_ns));
-    return stage_print(stage, "%s " UI_STRONG("%s") "%s  %s",
-                       drive_moving(&model->drive) ? "▶" : "■",
-                       format_time(stage, model->look.now_ns, precise), end, speed_label(stage));
+    const char *end =
+        model->look.now_ns + SECOND_NS / 10 > past_of(model)->end_ns
+            ? ""
+            : frame_context_print(frame, " / %s", live_time(frame, past_of(model)->end_ns));
+    return frame_context_print(
+        frame, "%s " UI_STRONG("%s") "%s  %s", drive_moving(&model->drive) ? "▶" : "■",
+        format_time(frame, model->look.now_ns, precise), end, speed_label(frame));
 }
 
-static const char *cost_label(struct stage *stage, int columns)
+static const char *cost_label(struct frame_context *frame, int columns)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     const struct prices *prices = prices_used();
-    struct cost cost = cost_of_look(prices, stage->looks[0]);
+    struct cost cost = cost_of_look(prices, frame->looks[0]);
     char money[48];
     if (!prices->count || cost.machines == cost.too_large)
         return "";
@@ -91,40 +93,41 @@ static const char *cost_label(struct stage *stage, int columns)
         money_add_won(&TEXT(money), cost.month.won, language);
     else
         money_add_dollars(&TEXT(money), cost.month.cents);
-    const char *sum = stage_print(stage,
-                                  cost.too_large || stage->looks[0]->omitted_hosts
-                                      ? tr(language, "over %s/month", "월 %s 이상")
-                                      : tr(language, "%s/month", "월 %s"),
-                                  money);
-    return UI_FIT(columns, stage_print(stage, tr(language, "hosts: %s", "호스트 비용 %s"), sum),
-                  sum);
+    const char *sum = frame_context_print(frame,
+                                          cost.too_large || frame->looks[0]->omitted_hosts
+                                              ? tr(language, "over %s/month", "월 %s 이상")
+                                              : tr(language, "%s/month", "월 %s"),
+                                          money);
+    return UI_FIT(
+        columns, frame_context_print(frame, tr(language, "hosts: %s", "호스트 비용 %s"), sum), sum);
 }
 
-static const char *file_note(struct stage *stage)
+static const char *file_note(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const char *slash = strrchr(model->file, '/'), *file = slash ? slash + 1 : model->file;
     /* These file names do not describe the system. */
     if (strcmp(file, "world.lab") == 0 || file[0] == '#')
         file = model->look.title;
     if (!past_of(model)->branching)
         return file;
-    return stage_print(stage, tr(model->language, "%s, branch %s", "%s, 브랜치 %s"), file,
-                       past_of(model)->name);
+    return frame_context_print(frame, tr(model->language, "%s, branch %s", "%s, 브랜치 %s"), file,
+                               past_of(model)->name);
 }
 
-struct rect live_header(struct stage *stage, struct canvas *canvas,
+struct rect live_header(struct frame_context *frame, struct canvas *canvas,
                         const struct live_header *header)
 {
-    const char *clock = live_clock(stage), *note = header->note ? header->note : file_note(stage);
+    const char *clock = live_clock(frame), *note = header->note ? header->note : file_note(frame);
     int room = page_body(canvas).columns - ui_width(clock) - ui_width(note) -
                ui_max(20, ui_width(header->title) + 3) - (canvas->large ? 15 : 6);
-    const char *right = header->cost ? cost_label(stage, room) : UI_FIT(room, header->right);
-    return page_header(canvas,
-                       &(struct page_header){
-                           .title = header->title,
-                           .note = note,
-                           .right = *right ? stage_print(stage, "%s    %s", right, clock) : clock});
+    const char *right = header->cost ? cost_label(frame, room) : UI_FIT(room, header->right);
+    return page_header(
+        canvas,
+        &(struct page_header){.title = header->title,
+                              .note = note,
+                              .right = *right ? frame_context_print(frame, "%s    %s", right, clock)
+                                              : clock});
 }
 
 /* --- The caption ------------------------------------------------------------------------------ */
@@ -166,7 +169,8 @@ int live_fault_bar_rows(const struct canvas *canvas)
     return canvas->large ? 3 : 1;
 }
 
-void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area, bool primary)
+void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                    bool primary)
 {
     static const char *const labels[FAULT_KEYS][1 + LANGUAGES] = {
         {"p", "power cut", "전원 차단"},
@@ -181,13 +185,13 @@ void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area
     static const enum fault_key priority[FAULT_KEYS] = {
         FAULT_KEY_RECOVER,   FAULT_KEY_MORE,      FAULT_KEY_POWER, FAULT_KEY_KILL,
         FAULT_KEY_PARTITION, FAULT_KEY_TERMINATE, FAULT_KEY_FREEZE};
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     struct ui_button buttons[FAULT_KEYS] = {0};
     static const char *const variants[] = {"A+B ", "A ", "B "};
     if (area.rows < 1 || !look_part(&model->look, model->selected))
         return;
     const char *variant = twins_exist(model) ? variants[model->twins.large] : "";
-    const char *name = stage_print(stage, "%s%s", variant, model->selected);
+    const char *name = frame_context_print(frame, "%s%s", variant, model->selected);
     int row = area.row + (area.rows - 1) / 2;
     int column = ui_badge(canvas, row, area.column, STYLE_YOU, name) + 2;
     int room = area.column + area.columns - column;
@@ -214,17 +218,17 @@ void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area
 
 /* --- Status ----------------------------------------------------------------------------------- */
 
-struct status_bar live_status(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS])
+struct status_bar live_status(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS])
 {
-    struct status_bar bar = status_bar_of(stage);
+    struct status_bar bar = status_bar_of(frame);
     /* At a high speed, one minute would scroll by too quickly to be read. */
-    uint64_t now_ns = stage->looks[0]->now_ns, speed = drive_speed(&stage->model->drive) / 1000;
+    uint64_t now_ns = frame->looks[0]->now_ns, speed = drive_speed(&frame->model->drive) / 1000;
     uint64_t window_ns = WINDOW_NS * (speed < 5 ? 1 : speed / 2), step_ns = window_ns / 6;
     bar.end_ns = now_ns <= window_ns ? window_ns : (now_ns + step_ns - 1) / step_ns * step_ns;
     bar.start_ns = bar.end_ns - window_ns;
     bar.component_names = true;
     bar.events = markers;
-    bar.event_count = live_markers(stage, bar.start_ns, markers);
+    bar.event_count = live_markers(frame, bar.start_ns, markers);
     return bar;
 }
 
@@ -235,19 +239,19 @@ int live_foot_rows(const struct model *model, const struct canvas *canvas)
     return ui_min(rows, 3) + model_asks_line(model);
 }
 
-void live_status_bar(struct stage *stage, struct canvas *canvas, struct rect *body)
+void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     struct ui_marker markers[UI_MAX_MARKERS];
-    struct status_bar bar = live_status(stage, markers);
-    live_take_last_rows(body, live_foot_rows(stage->model, canvas));
-    status_bar_draw(canvas, live_take_last_rows(body, status_bar_case_rows(canvas, stage->sides)),
+    struct status_bar bar = live_status(frame, markers);
+    live_take_last_rows(body, live_foot_rows(frame->model, canvas));
+    status_bar_draw(canvas, live_take_last_rows(body, status_bar_case_rows(canvas, frame->sides)),
                     &bar);
 }
 
-int live_utilization(struct stage *stage, struct canvas *canvas, struct rect area)
+int live_utilization(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct look *look = stage->looks[0];
-    enum language language = stage->model->language;
+    const struct look *look = frame->looks[0];
+    enum language language = frame->model->language;
     const struct system_status *status = &look->status;
     if (area.rows < 2 || status->hidden[STATUS_CAPACITY] || !status->busiest)
         return 0;
@@ -259,16 +263,17 @@ int live_utilization(struct stage *stage, struct canvas *canvas, struct rect are
          i++) {
         const struct status_resource *resource = &status->resources[i];
         const char *name = resource_label(resource->type, resource->peer_kind, language);
-        const char *label = UI_FIT(
-            area.columns - 12,
-            stage_print(stage, "%s %s", status_component_name(look, resource->component), name),
-            name);
+        const char *label =
+            UI_FIT(area.columns - 12,
+                   frame_context_print(frame, "%s %s",
+                                       status_component_name(look, resource->component), name),
+                   name);
         int same = 0; /* Redis reports its one core, and its host reports all cores. */
         while (same < count && strcmp(meters[same].label, label) != 0)
             same++;
         if (same == count)
             meters[count++] =
-                (struct ui_meter){label, stage_print(stage, "%u%%", resource->percent),
+                (struct ui_meter){label, frame_context_print(frame, "%u%%", resource->percent),
                                   resource->percent, 100, .value_columns = 4};
         label_columns = ui_max(label_columns, ui_width(label) + 1);
     }

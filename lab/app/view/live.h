@@ -1,7 +1,7 @@
 /*
  * The widgets shared by every screen that shows a running system: the sandbox, system design, the
- * inspector, on call and `serve`. Each widget draws from a stage (see stage_init), and draws
- * nothing in an empty area. A typical screen makes these calls in order:
+ * inspector, on call and `serve`. Each widget draws from a stage (see frame_context_init), and
+ * draws nothing in an empty area. A typical screen makes these calls in order:
  *
  * - body = live_header(&stage, canvas, &(struct live_header){.title = "Sandbox"});
  * - live_status_bar(&stage, canvas, &body);
@@ -27,12 +27,12 @@ struct live_header {
     bool cost;         /* Show the monthly cost in place of `right`. */
 };
 /* Draws the title row with the clock and the speed, and returns page_body. */
-struct rect live_header(struct stage *stage, struct canvas *canvas,
+struct rect live_header(struct frame_context *frame, struct canvas *canvas,
                         const struct live_header *header);
 /* Formats the clock, as in "▶ 50.0 s  1× speed", for a screen that calls page_header itself. */
-const char *live_clock(struct stage *stage);
+const char *live_clock(struct frame_context *frame);
 /* Formats a simulated time as the clock shows it: "50.0 s" or "12:03:20". */
-const char *live_time(struct stage *stage, uint64_t time_ns);
+const char *live_time(struct frame_context *frame, uint64_t time_ns);
 
 /* Draws a caption in the top two rows of `body`, and removes them and one blank row from it. The
  * detail uses the second row, or follows the bold headline if it needs more room. If it still
@@ -44,21 +44,23 @@ void live_caption(struct canvas *canvas, struct rect *body, const char *headline
  * With `primary`, recover is the violet primary button whenever it applies, and the screen must
  * also bind `recover_keys`. */
 int live_fault_bar_rows(const struct canvas *canvas); /* 3 at 120x40 or larger, otherwise 1. */
-void live_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area, bool primary);
+void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                    bool primary);
 
 /* Returns the status of the open system, with its recent history and its faults as markers. Pass
  * it to status_bar_draw to draw it in a custom area. An area of 4 rows omits the sparklines. */
-struct status_bar live_status(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS]);
+struct status_bar live_status(struct frame_context *frame,
+                              struct ui_marker markers[UI_MAX_MARKERS]);
 /* Returns the number of rows that the prompt and a message of up to three rows cover at the
  * bottom of the body. */
 int live_foot_rows(const struct model *model, const struct canvas *canvas);
 /* Draws the status bar above those rows, and removes both from the bottom of `body`. The bar has
  * 5 rows at 120x40 or larger, and otherwise 2. */
-void live_status_bar(struct stage *stage, struct canvas *canvas, struct rect *body);
+void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct rect *body);
 
 /* Draws a heading and one meter for each resource, the busiest first. Returns the number of rows
  * used. */
-int live_utilization(struct stage *stage, struct canvas *canvas, struct rect area);
+int live_utilization(struct frame_context *frame, struct canvas *canvas, struct rect area);
 
 /* --- Events (live_events.c) ------------------------------------------------------------------- */
 
@@ -70,14 +72,15 @@ struct live_event {
     enum style style;       /* STYLE_BAD, STYLE_WARN, STYLE_GOOD or STYLE_TEXT. */
 };
 /* Lists at most `max` events up to the present, the newest first, and returns their number. */
-int live_events_collect(struct stage *stage, struct live_event *events, int max);
+int live_events_collect(struct frame_context *frame, struct live_event *events, int max);
 /* Draws the newest events, folding repeats into one line and omitting startup events. `heading`
  * adds the heading "Events" if there are any, and `log_key` adds the hint that `l` opens the
  * full log. Returns the number of rows used. */
-int live_events(struct stage *stage, struct canvas *canvas, struct rect area, bool heading,
+int live_events(struct frame_context *frame, struct canvas *canvas, struct rect area, bool heading,
                 bool log_key);
 /* Collects the latest faults and commands since `start_ns` as markers for a chart or a timeline.
  * Returns their number. */
-int live_markers(struct stage *stage, uint64_t start_ns, struct ui_marker markers[UI_MAX_MARKERS]);
+int live_markers(struct frame_context *frame, uint64_t start_ns,
+                 struct ui_marker markers[UI_MAX_MARKERS]);
 
 #endif

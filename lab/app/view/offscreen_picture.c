@@ -6,28 +6,28 @@
 
 #include <string.h>
 
-static void side_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static void side_draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     if (canvas->parts)
         canvas->parts->group = side;
-    stage->picture->draw(stage, side, canvas);
+    frame->picture->draw(frame, side, canvas);
 }
 
-void picture_draw_stage(struct stage *stage, struct canvas *canvas)
+void picture_draw_stage(struct frame_context *frame, struct canvas *canvas)
 {
-    if (stage->sides == 1 || stage->picture->whole) {
-        side_draw(stage, 0, canvas);
+    if (frame->sides == 1 || frame->picture->whole) {
+        side_draw(frame, 0, canvas);
         return;
     }
     /* Both halves are equally wide, so that equal amounts look equal. */
     int half = (canvas->columns - (canvas->large ? 4 : 2)) / 2;
-    for (unsigned side = 0; side < STAGE_SIDES; side++) {
+    for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++) {
         struct rect area = {1, side ? canvas->columns - half : 0, canvas->rows - 1, half};
         struct canvas part;
-        ui_heading(canvas, 0, area.column, half, stage->cases[side], NULL);
+        ui_heading(canvas, 0, area.column, half, frame->cases[side], NULL);
         if (!ui_part_begin(&part, canvas, area))
             continue;
-        side_draw(stage, side, &part);
+        side_draw(frame, side, &part);
         ui_part_end(&part, canvas, area);
     }
 }
@@ -49,7 +49,7 @@ static void headings_lower(struct canvas *canvas)
     }
 }
 
-bool offscreen_draw(struct offscreen *sketch, struct stage *stage, unsigned side,
+bool offscreen_draw(struct offscreen *sketch, struct frame_context *frame, unsigned side,
                     const struct canvas *like, int rows, int columns)
 {
     struct canvas *canvas = &sketch->canvas;
@@ -58,14 +58,14 @@ bool offscreen_draw(struct offscreen *sketch, struct stage *stage, unsigned side
         return false;
     canvas->parts = &sketch->parts;
     canvas->origin_row = canvas->origin_column = 0;
-    stage->bare = true;
-    stage->alone = side != OFFSCREEN_ALL_SIDES;
-    if (stage->alone)
-        side_draw(stage, side, canvas);
+    frame->bare = true;
+    frame->alone = side != OFFSCREEN_ALL_SIDES;
+    if (frame->alone)
+        side_draw(frame, side, canvas);
     else
-        picture_draw_stage(stage, canvas);
-    stage->bare = stage->alone = false;
-    if (side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole)
+        picture_draw_stage(frame, canvas);
+    frame->bare = frame->alone = false;
+    if (side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole)
         headings_lower(canvas);
     sketch->bottom = rows;
     while (sketch->bottom > 0 && canvas_is_blank(canvas, sketch->bottom - 1, 0))
@@ -81,10 +81,10 @@ void offscreen_release(struct offscreen *sketch)
     sketch->parts.count = sketch->top = sketch->bottom = 0;
 }
 
-int offscreen_rows(const struct stage *stage, unsigned side, int columns, int available)
+int offscreen_rows(const struct frame_context *frame, unsigned side, int columns, int available)
 {
-    bool headings = side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
-    return ui_min(available, stage->picture->rows ? stage->picture->rows(stage, columns)
+    bool headings = side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole;
+    return ui_min(available, frame->picture->rows ? frame->picture->rows(frame, columns)
                                                   : PICTURE_MAX_ROWS + headings);
 }
 
@@ -134,18 +134,18 @@ bool offscreen_has_boxes(const struct offscreen *sketch)
 
 /* --- A box as a row --------------------------------------------------------------------------- */
 
-static bool line_has_alarm(const struct stage *stage, const char *line)
+static bool line_has_alarm(const struct frame_context *frame, const char *line)
 {
-    const struct amount *amount = stage_amount_of(stage, line);
+    const struct amount *amount = frame_context_amount_of(frame, line);
     return amount && amount->alarm;
 }
 
-bool offscreen_box_has_alarm(const struct stage *stage, const struct ui_box *box)
+bool offscreen_box_has_alarm(const struct frame_context *frame, const struct ui_box *box)
 {
     for (int i = 0; i < UI_BOX_LINES; i++)
-        if (line_has_alarm(stage, box->lines[i]))
+        if (line_has_alarm(frame, box->lines[i]))
             return true;
-    return line_has_alarm(stage, box->legend);
+    return line_has_alarm(frame, box->legend);
 }
 
 static enum style meter_style(const struct ui_meter *meter)
@@ -158,18 +158,20 @@ bool offscreen_meter_has_alarm(const struct ui_meter *meter)
     return meter->used > 0 && (meter_style(meter) == STYLE_WARN || meter_style(meter) == STYLE_BAD);
 }
 
-static const char *meter_text(struct stage *stage, const struct ui_meter *meter)
+static const char *meter_text(struct frame_context *frame, const struct ui_meter *meter)
 {
     if (!meter->total || !meter->value)
         return NULL;
     enum style style = offscreen_meter_has_alarm(meter) ? meter_style(meter) : STYLE_TEXT;
-    return stage_print(stage, "%s%s" UI_STYLED("%s"), meter->label ? meter->label : "",
-                       meter->label ? " " : "", UI_LETTER(style | STYLE_BOLD), meter->value);
+    return frame_context_print(frame, "%s%s" UI_STYLED("%s"), meter->label ? meter->label : "",
+                               meter->label ? " " : "", UI_LETTER(style | STYLE_BOLD),
+                               meter->value);
 }
 
 /* Lists a box's lines of text, with the red and amber amounts first. Returns the number of
  * lines. */
-static int box_lines(struct stage *stage, const struct ui_box *box, int columns, const char **lines)
+static int box_lines(struct frame_context *frame, const struct ui_box *box, int columns,
+                     const char **lines)
 {
     int count = 0;
     /* A meter with an explicit style shows the box's main figure, rather than a resource's
@@ -178,27 +180,28 @@ static int box_lines(struct stage *stage, const struct ui_box *box, int columns,
     for (int alarms = 1; alarms >= 0; alarms--) {
         for (int i = 0; i < UI_BOX_LINES; i++) {
             const char *line = UI_FIT(columns, box->lines[i], box->short_lines[i]);
-            if (line[strspn(line, " ")] && line_has_alarm(stage, box->lines[i]) == alarms)
+            if (line[strspn(line, " ")] && line_has_alarm(frame, box->lines[i]) == alarms)
                 lines[count++] = line;
         }
-        if (alarms && line_has_alarm(stage, box->legend) && ui_width(box->legend) <= columns)
+        if (alarms && line_has_alarm(frame, box->legend) && ui_width(box->legend) <= columns)
             lines[count++] = box->legend;
-        const char *meter = UI_FIT(columns, meter_text(stage, &box->meter));
+        const char *meter = UI_FIT(columns, meter_text(frame, &box->meter));
         if (*meter && meter_leads == alarms)
             lines[count++] = meter;
     }
     return count;
 }
 
-int offscreen_row_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+int offscreen_row_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct ui_box *box, bool detailed)
 {
     const char *lines[UI_BOX_LINES + 2], *title = box->title ? box->title : "";
     if (box->state)
-        title = UI_FIT(area.columns, stage_print(stage, "%s " UI_BAD_BOLD("%s"), title, box->state),
-                       title);
+        title =
+            UI_FIT(area.columns,
+                   frame_context_print(frame, "%s " UI_BAD_BOLD("%s"), title, box->state), title);
     int end = area.column + area.columns, room = area.columns - ui_width(title) - 1;
-    int count = box_lines(stage, box, area.columns - 2, lines);
+    int count = box_lines(frame, box, area.columns - 2, lines);
     /* If the first line does not fit beside the title, it gets its own row. */
     int first = count && ui_width(lines[0]) > room;
     count = detailed ? count : ui_min(count, 1);
@@ -239,51 +242,51 @@ static bool boxes_look_alike(const struct ui_box *a, const struct ui_box *b)
     return alike;
 }
 
-bool picture_cases_look_alike(struct stage *stage)
+bool picture_cases_look_alike(struct frame_context *frame)
 {
-    static struct offscreen
-        sketches[STAGE_SIDES]; /* Static because they are too large for the web build's stack. */
+    static struct offscreen sketches[FRAME_CONTEXT_SIDES]; /* Static because they are too large for
+                                                              the web build's stack. */
     const struct ui_parts *left = &sketches[0].parts, *right = &sketches[1].parts;
-    size_t used = stage->used;
-    bool alike = stage->sides == STAGE_SIDES && !stage->picture->whole;
-    for (unsigned side = 0; side < STAGE_SIDES; side++)
+    size_t used = frame->used;
+    bool alike = frame->sides == FRAME_CONTEXT_SIDES && !frame->picture->whole;
+    for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
         alike =
-            alike && offscreen_draw(&sketches[side], stage, side, &(struct canvas){.large = true},
+            alike && offscreen_draw(&sketches[side], frame, side, &(struct canvas){.large = true},
                                     PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
     alike = alike && offscreen_has_boxes(&sketches[0]) && left->count == right->count;
     for (int i = 0; alike && i < left->count; i++)
         alike = boxes_look_alike(&left->list[i].box, &right->list[i].box);
-    for (unsigned side = 0; side < STAGE_SIDES; side++)
+    for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
         offscreen_release(&sketches[side]);
-    stage_rewind(stage, used);
+    frame_context_rewind(frame, used);
     return alike;
 }
 
-static int guess_draw(struct stage *stage, const struct canvas *like, struct canvas *canvas,
+static int guess_draw(struct frame_context *frame, const struct canvas *like, struct canvas *canvas,
                       struct rect area)
 {
     static struct offscreen sketch;
-    size_t used = stage->used;
-    bool was_open = stage->open;
-    stage->open = true;
-    unsigned side = picture_cases_look_alike(stage) ? 0 : OFFSCREEN_ALL_SIDES;
-    offscreen_draw(&sketch, stage, side, like, offscreen_rows(stage, side, area.columns, area.rows),
+    size_t used = frame->used;
+    bool was_open = frame->open;
+    frame->open = true;
+    unsigned side = picture_cases_look_alike(frame) ? 0 : OFFSCREEN_ALL_SIDES;
+    offscreen_draw(&sketch, frame, side, like, offscreen_rows(frame, side, area.columns, area.rows),
                    area.columns);
     int rows = sketch.bottom - sketch.top;
     if (canvas)
         offscreen_copy(&sketch, sketch.top, sketch.bottom, canvas, area);
     offscreen_release(&sketch);
-    stage->open = was_open;
-    stage_rewind(stage, used);
+    frame->open = was_open;
+    frame_context_rewind(frame, used);
     return rows;
 }
 
-int picture_draw_guess(struct stage *stage, struct canvas *canvas, struct rect area)
+int picture_draw_guess(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    return guess_draw(stage, canvas, canvas, area);
+    return guess_draw(frame, canvas, canvas, area);
 }
 
-int picture_guess_rows(struct stage *stage, const struct canvas *canvas, struct rect area)
+int picture_guess_rows(struct frame_context *frame, const struct canvas *canvas, struct rect area)
 {
-    return guess_draw(stage, canvas, NULL, area);
+    return guess_draw(frame, canvas, NULL, area);
 }

@@ -8,7 +8,7 @@
 #include "lab/app/view/picture_modes.h"
 #include "lab/tui/ui/picture_regions.h"
 
-#define OFFSCREEN_ALL_SIDES    STAGE_SIDES
+#define OFFSCREEN_ALL_SIDES    FRAME_CONTEXT_SIDES
 #define OFFSCREEN_MIN_ROWS     4
 #define OFFSCREEN_WIDE_COLUMNS 114 /* At this width, no picture leaves out a box. */
 
@@ -22,11 +22,11 @@ struct offscreen {
 /* Draws one side, or all sides with their headings, into `rows` by `columns` cells with the
  * display settings of `like`. The sketch must be zeroed or previously drawn. Returns false if
  * allocation fails. */
-bool offscreen_draw(struct offscreen *sketch, struct stage *stage, unsigned side,
+bool offscreen_draw(struct offscreen *sketch, struct frame_context *frame, unsigned side,
                     const struct canvas *like, int rows, int columns);
 void offscreen_release(struct offscreen *sketch);
 /* Returns the number of rows that a picture gets if `available` rows are free. */
-int offscreen_rows(const struct stage *stage, unsigned side, int columns, int available);
+int offscreen_rows(const struct frame_context *frame, unsigned side, int columns, int available);
 
 /* Turns the cells of `area` grey, except red ones and those in one of the `kept` areas. */
 void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count);
@@ -36,12 +36,12 @@ void offscreen_copy(const struct offscreen *sketch, int first, int end, struct c
 
 bool offscreen_has_boxes(const struct offscreen *sketch);
 /* Whether one of the box's amounts is red or amber, or is compared with one that was. */
-bool offscreen_box_has_alarm(const struct stage *stage, const struct ui_box *box);
+bool offscreen_box_has_alarm(const struct frame_context *frame, const struct ui_box *box);
 bool offscreen_meter_has_alarm(const struct ui_meter *meter);
 /* Draws a box as a single row, "title ──── most important line", for screens without room for
  * boxes. With `detailed`, the box's other lines follow. Returns the number of rows. If `canvas`
  * is NULL, it only counts them. */
-int offscreen_row_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+int offscreen_row_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct ui_box *box, bool detailed);
 
 #endif

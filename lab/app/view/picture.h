@@ -29,10 +29,10 @@ static inline struct tally tally_none(const char *why)
 
 struct picture {
     const char *name;
-    void (*draw)(struct stage *stage, unsigned side, struct canvas *canvas);
+    void (*draw)(struct frame_context *frame, unsigned side, struct canvas *canvas);
     /* Computes the running number. If this is NULL or returns false, the metric that answers the
      * question is used. */
-    bool (*count)(struct stage *stage, unsigned side, struct tally *tally);
+    bool (*count)(struct frame_context *frame, unsigned side, struct tally *tally);
     const char *unit; /* The unit of the "lost" count, if it differs from the question's unit. */
     bool whole;       /* The picture draws both cases itself. */
     /* The picture and the events beside it refer to data stores by their host names. */
@@ -40,12 +40,12 @@ struct picture {
     unsigned records;   /* The data that must be recorded for this picture, such as RECORDS_WIRE. */
     bool has_time_axis; /* The Explore step draws no timeline below this picture. */
     /* How many items the learner can select in Explore (stage.selected). May be NULL. */
-    unsigned (*count_items)(const struct stage *stage);
+    unsigned (*count_items)(const struct frame_context *frame);
     /* Returns the number of rows needed by a picture that cannot omit detail. May be NULL. */
-    int (*rows)(const struct stage *stage, int columns);
+    int (*rows)(const struct frame_context *frame, int columns);
 };
 
 /* Draws stage->picture on the whole canvas.  Two cases get a half and a heading each. */
-void picture_draw_stage(struct stage *stage, struct canvas *canvas);
+void picture_draw_stage(struct frame_context *frame, struct canvas *canvas);
 
 #endif

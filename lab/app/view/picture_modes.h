@@ -19,10 +19,10 @@
 /* --- Guess ------------------------------------------------------------------------------------ */
 
 /* Hides whatever would reveal the mechanism, and draws cases that look alike only once. */
-int picture_draw_guess(struct stage *stage, struct canvas *canvas, struct rect area);
-int picture_guess_rows(struct stage *stage, const struct canvas *canvas, struct rect area);
+int picture_draw_guess(struct frame_context *frame, struct canvas *canvas, struct rect area);
+int picture_guess_rows(struct frame_context *frame, const struct canvas *canvas, struct rect area);
 /* Whether there are two cases whose pictures differ at most in their running numbers. */
-bool picture_cases_look_alike(struct stage *stage);
+bool picture_cases_look_alike(struct frame_context *frame);
 
 /* --- Why -------------------------------------------------------------------------------------- */
 
@@ -39,21 +39,21 @@ struct callout_layout {
 
 /* Draws the cases that the callouts name, or all cases if they name none.  Everything that no
  * callout points at is grey, except red.  With a `count` of 0, the picture keeps its colors. */
-struct callout_layout picture_draw_callouts(struct stage *stage, struct canvas *canvas,
+struct callout_layout picture_draw_callouts(struct frame_context *frame, struct canvas *canvas,
                                             struct rect area,
                                             const struct picture_callout *callouts, int count);
-struct callout_layout picture_callout_rows(struct stage *stage, const struct canvas *canvas,
+struct callout_layout picture_callout_rows(struct frame_context *frame, const struct canvas *canvas,
                                            struct rect area, const struct picture_callout *callouts,
                                            int count);
 
 /* --- Fix -------------------------------------------------------------------------------------- */
 
-/* Draws one case of `stage` against the same case of `baseline`, which is "No change" at the same
+/* Draws one case of `frame` against the same case of `baseline`, which is "No change" at the same
  * moment.  Its red and amber amounts read "1,480 → 0".  To draw "No change" itself, pass NULL as
  * the baseline.  `side` is 0 unless the stages have two cases. */
-int picture_draw_compared(struct stage *stage, struct stage *baseline, unsigned side,
-                          struct canvas *canvas, struct rect area);
-int picture_compared_rows(struct stage *stage, struct stage *baseline, unsigned side,
-                          const struct canvas *canvas, struct rect area);
+int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
+                          unsigned side, struct canvas *canvas, struct rect area);
+int picture_compared_rows(struct frame_context *frame, struct frame_context *baseline,
+                          unsigned side, const struct canvas *canvas, struct rect area);
 
 #endif

@@ -312,41 +312,42 @@ static void line_draw(struct canvas *canvas, struct rect area, const struct layo
 }
 
 /* Draws the titles and the legend, and returns the first row for the steps. */
-static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static int frames_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct layout *layout, const struct race_replay *collision)
 {
-    const enum language language = stage->model->language;
+    const enum language language = frame->model->language;
     unsigned bars = 0;
     for (int i = 0; i < layout->count; i++)
         bars |= 1u << layout->lines[i].bars[0] | 1u << layout->lines[i].bars[1];
     const char *legends[] = {
-        stage_print(stage, "%s%s%s",
-                    bars >> BAR_HOLDS_LOCK & 1
-                        ? tr(language, UI_FLOW("┃") " holds lock", UI_FLOW("┃") " 락 보유")
-                        : "",
-                    (bars >> BAR_HOLDS_LOCK) == 3 ? "  " : "",
-                    bars >> BAR_WAITS ? tr(language, UI_WARN("┊") " waits", UI_WARN("┊") " 대기")
-                                      : ""),
+        frame_context_print(
+            frame, "%s%s%s",
+            bars >> BAR_HOLDS_LOCK & 1
+                ? tr(language, UI_FLOW("┃") " holds lock", UI_FLOW("┃") " 락 보유")
+                : "",
+            (bars >> BAR_HOLDS_LOCK) == 3 ? "  " : "",
+            bars >> BAR_WAITS ? tr(language, UI_WARN("┊") " waits", UI_WARN("┊") " 대기") : ""),
         layout->omitted
-            ? stage_print(
-                  stage,
+            ? frame_context_print(
+                  frame,
                   tr(language, layout->stacked ? "%d omitted" : "steps omitted: %d", "%d단계 생략"),
                   layout->omitted)
             : ""};
     for (int side = 0; side < 2 && collision->sides[side].title[0]; side++) {
         const char *process = collision->sides[side].process;
         const char *legend = legends[collision->sides[1].title[0] ? side : layout->omitted != 0];
-        const char *tag =
-            stage_print(stage, tr(language, layout->indent > 3 ? "on %s" : "%s", "%s"), process);
+        const char *tag = frame_context_print(
+            frame, tr(language, layout->indent > 3 ? "on %s" : "%s", "%s"), process);
         const char *name = collision->sides[side].title;
         if (!layout->stacked && strcmp(process, collision->sides[!side].process) != 0 &&
             ui_width(name) + ui_width(tag) + 9 > layout->box_columns)
             /* The process name takes priority over the request's title. */
-            name = stage_print(stage, "%c", 'A' + side);
+            name = frame_context_print(frame, "%c", 'A' + side);
         if (layout->stacked)
-            ui_text_ellipsis(
-                canvas, area.row + side, area.column, area.column + area.columns, STYLE_STRONG,
-                stage_print(stage, "%s  " UI_MUTED("%s"), collision->sides[side].title, tag));
+            ui_text_ellipsis(canvas, area.row + side, area.column, area.column + area.columns,
+                             STYLE_STRONG,
+                             frame_context_print(frame, "%s  " UI_MUTED("%s"),
+                                                 collision->sides[side].title, tag));
         else
             ui_frame(canvas,
                      (struct rect){area.row,
@@ -359,10 +360,10 @@ static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect a
     if (layout->stacked) {
         ui_text_ellipsis(canvas, area.row + 2, area.column + TIME_COLUMNS,
                          area.column + area.columns, STYLE_MUTED,
-                         stage_print(stage, "AB → %s", title));
-        ui_text(
-            canvas, area.row + layout->height - 1, area.column, 0, STYLE_MUTED,
-            UI_FIT(area.columns, stage_print(stage, "%s  %s", legends[0], legends[1]), legends[1]));
+                         frame_context_print(frame, "AB → %s", title));
+        ui_text(canvas, area.row + layout->height - 1, area.column, 0, STYLE_MUTED,
+                UI_FIT(area.columns, frame_context_print(frame, "%s  %s", legends[0], legends[1]),
+                       legends[1]));
         return area.row + 3;
     }
     const int column = area.column + TIME_COLUMNS + layout->box_columns;
@@ -372,7 +373,7 @@ static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect a
     return area.row + 1;
 }
 
-void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void collision_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     const struct race_replay *collision)
 {
     struct layout layout;
@@ -381,11 +382,11 @@ void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area
         return;
     const bool in_seconds = layout.lines[layout.count - 1].row->time_ns >= SECOND_NS;
     const int time_end = area.column + TIME_COLUMNS - 1;
-    struct rect rest = {frames_draw(stage, canvas, area, &layout, collision), time_end + 1, 0,
+    struct rect rest = {frames_draw(frame, canvas, area, &layout, collision), time_end + 1, 0,
                         area.columns - TIME_COLUMNS};
     char time[24] = "", previous[24];
     ui_right(canvas, rest.row - 1, time_end, STYLE_MUTED,
-             in_seconds ? tr(stage->model->language, "s", "초") : "ms");
+             in_seconds ? tr(frame->model->language, "s", "초") : "ms");
     for (const struct line *line = layout.lines; line < layout.lines + layout.count; line++) {
         memcpy(previous, time, sizeof time);
         /* Times in seconds use the run's clock, but times in milliseconds are relative to the

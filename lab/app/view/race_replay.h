@@ -33,7 +33,7 @@ const struct race_replay *collision_view_read(struct collision_view *view,
 
 /* Returns the height of the drawing, which omits minor steps to stay within `max_rows`. */
 int collision_rows(const struct race_replay *collision, int columns, int max_rows);
-void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void collision_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     const struct race_replay *collision);
 
 /* --- Shared with race_replay_summary.c ----------------------------------------------------------

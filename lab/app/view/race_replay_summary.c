@@ -33,7 +33,7 @@ struct summary_step {
 };
 
 struct summary_layout {
-    struct stage *stage;
+    struct frame_context *frame;
     const struct race_replay *collision;
     bool stacked, greyed, all_found;
     int padding, indent, box_columns, middle_columns, text_columns, rows, count;
@@ -185,11 +185,11 @@ static const char *step_text(const struct summary_layout *layout, const struct s
                                   : row.tone == NOTE_WAITS    ? STYLE_WARN
                                                               : STYLE_MUTED;
     if (layout->stacked && row.arrow == ARROW_WRITE)
-        code = stage_print(layout->stage, "%s " UI_TEXT("→ %s"), code, row.shared);
+        code = frame_context_print(layout->frame, "%s " UI_TEXT("→ %s"), code, row.shared);
     const bool fits = ui_width(code) + 2 + ui_width(note) <= layout->text_columns;
     const char *separator = !code[0] || !note[0] ? "" : fits ? "  " : "\n";
-    return stage_print(layout->stage, UI_STYLED("%s") "%s" UI_STYLED("%s"), UI_LETTER(plain), code,
-                       separator, UI_LETTER(note_style), note);
+    return frame_context_print(layout->frame, UI_STYLED("%s") "%s" UI_STYLED("%s"),
+                               UI_LETTER(plain), code, separator, UI_LETTER(note_style), note);
 }
 
 static int callout_columns(const struct summary_layout *layout)
@@ -248,13 +248,13 @@ static struct summary_step *lowest_ranked_step(struct summary_layout *layout)
     return lowest;
 }
 
-static struct summary_layout *summary_lay_out(struct stage *stage, const struct canvas *canvas,
-                                              struct rect area,
+static struct summary_layout *summary_lay_out(struct frame_context *frame,
+                                              const struct canvas *canvas, struct rect area,
                                               const struct collision_summary *summary)
 {
     /* Static because it is too large for the web build's stack. */
     static struct summary_layout layout;
-    layout.stage = stage;
+    layout.frame = frame;
     layout.collision = summary->collision;
     layout.greyed = summary->callout_count > 0;
     choose_steps(&layout, summary);
@@ -275,13 +275,13 @@ static struct summary_layout *summary_lay_out(struct stage *stage, const struct 
     return &layout;
 }
 
-struct callout_layout collision_summary_rows(struct stage *stage, const struct canvas *canvas,
-                                             struct rect area,
+struct callout_layout collision_summary_rows(struct frame_context *frame,
+                                             const struct canvas *canvas, struct rect area,
                                              const struct collision_summary *summary)
 {
-    const size_t used = stage->used;
-    const struct summary_layout *layout = summary_lay_out(stage, canvas, area, summary);
-    stage_rewind(stage, used);
+    const size_t used = frame->used;
+    const struct summary_layout *layout = summary_lay_out(frame, canvas, area, summary);
+    frame_context_rewind(frame, used);
     return (struct callout_layout){layout->rows, layout->all_found};
 }
 
@@ -298,18 +298,19 @@ static int box_column(const struct summary_layout *layout, enum race_replay_side
 static void draw_boxes(const struct summary_layout *layout, struct canvas *canvas)
 {
     const struct race_replay *collision = layout->collision;
-    const enum language language = layout->stage->model->language;
+    const enum language language = layout->frame->model->language;
     const bool is_pair = collision->sides[RACE_REPLAY_B].title[0] != 0;
     /* The processes are part of the cause only if they differ. */
     const bool names_processes =
         is_pair && strcmp(collision->sides[0].process, collision->sides[1].process) != 0;
     for (int side = 0; side <= is_pair; side++) {
-        const char *title = !is_pair ? tr(language, "request", "요청")
-                                     : stage_print(layout->stage,
-                                                   side && collision->is_retry
-                                                       ? tr(language, "retry %c", "재시도 %c")
-                                                       : tr(language, "request %c", "요청 %c"),
-                                                   'A' + side);
+        const char *title = !is_pair
+                                ? tr(language, "request", "요청")
+                                : frame_context_print(layout->frame,
+                                                      side && collision->is_retry
+                                                          ? tr(language, "retry %c", "재시도 %c")
+                                                          : tr(language, "request %c", "요청 %c"),
+                                                      'A' + side);
         ui_frame(canvas,
                  (struct rect){0, box_column(layout, (enum race_replay_side)side), layout->rows,
                                layout->box_columns},
@@ -385,7 +386,7 @@ static void draw_step(const struct summary_layout *layout, struct canvas *canvas
 /* If a read finds a value that neither request wrote, other requests have changed it meanwhile. */
 static void draw_other_updates(const struct summary_layout *layout, struct canvas *canvas)
 {
-    const char *label = UI_FIT(layout->middle_columns, tr(layout->stage->model->language,
+    const char *label = UI_FIT(layout->middle_columns, tr(layout->frame->model->language,
                                                           "other updates", "다른 요청의 갱신"));
     const struct summary_step *arrow = NULL, *previous = NULL;
     for (const struct summary_step *step = layout->steps; step < layout->steps + layout->count;
@@ -404,10 +405,10 @@ static void draw_other_updates(const struct summary_layout *layout, struct canva
     }
 }
 
-void collision_summary_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void collision_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                             const struct collision_summary *summary)
 {
-    const struct summary_layout *layout = summary_lay_out(stage, canvas, area, summary);
+    const struct summary_layout *layout = summary_lay_out(frame, canvas, area, summary);
     struct canvas part;
     int number = 0;
     area.rows = ui_min(area.rows, layout->rows);
@@ -415,7 +416,7 @@ void collision_summary_draw(struct stage *stage, struct canvas *canvas, struct r
         return;
     if (layout->stacked) {
         ui_heading(&part, 0, 0, area.columns, NULL,
-                   stage_print(stage, "→ %s", layout->collision->shared_title));
+                   frame_context_print(frame, "→ %s", layout->collision->shared_title));
     } else {
         draw_boxes(layout, &part);
         draw_side_bar(layout, &part, RACE_REPLAY_A);

@@ -18,10 +18,10 @@ struct collision_summary {
 
 /* Both functions omit minor steps to fit the area. The returned height exceeds the area if the
  * required steps alone do not fit. */
-struct callout_layout collision_summary_rows(struct stage *stage, const struct canvas *canvas,
-                                             struct rect area,
+struct callout_layout collision_summary_rows(struct frame_context *frame,
+                                             const struct canvas *canvas, struct rect area,
                                              const struct collision_summary *summary);
-void collision_summary_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void collision_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                             const struct collision_summary *summary);
 
 #endif

@@ -141,21 +141,21 @@ static enum status_unit asked_wrong_unit(const struct question *question)
     return asked;
 }
 
-struct status_bar status_bar_of(const struct stage *stage)
+struct status_bar status_bar_of(const struct frame_context *frame)
 {
-    struct status_bar bar = {.language = stage->model->language,
-                             .case_count = stage->sides > 1 ? 2 : 1,
-                             .stage = stage,
-                             .paused = stage->beat == 0,
-                             .wrong_unit = asked_wrong_unit(stage->now.question)};
+    struct status_bar bar = {.language = frame->model->language,
+                             .case_count = frame->sides > 1 ? 2 : 1,
+                             .stage = frame,
+                             .paused = frame->beat == 0,
+                             .wrong_unit = asked_wrong_unit(frame->now.question)};
     for (unsigned i = 0; i < bar.case_count; i++)
-        bar.cases[i] = (struct status_case){&stage->looks[i]->status,
-                                            &stage->looks[i]->tracks.status, stage->cases[i]};
+        bar.cases[i] = (struct status_case){&frame->looks[i]->status,
+                                            &frame->looks[i]->tracks.status, frame->cases[i]};
     /* A question may also count seconds or connections, which are never the unit of lost data. */
-    if (stage->unit &&
-        (strcmp(stage->unit, "orders") == 0 || strcmp(stage->unit, "messages") == 0) &&
+    if (frame->unit &&
+        (strcmp(frame->unit, "orders") == 0 || strcmp(frame->unit, "messages") == 0) &&
         bar.cases[0].status->lost_unit != STATUS_DELIVERIES)
-        bar.lost_unit = stage->unit;
+        bar.lost_unit = frame->unit;
     return bar;
 }
 

@@ -14,7 +14,7 @@
 #define STATUS_SLOW_NS(goal_ns) ((goal_ns) / 5 * 4)
 
 struct look;
-struct stage;
+struct frame_context;
 
 struct status_bar {
     enum language language;
@@ -30,7 +30,7 @@ struct status_bar {
     bool one_row;
     bool paused; /* The picture shows a single instant, so the utilization is instantaneous too. */
     bool measuring; /* The last second began before an event, so its throughput is withheld. */
-    const struct stage *stage;   /* If it is set, components are named as in its picture. */
+    const struct frame_context *stage; /* If it is set, components are named as in its picture. */
     const char *lost_unit;       /* "orders" or "messages". NULL selects the system's own unit. */
     enum status_unit wrong_unit; /* If it is set, a zero appears as "wrong" in this unit. */
     uint64_t latency_goal_ns;    /* 0 means 200 ms. */
@@ -43,7 +43,7 @@ struct status_bar {
 };
 
 /* Returns a bar for the stage's cases. The caller may then set the optional members. */
-struct status_bar status_bar_of(const struct stage *stage);
+struct status_bar status_bar_of(const struct frame_context *stage);
 
 /* Returns the number of rows that the bar uses at the bottom of page_body, including padding.
  * This is 2 on a phone and at 80x24, and 5 at 120x40 or larger. On screens of 56 rows or more,

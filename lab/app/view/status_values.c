@@ -216,7 +216,7 @@ static const char *owner_name(const struct status_bar *bar, const struct system_
     for (unsigned i = 0; bar->component_names && i < bar->stage->sides; i++)
         if (status == &bar->stage->looks[i]->status)
             return status_component_name(bar->stage->looks[i], peak->component);
-    return bar->stage ? stage_display_name(bar->stage, name) : name;
+    return bar->stage ? frame_context_display_name(bar->stage, name) : name;
 }
 
 /* Korean puts the name before the amount. `owner` may be empty. */

@@ -17,20 +17,21 @@ struct card {
 };
 
 /* Describes the selected requirement, which must have a verdict. */
-static struct card describe_requirement_card(struct stage *stage, enum language language)
+static struct card describe_requirement_card(struct frame_context *frame, enum language language)
 {
-    const struct design *design = design_of(stage->model);
+    const struct design *design = design_of(frame->model);
     uint32_t need = design->cursor - 1;
     const struct brief_finding *finding = &design->result.needs[need];
     char found[LINE_BYTES] = "";
     brief_finding_add(&TEXT(found), design->brief, &design->result, need, language);
     if (finding->held)
         return (struct card){tr(language, "This requirement passes", "통과한 요구 사항"),
-                             stage_print(stage, "%s", found), NULL, NULL};
-    return (struct card){
-        tr(language, "Why this requirement fails", "실패한 이유"), stage_print(stage, "%s", found),
-        brief_failure_reason(design->brief, &design->result, need, language),
-        finding->since_ns != TIME_NEVER ? &design->result.runs[finding->run] : NULL};
+                             frame_context_print(frame, "%s", found), NULL, NULL};
+    return (struct card){tr(language, "Why this requirement fails", "실패한 이유"),
+                         frame_context_print(frame, "%s", found),
+                         brief_failure_reason(design->brief, &design->result, need, language),
+                         finding->since_ns != TIME_NEVER ? &design->result.runs[finding->run]
+                                                         : NULL};
 }
 
 static struct card describe_progress(const struct design *design, enum language language)
@@ -45,9 +46,9 @@ static struct card describe_progress(const struct design *design, enum language 
                          NULL, design->result.run_count ? run : NULL};
 }
 
-static struct card describe(struct stage *stage)
+static struct card describe(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct design *design = design_of(model);
     enum language language = model->language;
     enum need_verdict verdict = trials_verdict(model, design->cursor);
@@ -55,14 +56,15 @@ static struct card describe(struct stage *stage)
     if (trials_are_running(model))
         return describe_progress(design, language);
     if (design->shows_hint)
-        return (struct card){stage_print(stage, tr(language, "Hint %u", "힌트 %u"), design->hint),
-                             design_hint(model, design->hint - 1), NULL, NULL};
+        return (struct card){
+            frame_context_print(frame, tr(language, "Hint %u", "힌트 %u"), design->hint),
+            design_hint(model, design->hint - 1), NULL, NULL};
     if (trials_next_step(model) == DESIGN_REVIEW) {
         brief_sum_add(&TEXT(sum), design->brief, &design->result, language);
         return (struct card){tr(language, "Result", "결과"),
                              tr(language, UI_GOOD_BOLD("✓ Your design passes."),
                                 UI_GOOD_BOLD("✓ 설계가 통과했습니다.")),
-                             stage_print(stage, "%s", sum), NULL};
+                             frame_context_print(frame, "%s", sum), NULL};
     }
     if (!design->cursor && verdict == FAILS)
         return (struct card){
@@ -75,7 +77,7 @@ static struct card describe(struct stage *stage)
                "배치하세요."),
             NULL};
     if (design->cursor && verdict != NOT_VERIFIED)
-        return describe_requirement_card(stage, language);
+        return describe_requirement_card(frame, language);
     return (struct card){
         tr(language, "Next step", "다음 단계"),
         tr(language, "Change the system until every requirement passes.",
@@ -91,12 +93,12 @@ static struct card describe(struct stage *stage)
         NULL};
 }
 
-static const char *trial_name(struct stage *stage, const struct brief_run *run)
+static const char *trial_name(struct frame_context *frame, const struct brief_run *run)
 {
-    enum language language = stage->model->language;
-    return stage_print(
-        stage, *run->part ? "%s: %s (%s)" : "%s: %s", tr(language, "trial", "테스트"),
-        design_of(stage->model)->brief->trials[run->trial].title[language], run->part);
+    enum language language = frame->model->language;
+    return frame_context_print(
+        frame, *run->part ? "%s: %s (%s)" : "%s: %s", tr(language, "trial", "테스트"),
+        design_of(frame->model)->brief->trials[run->trial].title[language], run->part);
 }
 
 static const char *event_label(const struct trial_event *event, enum language language)
@@ -107,15 +109,15 @@ static const char *event_label(const struct trial_event *event, enum language la
 
 /* Draws a trial's timeline. The events are its `at TIME COMMAND` lines, and the track is red
  * during a fault and after the requirement fails. */
-static void draw_timeline(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_timeline(struct frame_context *frame, struct canvas *canvas, struct rect area,
                           const struct brief_run *run)
 {
-    const struct design *design = design_of(stage->model);
+    const struct design *design = design_of(frame->model);
     struct ui_marker events[UI_MAX_MARKERS];
     uint64_t failed_ns = design->result.needs[design->cursor - 1].since_ns;
     bool shown = design->replays && run == &design->result.runs[design->replayed_run];
     int count = 0;
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     const char *lines = design->brief->trials[run->trial].lines;
     for (struct trial_event event; count < UI_MAX_MARKERS && trials_next_event(&lines, &event);)
         events[count++] = (struct ui_marker){event.at_ns, event_label(&event, language), NULL,
@@ -124,7 +126,7 @@ static void draw_timeline(struct stage *stage, struct canvas *canvas, struct rec
     bool recovers = count > 1 && events[0].style == STYLE_BAD && events[1].style == STYLE_GOOD;
     if (recovers)
         spans[1] = (struct ui_span){(uint64_t)events[0].at, (uint64_t)events[1].at, STYLE_BAD};
-    uint64_t now_ns = shown ? stage->model->look.now_ns : failed_ns;
+    uint64_t now_ns = shown ? frame->model->look.now_ns : failed_ns;
     ui_timeline(canvas, area,
                 &(struct ui_timeline){.now_ns = now_ns < run->end_ns ? now_ns : run->end_ns,
                                       .end_ns = run->end_ns,
@@ -132,12 +134,13 @@ static void draw_timeline(struct stage *stage, struct canvas *canvas, struct rec
                                       .event_count = count,
                                       .spans = spans,
                                       .span_count = 1 + recovers,
-                                      .language = stage->model->language});
+                                      .language = frame->model->language});
 }
 
-static void draw_progress(struct stage *stage, struct canvas *canvas, int row, struct rect area)
+static void draw_progress(struct frame_context *frame, struct canvas *canvas, int row,
+                          struct rect area)
 {
-    const struct brief_result *result = &design_of(stage->model)->result;
+    const struct brief_result *result = &design_of(frame->model)->result;
     uint64_t done_ms = 0, total_ms = 1;
     for (const struct brief_run *run = result->runs; run < result->runs + result->run_count;
          run++) {
@@ -146,7 +149,7 @@ static void draw_progress(struct stage *stage, struct canvas *canvas, int row, s
     }
     ui_meter(canvas, row, area.column, area.columns,
              &(struct ui_meter){
-                 .value = stage_print(stage, "%u%%", (unsigned)(100 * done_ms / total_ms)),
+                 .value = frame_context_print(frame, "%u%%", (unsigned)(100 * done_ms / total_ms)),
                  .used = (int64_t)done_ms,
                  .total = (int64_t)total_ms,
                  .style = STYLE_FLOW});
@@ -187,32 +190,32 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
             &(struct ui_button){"h", tr(model->language, "Hint", "힌트"), .padded = canvas->large});
 }
 
-void design_card_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
+void design_card_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    const struct model *model = stage->model;
-    const struct card card = describe(stage);
+    const struct model *model = frame->model;
+    const struct card card = describe(frame);
     bool large = canvas->large, verifying = trials_are_running(model);
     struct rect area = live_take_last_rows(body, large ? CARD_ROWS : TEXT_ROWS + 1);
     if (large)
         area = ui_frame(canvas, area, 3,
                         &(struct ui_frame){.title = card.title,
-                                           .tag = card.run ? trial_name(stage, card.run) : NULL,
+                                           .tag = card.run ? trial_name(frame, card.run) : NULL,
                                            .border = STYLE_YOU});
     live_take_rows(&area, large);
     /* The headline has its own row if the detail still fits below it. */
-    const char *text =
-        stage_print(stage, UI_STRONG("%s") "\n%s", card.headline, card.detail ? card.detail : "");
+    const char *text = frame_context_print(frame, UI_STRONG("%s") "\n%s", card.headline,
+                                           card.detail ? card.detail : "");
     if (ui_paragraph_rows(area.columns, text) > TEXT_ROWS)
-        text = stage_print(stage, UI_STRONG("%s") " %s", card.headline,
-                           card.detail ? card.detail : "");
+        text = frame_context_print(frame, UI_STRONG("%s") " %s", card.headline,
+                                   card.detail ? card.detail : "");
     ui_paragraph(canvas, live_take_rows(&area, TEXT_ROWS), 0, STYLE_TEXT, text);
     if (verifying) {
-        draw_progress(stage, canvas, area.row + large, area);
+        draw_progress(frame, canvas, area.row + large, area);
         return;
     }
     draw_buttons(model, canvas, area.row + large, area.column);
     if (large && card.run)
-        draw_timeline(stage, canvas,
+        draw_timeline(frame, canvas,
                       (struct rect){area.row, area.column + area.columns - TIMELINE_COLUMNS, 3,
                                     TIMELINE_COLUMNS},
                       card.run);

@@ -11,12 +11,12 @@
 
 enum { MIN_MAP_ROWS = 5, LOW_MAP_ROWS = 7, ROOMY_MAP_ROWS = 9, TEXT_COLUMNS = 92 };
 
-const char *design_amount(struct stage *stage, uint64_t amount)
+const char *design_amount(struct frame_context *frame, uint64_t amount)
 {
     char words[64] = "";
-    money_add_amount(&TEXT(words), amount, brief_is_in_won(design_of(stage->model)->brief),
-                     stage->model->language);
-    return stage_print(stage, "%s", words);
+    money_add_amount(&TEXT(words), amount, brief_is_in_won(design_of(frame->model)->brief),
+                     frame->model->language);
+    return frame_context_print(frame, "%s", words);
 }
 
 /* The trials measure after warm-up, so the numbers from a slow start would seem to contradict a
@@ -42,10 +42,10 @@ static bool is_recovering(const struct model *model, struct trial_event *event)
 }
 
 /* The first component on each paid host shows the host's price, in the currency of the budget. */
-static void add_price(struct stage *stage, const struct part *part, struct ui_box *box)
+static void add_price(struct frame_context *frame, const struct part *part, struct ui_box *box)
 {
-    const struct look *look = &stage->model->look;
-    const struct brief *brief = design_of(stage->model)->brief;
+    const struct look *look = &frame->model->look;
+    const struct brief *brief = design_of(frame->model)->brief;
     const struct part *host = NULL;
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
         if (other->id == part->machine)
@@ -57,7 +57,7 @@ static void add_price(struct stage *stage, const struct part *part, struct ui_bo
                                     : NULL;
     if (price)
         box->legend =
-            design_amount(stage, brief_is_in_won(brief) ? price->month.won : price->month.cents);
+            design_amount(frame, brief_is_in_won(brief) ? price->month.won : price->month.cents);
 }
 
 static bool is_named_by_card(const struct model *model, const struct part *host)
@@ -88,9 +88,10 @@ static bool raise_host_line(const struct part *part, struct ui_box *box)
     return true;
 }
 
-static void edit_box(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
+static void edit_box(void *user, struct frame_context *frame, const struct part *part,
+                     struct ui_box *box)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct design *design = design_of(model);
     const struct part *host = NULL;
     struct trial_event event;
@@ -102,7 +103,7 @@ static void edit_box(void *user, struct stage *stage, const struct part *part, s
     for (uint32_t i = 0; i < model->look.part_count; i++)
         host = model->look.parts[i].id == part->machine ? &model->look.parts[i] : host;
     if (!design->replays) {
-        add_price(stage, part, box);
+        add_price(frame, part, box);
         if (host && is_named_by_card(model, host) && !raise_host_line(part, box))
             box->tag = host->name;
     } else if (host && strcmp(host->name, design->result.runs[design->replayed_run].part) == 0) {
@@ -151,12 +152,12 @@ static const char *status_note(const struct model *model)
               "구성도와 아래 수치는 검증이 아닌 현재 실행 기준입니다.");
 }
 
-static const char *recovery_words(struct stage *stage, const struct trial_event *event)
+static const char *recovery_words(struct frame_context *frame, const struct trial_event *event)
 {
-    const struct design *design = design_of(stage->model);
-    enum language language = stage->model->language;
-    return stage_print(
-        stage,
+    const struct design *design = design_of(frame->model);
+    enum language language = frame->model->language;
+    return frame_context_print(
+        frame,
         event->verb->target == ACTS_ON_HOST && (event->verb->flags & VERB_STARTS)
             ? tr(language, "Power returned to %s at %u s.", "%s 전원이 %u초에 복구됐습니다.")
             : tr(language, "The fault on %s ended at %u s.", "%s 장애가 %u초에 끝났습니다."),
@@ -164,9 +165,9 @@ static const char *recovery_words(struct stage *stage, const struct trial_event 
         (unsigned)((uint64_t)event->at_ns / SECOND_NS));
 }
 
-static void draw_status(struct stage *stage, struct canvas *canvas, struct rect *body)
+static void draw_status(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     struct rect area = live_take_last_rows(body, status_bar_rows(canvas));
     const char *note = status_note(model);
     struct trial_event event;
@@ -185,39 +186,39 @@ static void draw_status(struct stage *stage, struct canvas *canvas, struct rect 
                 ? tr(model->language,
                      "Warming up. Rates, latency and CPU appear after 3 s of simulated time.",
                      "워밍업 중입니다. 처리량, 응답 시간, CPU는 시뮬레이션 3초부터 표시합니다.")
-                : stage_print(stage,
-                              tr(model->language, "%s Rates appear 3 s later.",
-                                 "%s 처리량은 그 3초 뒤부터 표시합니다."),
-                              recovery_words(stage, &event)));
+                : frame_context_print(frame,
+                                      tr(model->language, "%s Rates appear 3 s later.",
+                                         "%s 처리량은 그 3초 뒤부터 표시합니다."),
+                                      recovery_words(frame, &event)));
         return;
     }
     if (note)
         ui_text(canvas, live_take_last_rows(body, 1).row, area.column, 0, STYLE_MUTED, note);
     struct ui_marker markers[UI_MAX_MARKERS];
-    const struct status_bar status = live_status(stage, markers);
+    const struct status_bar status = live_status(frame, markers);
     status_bar_draw(canvas, area, &status);
 }
 
-static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect *body)
+static void draw_caption(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    struct system_caption now = caption_of_system(stage, 0, body->columns, true);
-    const char *asks = design_of(stage->model)->brief->text[stage->model->language].asks;
+    struct system_caption now = caption_of_system(frame, 0, body->columns, true);
+    const char *asks = design_of(frame->model)->brief->text[frame->model->language].asks;
     struct trial_event event;
-    if (is_recovering(stage->model, &event))
-        live_caption(canvas, body, recovery_words(stage, &event), "");
-    else if (design_of(stage->model)->replays || !asks)
+    if (is_recovering(frame->model, &event))
+        live_caption(canvas, body, recovery_words(frame, &event), "");
+    else if (design_of(frame->model)->replays || !asks)
         live_caption(canvas, body, now.headline, now.detail);
-    else if (trials_are_running(stage->model))
+    else if (trials_are_running(frame->model))
         live_caption(canvas, body, asks, "");
-    else if (design_of(stage->model)->tried && is_warming_up(stage->model))
+    else if (design_of(frame->model)->tried && is_warming_up(frame->model))
         live_caption(canvas, body, asks,
-                     tr(stage->model->language,
+                     tr(frame->model->language,
                         "The diagram and the clock show a new run, not the verification.",
                         "구성도는 검증 결과가 아니라 새로 시작한 시뮬레이션을 보여 줍니다."));
     else
         live_caption(canvas, body, asks,
-                     is_warming_up(stage->model)
-                         ? tr(stage->model->language, "The system has just started.",
+                     is_warming_up(frame->model)
+                         ? tr(frame->model->language, "The system has just started.",
                               "시스템이 방금 시작되었습니다.")
                          : now.headline);
 }
@@ -225,41 +226,41 @@ static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect
 void view_design(const struct model *model, struct canvas *canvas)
 {
     /* This is static because it is large, and only one screen is drawn at a time. */
-    static struct stage stage;
+    static struct frame_context frame;
     const struct design *design = design_of(model);
     const struct map_options map = {.selected = model->selected, .hosts = true, .edit = edit_box};
-    stage_init(&stage, model);
+    frame_context_init(&frame, model);
     struct rect body = live_header(
-        &stage, canvas,
+        &frame, canvas,
         &(struct live_header){
             .title = design->brief->text[model->language].title,
             .note = design->replays ? tr(model->language, "replay of a trial", "테스트 재생")
                     : canvas->large ? tr(model->language, "system design", "시스템 설계")
-                                    : requirements_score(&stage)});
-    draw_status(&stage, canvas, &body);
-    design_card_draw(&stage, canvas, &body);
+                                    : requirements_score(&frame)});
+    draw_status(&frame, canvas, &body);
+    design_card_draw(&frame, canvas, &body);
     if (canvas->large) {
-        draw_caption(&stage, canvas, &body);
+        draw_caption(&frame, canvas, &body);
         live_take_last_rows(&body, 1);
-        live_fault_bar(&stage, canvas, live_take_last_rows(&body, live_fault_bar_rows(canvas)),
+        live_fault_bar(&frame, canvas, live_take_last_rows(&body, live_fault_bar_rows(canvas)),
                        false);
         int columns = ui_min(requirements_columns(model), body.columns / 2);
         body.columns -= columns + 1;
         requirements_draw(
-            &stage, canvas,
+            &frame, canvas,
             (struct rect){body.row, body.column + body.columns + 1, body.rows, columns}, true);
     } else {
         int rows = ui_min((int)design->brief->need_count + 1, body.rows - MIN_MAP_ROWS);
         /* A heading separates the list from the picture if there is a row to spare. */
         rows += body.rows - rows >
-                ui_min(LOW_MAP_ROWS, map_height(&stage, body.columns, body.rows - rows, &map));
-        requirements_draw(&stage, canvas, live_take_last_rows(&body, rows), false);
+                ui_min(LOW_MAP_ROWS, map_height(&frame, body.columns, body.rows - rows, &map));
+        requirements_draw(&frame, canvas, live_take_last_rows(&body, rows), false);
         if (body.rows >= ROOMY_MAP_ROWS + 4)
-            draw_caption(&stage, canvas, &body);
-        if (body.rows > ui_min(ROOMY_MAP_ROWS, map_height(&stage, body.columns, body.rows, &map)))
-            live_fault_bar(&stage, canvas, live_take_last_rows(&body, 1), false);
+            draw_caption(&frame, canvas, &body);
+        if (body.rows > ui_min(ROOMY_MAP_ROWS, map_height(&frame, body.columns, body.rows, &map)))
+            live_fault_bar(&frame, canvas, live_take_last_rows(&body, 1), false);
     }
-    map_show(&stage, canvas, body, &map);
+    map_show(&frame, canvas, body, &map);
 }
 
 /* --- the brief's text ------------------------------------------------------------------------- */

@@ -6,9 +6,9 @@
 
 enum { MARK_COLUMNS = 4, VALUE_COLUMNS = 9, MIN_COLUMNS = 46 };
 
-const char *requirements_score(struct stage *stage)
+const char *requirements_score(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     uint32_t count = design_of(model)->brief->need_count + 1, passing = 0;
     if (!design_of(model)->tried)
         return tr(model->language, "not verified", "검증 전");
@@ -16,10 +16,10 @@ const char *requirements_score(struct stage *stage)
         return tr(model->language, "verifying", "검증 중");
     for (uint32_t i = 0; i < count; i++)
         passing += trials_verdict(model, i) == PASSES;
-    return stage_print(stage,
-                       tr(model->language, "verification: " UI_STRONG("%u of %u") " pass",
-                          "검증 결과 " UI_STRONG("%u/%u") " 통과"),
-                       passing, count);
+    return frame_context_print(frame,
+                               tr(model->language, "verification: " UI_STRONG("%u of %u") " pass",
+                                  "검증 결과 " UI_STRONG("%u/%u") " 통과"),
+                               passing, count);
 }
 
 int requirements_columns(const struct model *model)
@@ -42,38 +42,39 @@ static const char *trial_title(const struct model *model, uint32_t requirement)
                : NULL;
 }
 
-static const char *measured(struct stage *stage, uint32_t requirement)
+static const char *measured(struct frame_context *frame, uint32_t requirement)
 {
-    const struct design *design = design_of(stage->model);
+    const struct design *design = design_of(frame->model);
     char value[80] = "";
     if (!requirement) {
-        struct cost cost = design_monthly_cost(stage->model);
+        struct cost cost = design_monthly_cost(frame->model);
         /* With its currency, an amount in won would overlap the budget beside it. */
-        if (!cost.too_large && stage->model->language == LANGUAGE_EN &&
+        if (!cost.too_large && frame->model->language == LANGUAGE_EN &&
             brief_is_in_won(design->brief))
-            return stage_print(stage, "(now %s)", GROUPED(cost.month.won));
-        return cost.too_large ? tr(stage->model->language, "no price", "요금 미정")
-                              : stage_print(stage, tr(stage->model->language, "now %s", "현재 %s"),
-                                            design_amount(stage, brief_is_in_won(design->brief)
-                                                                     ? cost.month.won
-                                                                     : cost.month.cents));
+            return frame_context_print(frame, "(now %s)", GROUPED(cost.month.won));
+        return cost.too_large
+                   ? tr(frame->model->language, "no price", "요금 미정")
+                   : frame_context_print(frame, tr(frame->model->language, "now %s", "현재 %s"),
+                                         design_amount(frame, brief_is_in_won(design->brief)
+                                                                  ? cost.month.won
+                                                                  : cost.month.cents));
     }
     /* A duration needs no label, and shows by how much an outage stayed within its limit. */
-    enum need_verdict verdict = trials_verdict(stage->model, requirement);
+    enum need_verdict verdict = trials_verdict(frame->model, requirement);
     if (verdict == FAILS ||
         (verdict == PASSES && design->result.needs[requirement - 1].found.unit == UNIT_DURATION))
         brief_measured_cell_add(&TEXT(value), design->brief, &design->result, requirement - 1,
-                                stage->model->language);
-    return stage_print(stage, "%s", value);
+                                frame->model->language);
+    return frame_context_print(frame, "%s", value);
 }
 
 /* The mark and the text begin `indent` columns after the selection bar. */
-static void draw_row(struct stage *stage, struct canvas *canvas, struct rect area, int indent,
-                     uint32_t requirement)
+static void draw_row(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                     int indent, uint32_t requirement)
 {
     static const char *const marks[] = {
         [NOT_VERIFIED] = UI_MUTED("○"), [PASSES] = UI_GOOD("✓"), [FAILS] = UI_BAD_BOLD("×")};
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct design *design = design_of(model);
     enum need_verdict verdict = trials_verdict(model, requirement);
     bool selected = design->tried && requirement == design->cursor;
@@ -88,21 +89,22 @@ static void draw_row(struct stage *stage, struct canvas *canvas, struct rect are
     column = ui_text_ellipsis(canvas, area.row, column + MARK_COLUMNS, end,
                               selected ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, text);
     ui_right(canvas, area.row, end, verdict == FAILS ? STYLE_BAD | STYLE_BOLD : STYLE_MUTED,
-             UI_FIT(end - column - 1, measured(stage, requirement)));
+             UI_FIT(end - column - 1, measured(frame, requirement)));
     canvas_spot(canvas, area.row, area.column, 1, area.columns,
                 spot_row((int)requirement - (int)design->cursor));
 }
 
-void requirements_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool beside)
+void requirements_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       bool beside)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct brief *brief = design_of(model)->brief;
     int count = (int)brief->need_count + 1, trials = (int)brief->trial_count, indent = 0;
     if (beside || area.rows > count) {
         struct rect heading = live_take_rows(&area, 1);
         ui_heading(canvas, heading.row, heading.column + 2, heading.columns - 2,
                    tr(model->language, "Requirements", "요구 사항"),
-                   beside ? requirements_score(stage) : NULL);
+                   beside ? requirements_score(frame) : NULL);
     }
     for (int i = 0; !beside && i < trials; i++)
         indent = ui_max(indent, ui_width(brief->trials[i].title[model->language]) + 1);
@@ -117,7 +119,7 @@ void requirements_draw(struct stage *stage, struct canvas *canvas, struct rect a
     for (int i = first; i < first + shown; i++, row++) {
         const char *title = trial_title(model, (uint32_t)i);
         row += title ? gaps + titles : 0;
-        draw_row(stage, canvas, (struct rect){row, area.column, 1, area.columns}, indent,
+        draw_row(frame, canvas, (struct rect){row, area.column, 1, area.columns}, indent,
                  (uint32_t)i);
         if (!beside)
             ui_text_ellipsis(canvas, row, area.column + 2, area.column + indent + 1, STYLE_MUTED,

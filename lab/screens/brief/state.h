@@ -101,16 +101,17 @@ bool trials_next_event(const char **lines, struct trial_event *event);
 bool trials_are_running(const struct model *model);
 
 /* draw.c, requirements.c and card.c */
-struct stage;
+struct frame_context;
 void view_design(const struct model *model, struct canvas *canvas);
 void view_reading(const struct model *model, struct canvas *canvas);
-const char *design_amount(struct stage *stage, uint64_t amount);
-const char *requirements_score(struct stage *stage);
+const char *design_amount(struct frame_context *frame, uint64_t amount);
+const char *requirements_score(struct frame_context *frame);
 int requirements_columns(const struct model *model);
 /* With `beside`, draws a narrow column beside the system. Otherwise each requirement has one
  * wide row. */
-void requirements_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool beside);
+void requirements_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       bool beside);
 /* Takes its rows from the bottom of `body`. */
-void design_card_draw(struct stage *stage, struct canvas *canvas, struct rect *body);
+void design_card_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body);
 
 #endif

@@ -32,28 +32,28 @@ static void draw_title(const struct model *model, struct canvas *canvas, struct 
 }
 
 /* A lesson's picture is designed for the size that it has in the lesson. */
-static void draw_lesson(struct stage *stage, struct canvas *canvas, struct rect body)
+static void draw_lesson(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
     struct canvas part;
     int rows = ui_min(body.rows, MAX_PICTURE_ROWS);
     struct rect picture = {body.row + (body.rows - rows) / 2, body.column, rows, body.columns};
     if (!ui_part_begin(&part, canvas, picture))
         return;
-    picture_draw_stage(stage, &part);
+    picture_draw_stage(frame, &part);
     ui_part_end(&part, canvas, picture);
 }
 
 /* Compared variants are stacked, each below its name. */
-static void draw_diagrams(struct stage *stage, struct canvas *canvas, struct rect body)
+static void draw_diagrams(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    int named = stage->sides > 1, share = body.rows / (int)stage->sides;
-    for (unsigned side = 0; side < stage->sides && share > named; side++) {
+    int named = frame->sides > 1, share = body.rows / (int)frame->sides;
+    for (unsigned side = 0; side < frame->sides && share > named; side++) {
         const struct map_options options = {.side = side};
         int top = body.row + (int)side * share;
-        int rows = map_height(stage, body.columns, share - named, &options);
+        int rows = map_height(frame, body.columns, share - named, &options);
         if (named)
-            ui_heading(canvas, top, body.column, body.columns, stage->cases[side], NULL);
-        map_show(stage, canvas,
+            ui_heading(canvas, top, body.column, body.columns, frame->cases[side], NULL);
+        map_show(frame, canvas,
                  (struct rect){top + named + (share - named - rows) / 2, body.column, rows,
                                body.columns},
                  &options);
@@ -62,16 +62,16 @@ static void draw_diagrams(struct stage *stage, struct canvas *canvas, struct rec
 
 void view_embed(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* Static because it is too large for the stack. */
+    static struct frame_context frame; /* Static because it is too large for the stack. */
     if (!model->session || session_state(model->session) == SESSION_FAILED) {
         ui_paragraph(canvas, ui_whole(canvas), 0, STYLE_WARN, model->message);
         return;
     }
     if (model->guide) {
-        model->guide->take_stage(&stage, model);
+        model->guide->take_stage(&frame, model);
     } else {
-        stage_init(&stage, model);
-        stage_init_comparison(&stage);
+        frame_context_init(&frame, model);
+        frame_context_init_comparison(&frame);
     }
     int top = 1 + (canvas->rows >= ROOMY_ROWS), bar_rows = canvas->large ? 5 : 2;
     struct rect body = {top, 1, canvas->rows - top - bar_rows, canvas->columns - 2};
@@ -79,10 +79,10 @@ void view_embed(const struct model *model, struct canvas *canvas)
     if (top > 1)
         ui_rule(canvas, 1, body.column, body.columns);
     if (model->guide)
-        draw_lesson(&stage, canvas, body);
+        draw_lesson(&frame, canvas, body);
     else
-        draw_diagrams(&stage, canvas, body);
-    struct status_bar bar = status_bar_of(&stage);
+        draw_diagrams(&frame, canvas, body);
+    struct status_bar bar = status_bar_of(&frame);
     bar.component_names = !model->guide;
     bar.one_row = model->guide != NULL;
     if (body.rows > 0)

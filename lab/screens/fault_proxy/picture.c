@@ -6,12 +6,12 @@
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/table.h"
 
-#define MIN_SCALE_NS     (5 * THROUGH_SECOND)
-#define LONG_WAIT_NS     (100 * THROUGH_MS) /* A shorter wait is normal processing time. */
+#define MIN_SCALE_NS     (5 * FAULT_PROXY_SECOND)
+#define LONG_WAIT_NS     (100 * FAULT_PROXY_MS) /* A shorter wait is normal processing time. */
 #define PROXY_TR(en, ko) tr(view->language, en, ko)
 
 struct proxy_view {
-    struct stage *stage;
+    struct frame_context *frame;
     enum language language;
     const struct proxy_screen_state *proxy;
     const struct line_snapshot *look;
@@ -19,27 +19,28 @@ struct proxy_view {
 
 static const char *duration(const struct proxy_view *view, uint64_t time_ns)
 {
-    if (time_ns < THROUGH_MS / 10)
+    if (time_ns < FAULT_PROXY_MS / 10)
         return "<0.1 ms";
     struct wait_words words = wait_words(time_ns, view->language);
-    return stage_print(view->stage, "%s", words.at);
+    return frame_context_print(view->frame, "%s", words.at);
 }
 
 static const char *bytes(const struct proxy_view *view, uint64_t count)
 {
-    return count < 1000 ? stage_print(view->stage, "%u B", (unsigned)count)
-                        : stage_value(view->stage, UNIT_BYTES, (int64_t)count);
+    return count < 1000 ? frame_context_print(view->frame, "%u B", (unsigned)count)
+                        : frame_context_value(view->frame, UNIT_BYTES, (int64_t)count);
 }
 
 static const char *counted(const struct proxy_view *view, const char *format, uint64_t count)
 {
-    return stage_print(view->stage, format, stage_count(view->stage, (int64_t)count));
+    return frame_context_print(view->frame, format,
+                               frame_context_count(view->frame, (int64_t)count));
 }
 
 static const char *clock_label(const struct proxy_view *view, uint64_t time_ns)
 {
-    unsigned long long seconds = time_ns / THROUGH_SECOND;
-    return stage_print(view->stage, "%02llu:%02llu", seconds / 60, seconds % 60);
+    unsigned long long seconds = time_ns / FAULT_PROXY_SECOND;
+    return frame_context_print(view->frame, "%02llu:%02llu", seconds / 60, seconds % 60);
 }
 
 static enum style state_style(enum line_state state)
@@ -55,20 +56,21 @@ static void caption_draw(const struct proxy_view *view, struct canvas *canvas, s
         PROXY_TR("Inject a fault. The proxy simulates it, and the real server keeps running.",
                  "장애를 주입해 보세요. 장애는 프록시가 재현하며 실제 서버는 계속 실행됩니다.");
     if (look->state == LINE_HEALTHY && !look->links && !look->counts.sent && !look->down)
-        headline = stage_print(view->stage,
-                               PROXY_TR("Point your app at 127.0.0.1:%u instead of %s.",
-                                        "앱을 127.0.0.1:%u에 연결하세요(실제 서버: %s)."),
-                               look->port, look->target->words);
+        headline = frame_context_print(view->frame,
+                                       PROXY_TR("Point your app at 127.0.0.1:%u instead of %s.",
+                                                "앱을 127.0.0.1:%u에 연결하세요(실제 서버: %s)."),
+                                       look->port, look->target->words);
     else if (look->counts.gave_up)
-        detail = stage_print(view->stage,
-                             PROXY_TR("Your app last timed out after %s and closed the connection.",
-                                      "앱이 %s 동안 응답을 기다리다 커넥션을 닫았습니다."),
-                             duration(view, look->counts.gave_up_ns));
+        detail = frame_context_print(
+            view->frame,
+            PROXY_TR("Your app last timed out after %s and closed the connection.",
+                     "앱이 %s 동안 응답을 기다리다 커넥션을 닫았습니다."),
+            duration(view, look->counts.gave_up_ns));
     else if (look->state != LINE_HEALTHY)
         detail = PROXY_TR("The real server is still running.", "실제 서버는 그대로 실행 중입니다.");
     if (look->state == LINE_SLOW && !look->down)
-        headline = stage_print(
-            view->stage,
+        headline = frame_context_print(
+            view->frame,
             PROXY_TR("Every response is delayed by %s.", "모든 응답이 %s씩 지연됩니다."),
             duration(view, look->delay_ns));
     live_caption(canvas, body, headline, look->down ? "" : detail);
@@ -78,7 +80,7 @@ static void chain_draw(const struct proxy_view *view, struct canvas *canvas, str
 {
     const struct line_snapshot *look = view->look;
     enum line_state state = look->state;
-    unsigned beat = (unsigned)(view->proxy->time_ns / (THROUGH_SECOND / BEATS_PER_SECOND));
+    unsigned beat = (unsigned)(view->proxy->time_ns / (FAULT_PROXY_SECOND / BEATS_PER_SECOND));
     bool passes = state == LINE_HEALTHY || state == LINE_SLOW || state == LINE_DROPS_RESPONSES;
     enum ui_wire_state traffic = look->longest_ns >= LONG_WAIT_NS ? WIRE_WAITING
                                  : look->rate                     ? WIRE_FLOWING
@@ -95,11 +97,12 @@ static void chain_draw(const struct proxy_view *view, struct canvas *canvas, str
          .wire = {state == LINE_CUT || state == LINE_KILLED ? WIRE_FAILING : traffic, .beat = beat},
          .box = {.title = PROXY_TR("proxy", "프록시"),
                  .border = state == LINE_HEALTHY ? STYLE_LINE : state_style(state),
-                 .legend = stage_print(view->stage, PROXY_TR("%s buffered", "버퍼 %s"),
-                                       bytes(view, look->held)),
-                 .lines = {stage_print(view->stage, UI_STYLED("%s"), UI_LETTER(state_style(state)),
-                                       line_words(state)->is[view->language]),
-                           stage_print(view->stage, UI_CODE("127.0.0.1:%u"), look->port)}}},
+                 .legend = frame_context_print(view->frame, PROXY_TR("%s buffered", "버퍼 %s"),
+                                               bytes(view, look->held)),
+                 .lines = {frame_context_print(view->frame, UI_STYLED("%s"),
+                                               UI_LETTER(state_style(state)),
+                                               line_words(state)->is[view->language]),
+                           frame_context_print(view->frame, UI_CODE("127.0.0.1:%u"), look->port)}}},
         {.columns = 28,
          .wire = {!passes      ? WIRE_UNUSED
                   : look->down ? WIRE_FAILING
@@ -123,8 +126,8 @@ static void fault_bar_draw(const struct proxy_view *view, struct canvas *canvas,
                   {LINE_FROZEN, "z", PROXY_TR("freeze", "프리즈")},
                   {LINE_CUT, "n", PROXY_TR("partition", "네트워크 단절")},
                   {LINE_SLOW, "d",
-                   stage_print(view->stage, PROXY_TR("delay %s", "지연 %s"),
-                               duration(view, view->look->delay_ns))},
+                   frame_context_print(view->frame, PROXY_TR("delay %s", "지연 %s"),
+                                       duration(view, view->look->delay_ns))},
                   {LINE_DROPS_RESPONSES, "f", PROXY_TR("drop responses", "응답 드롭")},
                   {LINE_HEALTHY, "r", PROXY_TR("recover", "복구")}};
     int column = area.column;
@@ -147,8 +150,8 @@ static void servers_draw(const struct proxy_view *view, struct canvas *canvas, s
     int column = area.column, end = area.column + area.columns, width = 0;
     uint32_t first = 0;
     for (uint32_t i = 0; i < proxy->count; i++) {
-        labels[i] = stage_print(view->stage, "%s %s", proxy->looks[i].target->name,
-                                line_words(proxy->looks[i].state)->is[view->language]);
+        labels[i] = frame_context_print(view->frame, "%s %s", proxy->looks[i].target->name,
+                                        line_words(proxy->looks[i].state)->is[view->language]);
         width += i <= proxy->chosen ? ui_width(labels[i]) + 4 : 0;
     }
     while (width > area.columns && first < proxy->chosen)
@@ -166,10 +169,11 @@ static const char *connection_state(const struct proxy_view *view, const struct 
         : link->state == LINK_CLOSED ? PROXY_TR("closed by the app %s ago", "%s 전에 앱이 닫음")
         : link->lost ? PROXY_TR("waiting %s, response dropped", "%s째 대기, 응답 폐기됨")
                      : PROXY_TR("waiting %s", "%s째 대기");
-    const char *text = stage_print(view->stage, format, duration(view, link->for_ns));
+    const char *text = frame_context_print(view->frame, format, duration(view, link->for_ns));
     return link->again_ns
-               ? stage_print(view->stage, PROXY_TR("%s, retransmit in %s", "%s, %s 뒤 재전송"),
-                             text, duration(view, link->again_ns))
+               ? frame_context_print(view->frame,
+                                     PROXY_TR("%s, retransmit in %s", "%s, %s 뒤 재전송"), text,
+                                     duration(view, link->again_ns))
                : text;
 }
 
@@ -186,10 +190,10 @@ static void connections_draw(const struct proxy_view *view, struct canvas *canva
     live_take_rows(&area, 1 + canvas->large);
     int count = ui_min((int)look->row_count, area.rows - ((int)look->links > area.rows)),
         label_columns = 24;
-    const char *labels[THROUGH_ROWS];
+    const char *labels[FAULT_PROXY_ROWS];
     for (int i = 0; i < count; i++) {
-        labels[i] = stage_print(view->stage, UI_MUTED(":%-5u") "  %s", look->rows[i].from,
-                                connection_state(view, &look->rows[i]));
+        labels[i] = frame_context_print(view->frame, UI_MUTED(":%-5u") "  %s", look->rows[i].from,
+                                        connection_state(view, &look->rows[i]));
         /* Growing in steps keeps the meters from jittering. */
         while (label_columns <= ui_width(labels[i]))
             label_columns += 8;
@@ -197,18 +201,18 @@ static void connections_draw(const struct proxy_view *view, struct canvas *canva
     for (int i = 0; i < count; i++) {
         const struct link_snapshot *link = &look->rows[i];
         bool wide = area.columns - label_columns >= 50;
-        const char *traffic = stage_print(
-            view->stage, PROXY_TR(UI_MUTED("sent %s, received %s"), UI_MUTED("송신 %s, 수신 %s")),
+        const char *traffic = frame_context_print(
+            view->frame, PROXY_TR(UI_MUTED("sent %s, received %s"), UI_MUTED("송신 %s, 수신 %s")),
             bytes(view, link->sent), bytes(view, link->received));
-        ui_meter(
-            canvas, area.row + i, area.column, area.columns,
-            &(struct ui_meter){labels[i], wide ? traffic : "",
-                               link->state == LINK_WAITS ? (int64_t)(link->for_ns / THROUGH_MS) : 0,
-                               (int64_t)(scale_ns / THROUGH_MS),
-                               link->lost                    ? STYLE_BAD
-                               : link->for_ns < LONG_WAIT_NS ? STYLE_FLOW
-                                                             : STYLE_WARN,
-                               .label_columns = label_columns, .value_columns = wide ? 34 : 0});
+        ui_meter(canvas, area.row + i, area.column, area.columns,
+                 &(struct ui_meter){
+                     labels[i], wide ? traffic : "",
+                     link->state == LINK_WAITS ? (int64_t)(link->for_ns / FAULT_PROXY_MS) : 0,
+                     (int64_t)(scale_ns / FAULT_PROXY_MS),
+                     link->lost                    ? STYLE_BAD
+                     : link->for_ns < LONG_WAIT_NS ? STYLE_FLOW
+                                                   : STYLE_WARN,
+                     .label_columns = label_columns, .value_columns = wide ? 34 : 0});
     }
     if (count >= 0 && count < area.rows)
         ui_hidden_rows(canvas, area.row + count, area.column, 0, (int)look->links - count,
@@ -226,10 +230,11 @@ static void events_draw(const struct proxy_view *view, struct canvas *canvas, st
         const char *what = event->found
                                ? line_news_words((enum line_news)event->what, view->language)
                                : line_words((enum line_state)event->what)->is[view->language];
-        ui_text_ellipsis(
-            canvas, area.row + 1 + i, area.column, area.column + area.columns, STYLE_TEXT,
-            stage_print(view->stage, UI_MUTED("%s") "  %s: %s", clock_label(view, event->time_ns),
-                        view->proxy->looks[event->line].target->name, what));
+        ui_text_ellipsis(canvas, area.row + 1 + i, area.column, area.column + area.columns,
+                         STYLE_TEXT,
+                         frame_context_print(view->frame, UI_MUTED("%s") "  %s: %s",
+                                             clock_label(view, event->time_ns),
+                                             view->proxy->looks[event->line].target->name, what));
     }
 }
 
@@ -259,23 +264,23 @@ static void status_draw(const struct proxy_view *view, struct canvas *canvas, st
          : counts->answer_ns >= LONG_WAIT_NS ? STYLE_WARN
                                              : STYLE_STRONG,
          17},
-        {status_label(STATUS_THROUGHPUT, view->stage->model->language), counted(view, "%s", rate),
+        {status_label(STATUS_THROUGHPUT, view->frame->model->language), counted(view, "%s", rate),
          "/s", !rate && look->state != LINE_HEALTHY ? STYLE_BAD : STYLE_STRONG, 13}};
-    live_take_last_rows(body, live_foot_rows(view->stage->model, canvas));
+    live_take_last_rows(body, live_foot_rows(view->frame->model, canvas));
     ui_band(canvas, body, fields, 5);
 }
 
 void view_through(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     const struct proxy_screen_state *proxy = proxy_screen_of(model);
-    const struct proxy_view shared = {&stage, model->language, proxy, &proxy->looks[proxy->chosen]},
+    const struct proxy_view shared = {&frame, model->language, proxy, &proxy->looks[proxy->chosen]},
                             *view = &shared;
-    stage_init(&stage, model);
-    const char *clock = stage_print(
-        &stage, PROXY_TR("%s for %llu s    " UI_STRONG("%s"), "%s %llu초째    " UI_STRONG("%s")),
+    frame_context_init(&frame, model);
+    const char *clock = frame_context_print(
+        &frame, PROXY_TR("%s for %llu s    " UI_STRONG("%s"), "%s %llu초째    " UI_STRONG("%s")),
         line_words(view->look->state)->is[view->language],
-        (unsigned long long)(view->look->for_ns / THROUGH_SECOND),
+        (unsigned long long)(view->look->for_ns / FAULT_PROXY_SECOND),
         clock_label(view, proxy->looked_ns));
     struct rect body = page_header(
         canvas, &(struct page_header){.title = PROXY_TR("Fault proxy", "장애 주입 프록시"),

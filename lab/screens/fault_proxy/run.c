@@ -27,7 +27,7 @@ static void on_proxy_event(void *user, uint32_t line, enum line_news news)
 {
     struct run *run = user;
     if (run->plain)
-        printf("%s: %s\n", through_target(run->through, line)->name,
+        printf("%s: %s\n", fault_proxy_target(run->through, line)->name,
                line_news_words(news, run->language));
     else
         proxy_screen_log_event(&run->screen.model, line, news);
@@ -36,7 +36,7 @@ static void on_proxy_event(void *user, uint32_t line, enum line_news news)
 static void on_readable(void *user)
 {
     struct screen_loop *screen = user;
-    through_turn(proxy_screen_of(&screen->model)->through);
+    fault_proxy_turn(proxy_screen_of(&screen->model)->through);
 }
 
 static int run_screen(struct run *run)
@@ -46,7 +46,7 @@ static int run_screen(struct run *run)
     run->screen.model.wall_ns = wall_ns;
     if (screen_loop_open(&run->screen, (struct screen_options){0})) {
         proxy_screen_show(&run->screen.model, run->through);
-        loop_watch_descriptor(run->screen.loop, through_descriptor(run->through), on_readable);
+        loop_watch_descriptor(run->screen.loop, fault_proxy_descriptor(run->through), on_readable);
         status = screen_loop_run(&run->screen);
     }
     model_release(&run->screen.model);
@@ -58,13 +58,13 @@ static int run_proxy_plain(struct through *through, enum language language)
     char line[256];
     struct stdin_reader reader = {.line = line, .size = sizeof line, .skip_long = true};
     enum stdin_status status;
-    stdin_reader_watch(&reader, through_descriptor(through), true);
+    stdin_reader_watch(&reader, fault_proxy_descriptor(through), true);
     through_print_addresses(through, language, stdout);
     if (isatty(STDIN_FILENO))
         puts(tr(language, "Type cut, freeze, slow, lose, kill, mend, status, help or quit.",
                 "명령: cut, freeze, slow, lose, kill, mend, status, help, quit"));
     while ((status = stdin_read_line(&reader)) != STDIN_END && status != STDIN_SIGNAL) {
-        through_turn(through);
+        fault_proxy_turn(through);
         if (status == STDIN_TOO_LONG)
             puts(tr(language, "The command is too long.", "명령이 너무 깁니다."));
         else if (status == STDIN_LINE && !through_run_command(through, line, language, stdout))
@@ -94,11 +94,11 @@ int through_run(const struct targets *targets, uint16_t port, bool plain, enum l
         return status;
     run->plain = plain;
     run->language = language;
-    run->through = through_open(
-        targets, &(struct through_options){port, wall_ns, on_proxy_event, run}, &failed);
+    run->through = fault_proxy_open(
+        targets, &(struct fault_proxy_options){port, wall_ns, on_proxy_event, run}, &failed);
     if (run->through) {
         status = plain ? run_proxy_plain(run->through, language) : run_screen(run);
-        through_close(run->through);
+        fault_proxy_close(run->through);
     } else {
         failure_print(failed, language);
     }

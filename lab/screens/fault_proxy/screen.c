@@ -15,7 +15,7 @@ static void take_proxy_snapshots(struct model *model)
     struct proxy_screen_state *proxy = proxy_screen_of(model);
     proxy->looked_ns = proxy->time_ns;
     for (uint32_t i = 0; i < proxy->count; i++)
-        through_snapshot(proxy->through, i, &proxy->looks[i]);
+        fault_proxy_snapshot(proxy->through, i, &proxy->looks[i]);
     model->redraw = true;
 }
 
@@ -23,7 +23,7 @@ void proxy_screen_show(struct model *model, struct through *through)
 {
     struct proxy_screen_state *proxy = proxy_screen_of(model);
     proxy->through = through;
-    proxy->count = through_lines(through);
+    proxy->count = fault_proxy_lines(through);
     proxy->began_ns = model->wall_ns();
     take_proxy_snapshots(model);
 }
@@ -45,7 +45,7 @@ void proxy_screen_log_event(void *model, uint32_t line, enum line_news news)
 static void press_fault(struct model *model, int state)
 {
     struct proxy_screen_state *proxy = proxy_screen_of(model);
-    if (!through_set(proxy->through, proxy->chosen, (enum line_state)state))
+    if (!fault_proxy_set(proxy->through, proxy->chosen, (enum line_state)state))
         model_tell(model, "%s", line_port_taken_words(model->language));
     else if (proxy->looks[proxy->chosen].state != (enum line_state)state)
         log_add(model, proxy->chosen, false, (unsigned)state);
@@ -59,10 +59,10 @@ static void press_delay(struct model *model, int by)
     const uint32_t last = sizeof steps_ms / sizeof *steps_ms - 1;
     struct proxy_screen_state *proxy = proxy_screen_of(model);
     uint32_t at = 0;
-    while (at < last && steps_ms[at] * THROUGH_MS < proxy->looks[proxy->chosen].delay_ns)
+    while (at < last && steps_ms[at] * FAULT_PROXY_MS < proxy->looks[proxy->chosen].delay_ns)
         at++;
-    through_set_delay(proxy->through, proxy->chosen,
-                      steps_ms[step_within(at, by, last)] * THROUGH_MS);
+    fault_proxy_set_delay(proxy->through, proxy->chosen,
+                          steps_ms[step_within(at, by, last)] * FAULT_PROXY_MS);
     take_proxy_snapshots(model);
 }
 
@@ -85,14 +85,14 @@ static bool is_open(const struct model *model)
 static void time_passes(struct model *model, uint64_t elapsed_ns)
 {
     struct proxy_screen_state *proxy = proxy_screen_of(model);
-    const uint64_t beat_ns = THROUGH_SECOND / BEATS_PER_SECOND;
+    const uint64_t beat_ns = FAULT_PROXY_SECOND / BEATS_PER_SECOND;
     uint64_t before_ns = proxy->time_ns;
     /* This omits time during which the computer was busy, but the real app waits through that
      * too. */
     (void)elapsed_ns;
     proxy->time_ns = model->wall_ns() - proxy->began_ns;
     model->redraw |= proxy->time_ns / beat_ns != before_ns / beat_ns;
-    if (proxy->time_ns - proxy->looked_ns >= THROUGH_SECOND / DRAWS_PER_SECOND)
+    if (proxy->time_ns - proxy->looked_ns >= FAULT_PROXY_SECOND / DRAWS_PER_SECOND)
         take_proxy_snapshots(model);
 }
 

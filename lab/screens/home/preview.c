@@ -132,7 +132,7 @@ void preview_language(struct model *model)
 
 void preview_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* Static because it is too large for the stack. */
+    static struct frame_context frame; /* Static because it is too large for the stack. */
     const struct model *shown = open_model(model);
     if (!shown)
         return;
@@ -140,6 +140,6 @@ void preview_draw(const struct model *model, struct canvas *canvas)
         explore_draw_preview(shown, canvas);
         return;
     }
-    shown->guide->take_stage(&stage, shown);
-    picture_draw_stage(&stage, canvas);
+    shown->guide->take_stage(&frame, shown);
+    picture_draw_stage(&frame, canvas);
 }

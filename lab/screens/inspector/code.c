@@ -61,12 +61,12 @@ bool code_tab_is_open(const struct model *model)
            inspector_tab(model) == INSPECT_CODE;
 }
 
-static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
     (void)part;
-    if (code_tab_is_open(stage->model))
-        code_editor_live_draw(stage, canvas, area, inspector_can_change(stage->model));
+    if (code_tab_is_open(frame->model))
+        code_editor_live_draw(frame, canvas, area, inspector_can_change(frame->model));
 }
 
 static void step(struct model *model, int by)

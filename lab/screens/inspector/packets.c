@@ -9,18 +9,19 @@
 enum { TIME_COLUMNS = 9, STATE_COLUMNS = 12, ARRIVAL_COLUMNS = 16, NOTE_COLUMNS = 21 };
 
 struct diagram {
-    struct stage *stage;
+    struct frame_context *stage;
     const struct ladder_side *side;
     const struct ladder_row *response; /* The row that marks the response's arrival, or NULL. */
     int time_end, left, right;         /* The columns of the times and of the two lifelines. */
     bool has_states, has_cursor;
 };
 
-static const char *ms_text(struct stage *stage, const struct ladder_scene *scene, uint64_t time_ns)
+static const char *ms_text(struct frame_context *stage, const struct ladder_scene *scene,
+                           uint64_t time_ns)
 {
     char text[32];
     ladder_ms(&TEXT(text), scene, time_ns);
-    return stage_print(stage, "%s", text);
+    return frame_context_print(stage, "%s", text);
 }
 
 static const struct ladder_segment *segment_of(const struct ladder_side *side, uint32_t row)
@@ -48,16 +49,17 @@ static const char *end_name(const struct ladder_side *side, bool right)
 /* --- text ------------------------------------------------------------------------------------- */
 
 /* A bare status code between the packet's number and its size would read as one long number. */
-static const char *packet_words(struct stage *stage, const struct ladder_row *row,
+static const char *packet_words(struct frame_context *stage, const struct ladder_row *row,
                                 const struct ladder_segment *segment)
 {
     const size_t status_bytes = strlen("200 ");
     if (segment->http_status == 0 || strlen(row->words) < status_bytes)
         return row->words;
-    return stage_print(stage, "HTTP %u, %s", segment->http_status, row->words + status_bytes);
+    return frame_context_print(stage, "HTTP %u, %s", segment->http_status,
+                               row->words + status_bytes);
 }
 
-static const char *headline(struct stage *stage, const struct ladder_scene *scene)
+static const char *headline(struct frame_context *stage, const struct ladder_scene *scene)
 {
     const struct ladder_row *response = response_of(scene);
     if (!response)
@@ -69,21 +71,21 @@ static const char *headline(struct stage *stage, const struct ladder_scene *scen
     const char *took = trips ? PRINT(trips == 1 ? "%s ms, including %u round trip"
                                                 : "%s ms, including %u round trips",
                                      "%s ms (왕복 %u번 포함)", time, trips)
-                             : stage_print(stage, "%s ms", time);
+                             : frame_context_print(stage, "%s ms", time);
     return scene->opens ? PRINT("On a new connection, the response took %s.",
                                 "새 커넥션의 응답 시간: %s", took)
                         : PRINT("On a reused connection, the response took %s.",
                                 "재사용 커넥션의 응답 시간: %s", took);
 }
 
-static const char *position(struct stage *stage, const struct ladder_scene *scene)
+static const char *position(struct frame_context *stage, const struct ladder_scene *scene)
 {
     if (stage->model->language == LANGUAGE_KO) /* "11/11" would read as a pool's usage. */
-        return stage_print(stage, "%s번 커넥션의 %s번 요청입니다.", GROUPED(scene->connection_at),
-                           GROUPED(scene->exchange_at));
-    return stage_print(stage, "Connection %s of %s, request %s of %s.",
-                       GROUPED(scene->connection_at), GROUPED(scene->connections),
-                       GROUPED(scene->exchange_at), GROUPED(scene->exchanges));
+        return frame_context_print(stage, "%s번 커넥션의 %s번 요청입니다.",
+                                   GROUPED(scene->connection_at), GROUPED(scene->exchange_at));
+    return frame_context_print(stage, "Connection %s of %s, request %s of %s.",
+                               GROUPED(scene->connection_at), GROUPED(scene->connections),
+                               GROUPED(scene->exchange_at), GROUPED(scene->exchanges));
 }
 
 /* Adds up the time from each arrival of the client's data until the server sends data. */
@@ -102,7 +104,7 @@ static uint64_t server_time_ns(const struct ladder_side *side)
     return total_ns;
 }
 
-static const char *detail(struct stage *stage, const struct ladder_side *side)
+static const char *detail(struct frame_context *stage, const struct ladder_side *side)
 {
     const char *text = position(stage, &side->scene);
     const struct ladder_segment *first = segment_of(side, 0);
@@ -122,18 +124,20 @@ static const char *detail(struct stage *stage, const struct ladder_side *side)
                  ms_text(stage, &side->scene, first->settled_ns - first->wire.time_ns));
 }
 
-static const char *footnote(struct stage *stage, const struct ladder_side *side)
+static const char *footnote(struct frame_context *stage, const struct ladder_side *side)
 {
     const struct ladder_scene *scene = &side->scene;
     const struct ladder_totals *totals = &side->totals;
     const char *text = NULL;
     if (totals->known)
         text = PRINT("Total requests: %s, packets: %s, connections: %s",
-                     "누적: 요청 %s건, 패킷 %s개, 커넥션 %s개", stage_count(stage, totals->acked),
-                     stage_count(stage, totals->packets), stage_count(stage, totals->connects));
+                     "누적: 요청 %s건, 패킷 %s개, 커넥션 %s개",
+                     frame_context_count(stage, totals->acked),
+                     frame_context_count(stage, totals->packets),
+                     frame_context_count(stage, totals->connects));
     if (text && totals->time_ns)
         text = PRINT("%s, time: %s s", "%s, 총 소요 %s초", text,
-                     stage_seconds(stage, (int64_t)totals->time_ns));
+                     frame_context_seconds(stage, (int64_t)totals->time_ns));
     if ((scene->left_waits || scene->right_waits) &&
         side->world->now_ns - scene->closed_ns < LADDER_TIME_WAIT_NS)
         text = joined(stage, text, "\n",
@@ -149,7 +153,7 @@ static const char *footnote(struct stage *stage, const struct ladder_side *side)
 static void draw_arrow(const struct diagram *diagram, struct canvas *canvas, int row, uint32_t at,
                        bool selected)
 {
-    struct stage *stage = diagram->stage;
+    struct frame_context *stage = diagram->stage;
     const struct ladder_row *shown = &diagram->side->scene.rows[at];
     const struct ladder_segment *segment = segment_of(diagram->side, at);
     const struct wire_segment *wire = &segment->wire;
@@ -162,8 +166,8 @@ static void draw_arrow(const struct diagram *diagram, struct canvas *canvas, int
     enum style style = lost || wire->flags & WIRE_RST ? STYLE_BAD
                        : wire->length                 ? STYLE_FLOW
                                                       : STYLE_LINE;
-    const char *label = stage_print(stage, " " UI_YOU("%u") " %s ", shown->number,
-                                    packet_words(stage, shown, segment));
+    const char *label = frame_context_print(stage, " " UI_YOU("%u") " %s ", shown->number,
+                                            packet_words(stage, shown, segment));
     if (shown->again_ns) {
         const char *resent = PRINT(
             "%s" UI_WARN("resent at %s ms "), "%s" UI_WARN("%s ms에 재전송 "), label,
@@ -210,7 +214,7 @@ static void follow_states(const struct ladder_side *side, uint32_t at, unsigned 
 
 static void draw_packets(const struct diagram *diagram, struct canvas *canvas, struct rect area)
 {
-    struct stage *stage = diagram->stage;
+    struct frame_context *stage = diagram->stage;
     const struct ladder_scene *scene = &diagram->side->scene;
     uint32_t cursor = ladders_row(diagram->side);
     int total = 0, selected = 0, index = 0;
@@ -264,7 +268,7 @@ static void draw_end(const struct diagram *diagram, struct canvas *canvas, struc
                      bool right)
 {
     enum { BOX_COLUMNS = 21 };
-    struct stage *stage = diagram->stage;
+    struct frame_context *stage = diagram->stage;
     const struct ladder_side *side = diagram->side;
     const struct component *process =
         component_at(side->world, right ? side->scene.acceptor : side->scene.opener);
@@ -274,18 +278,18 @@ static void draw_end(const struct diagram *diagram, struct canvas *canvas, struc
     if (area.rows > 1) {
         const char *role = right ? SAY("server", "서버") : SAY("client", "클라이언트");
         ui_box(canvas, (struct rect){area.row, lifeline - BOX_COLUMNS / 2, 3, BOX_COLUMNS},
-               &(struct ui_box){
-                   name, .state = state, .border = state ? STYLE_BAD : STYLE_TEXT,
-                   .lines = {stage_print(stage, UI_TEXT("%s") " (%s)", process->name, role)},
-                   .short_lines = {role}});
+               &(struct ui_box){name, .state = state, .border = state ? STYLE_BAD : STYLE_TEXT,
+                                .lines = {frame_context_print(stage, UI_TEXT("%s") " (%s)",
+                                                              process->name, role)},
+                                .short_lines = {role}});
         return;
     }
-    name = state ? stage_print(stage, UI_BAD_BOLD("%s %s"), name, state) : name;
+    name = state ? frame_context_print(stage, UI_BAD_BOLD("%s %s"), name, state) : name;
     int start = right ? lifeline + 1 - ui_min(half, ui_width(name)) : lifeline;
     ui_text_ellipsis(canvas, area.row, start, start + half, STYLE_STRONG, name);
 }
 
-static void draw_side(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_side(struct frame_context *stage, struct canvas *canvas, struct rect area,
                       const struct ladder_side *side, bool has_cursor)
 {
     bool roomy = area.columns >= 100, has_states = area.columns >= 70;
@@ -309,7 +313,7 @@ static void draw_side(struct stage *stage, struct canvas *canvas, struct rect ar
         draw_packets(&diagram, canvas, area);
 }
 
-static void draw_card(struct stage *stage, struct canvas *canvas, struct rect *area,
+static void draw_card(struct frame_context *stage, struct canvas *canvas, struct rect *area,
                       const struct ladder_side *side)
 {
     const struct ladder_row *row = &side->scene.rows[ladders_row(side)];
@@ -322,7 +326,8 @@ static void draw_card(struct stage *stage, struct canvas *canvas, struct rect *a
         canvas, card, canvas->large ? 3 : 1,
         &(struct ui_frame){
             PRINT("Packet %u: %s", "패킷 %u: %s", row->number, packet_words(stage, row, segment)),
-            stage_print(stage, "%s → %s", end_name(side, from_right), end_name(side, !from_right)),
+            frame_context_print(stage, "%s → %s", end_name(side, from_right),
+                                end_name(side, !from_right)),
             .border = STYLE_YOU});
     live_take_rows(&inside, canvas->large);
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, purpose);
@@ -336,7 +341,7 @@ static void draw_card(struct stage *stage, struct canvas *canvas, struct rect *a
                                       .padded = canvas->large});
 }
 
-void packets_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void packets_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const struct part *part)
 {
     const struct model *model = stage->model;
@@ -359,10 +364,11 @@ void packets_draw(struct stage *stage, struct canvas *canvas, struct rect area,
     for (uint32_t i = 0; i < LADDER_SIDES; i++) {
         struct rect own = {area.row, area.column + (i ? area.columns - half : 0), area.rows, half};
         side = &ladders->sides[i];
-        ui_heading(canvas, live_take_rows(&own, 1).row, own.column, half,
-                   stage_print(stage, "%c  %s", i ? 'B' : 'A',
-                               session_variant(model->session, twins_variant(model, i))->name),
-                   side->known && canvas->large ? position(stage, &side->scene) : NULL);
+        ui_heading(
+            canvas, live_take_rows(&own, 1).row, own.column, half,
+            frame_context_print(stage, "%c  %s", i ? 'B' : 'A',
+                                session_variant(model->session, twins_variant(model, i))->name),
+            side->known && canvas->large ? position(stage, &side->scene) : NULL);
         if (!side->known)
             continue;
         ui_paragraph(canvas, live_take_rows(&own, 2), 0, STYLE_TEXT, headline(stage, &side->scene));

@@ -34,31 +34,31 @@ static void step(struct model *model, int by)
     collision_view_step(view, by);
 }
 
-static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
-    struct collision_view *view = &inspector_of(stage->model)->collisions;
+    struct collision_view *view = &inspector_of(frame->model)->collisions;
     (void)part;
     if (view->count == 0) {
-        draw_caption(canvas, &area, race_replay_none.in[stage->model->language],
-                     race_replay_coverage.in[stage->model->language]);
+        draw_caption(canvas, &area, race_replay_none.in[frame->model->language],
+                     race_replay_coverage.in[frame->model->language]);
         return;
     }
-    const struct race_replay *collision = collision_view_read(view, stage->model, NULL);
+    const struct race_replay *collision = collision_view_read(view, frame->model, NULL);
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
-    live_take_rows(&area,
-                   ui_paragraph(canvas, area, 0, STYLE_STRONG,
-                                stage_print(stage, "%s " UI_MUTED("(%u/%u)"), collision->headline,
-                                            view->index + 1, view->count)) +
-                       canvas->large);
+    live_take_rows(&area, ui_paragraph(canvas, area, 0, STYLE_STRONG,
+                                       frame_context_print(frame, "%s " UI_MUTED("(%u/%u)"),
+                                                           collision->headline, view->index + 1,
+                                                           view->count)) +
+                              canvas->large);
     const char *text =
-        stage_print(stage, "%s%s" UI_STRONG("%s") " %s", collision->cause,
-                    *collision->cause ? "\n" : "", collision->concept, collision->advice);
+        frame_context_print(frame, "%s%s" UI_STRONG("%s") " %s", collision->cause,
+                            *collision->cause ? "\n" : "", collision->concept, collision->advice);
     if (area.rows - ui_paragraph_rows(area.columns, text) < 14)
-        text = stage_print(stage, UI_STRONG("%s"), collision->concept);
+        text = frame_context_print(frame, UI_STRONG("%s"), collision->concept);
     struct rect drawing = area;
     drawing.rows -= ui_paragraph_rows(area.columns, text) + canvas->large;
-    collision_draw(stage, canvas, drawing, collision);
+    collision_draw(frame, canvas, drawing, collision);
     live_take_rows(&area, collision_rows(collision, area.columns, drawing.rows) + canvas->large);
     ui_paragraph(canvas, area, 0, STYLE_TEXT, text);
 }

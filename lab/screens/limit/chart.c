@@ -14,7 +14,7 @@
 #define MAX_REACH 8
 
 struct plot {
-    struct stage *stage;
+    struct frame_context *frame;
     struct canvas *canvas;
     const struct walk *walk;
     struct rect area; /* From the top gridline to the row above the x axis. */
@@ -57,8 +57,8 @@ static int64_t get_bar_value(const struct plot *plot, const struct limit_tried *
 
 static const char *format_bar_value(const struct plot *plot, int64_t value)
 {
-    return plot->shows_resource ? stage_print(plot->stage, "%d%%", (int)value)
-                                : findings_latency(plot->stage, value);
+    return plot->shows_resource ? frame_context_print(plot->frame, "%d%%", (int)value)
+                                : findings_latency(plot->frame, value);
 }
 
 static bool is_latency_unbounded(const struct plot *plot, const struct limit_tried *run)
@@ -126,8 +126,8 @@ static bool label_beside(const struct plot *plot, int row, int column, enum styl
 static void label_pointing(const struct plot *plot, int row, int column, const char *text)
 {
     if (!label(plot, row, column - 3 - ui_width(text), STYLE_STRONG,
-               stage_print(plot->stage, "%s →", text)))
-        label(plot, row, column + 2, STYLE_STRONG, stage_print(plot->stage, "← %s", text));
+               frame_context_print(plot->frame, "%s →", text)))
+        label(plot, row, column + 2, STYLE_STRONG, frame_context_print(plot->frame, "← %s", text));
 }
 
 static void axes(const struct plot *plot)
@@ -146,13 +146,13 @@ static void axes(const struct plot *plot)
                   i ? "╌" : "─");
     }
     ui_right(canvas, bottom + 1, area.column - 1, STYLE_MUTED,
-             tr(plot->stage->model->language, "runs", "결과"));
+             tr(plot->frame->model->language, "runs", "결과"));
     /* A narrow range would have only one tick of the series 1, 2, 5. */
     static const uint64_t tenths[] = {10, 20, 50, 15, 30, 40, 70};
     for (int i = 0; i < (plot->high - plot->low < 4 ? 7 : 3); i++)
         for (uint64_t tick = tenths[i] % 10 ? tenths[i] : tenths[i] / 10;
              load_log2(tick) <= plot->high; tick *= 10) {
-            const char *text = findings_short_load(plot->stage, plot->walk, tick);
+            const char *text = findings_short_load(plot->frame, plot->walk, tick);
             if (load_log2(tick) >= plot->low)
                 label(plot, bottom + 2, column_of(plot, tick) - ui_width(text) / 2, STYLE_MUTED,
                       text);
@@ -198,7 +198,7 @@ static int collect_load_markers(const struct plot *plot,
                                 struct marker markers[LIMIT_GUESSES_MAX + 1])
 {
     const struct walk *walk = plot->walk;
-    enum language language = plot->stage->model->language;
+    enum language language = plot->frame->model->language;
     int count = 0;
     for (uint32_t i = 0; i < walk->bets.count; i++)
         markers[count++] = (struct marker){(uint64_t)walk->bets.at[i].number,
@@ -215,8 +215,8 @@ static int collect_load_markers(const struct plot *plot,
 
 static void annotate(const struct plot *plot, const int *tops)
 {
-    struct stage *stage = plot->stage;
-    enum language language = stage->model->language;
+    struct frame_context *frame = plot->frame;
+    enum language language = frame->model->language;
     const struct limit_tried *selected = walk_selected(plot->walk);
     if (plot->goal)
         label(plot, plot->area.row + plot->area.rows / INTERVALS, plot->area.column + 2, STYLE_WARN,
@@ -231,10 +231,11 @@ static void annotate(const struct plot *plot, const int *tops)
             const char *text = format_bar_value(plot, get_bar_value(plot, run));
             int row = ui_max(tops[i] - 1, plot->area.row + 1), column = plot->columns[i];
             if (run->load == walk_limit(plot->walk) && plot->area.rows > INTERVALS)
-                text = stage_print(stage, tr(language, "%s at the limit", "한계에서 %s"), text);
+                text = frame_context_print(frame, tr(language, "%s at the limit", "한계에서 %s"),
+                                           text);
             else if (!pass) /* The label may touch another bar too, so it includes the load. */
-                text = stage_print(stage, "%s: %s",
-                                   findings_short_load(stage, plot->walk, run->load), text);
+                text = frame_context_print(frame, "%s: %s",
+                                           findings_short_load(frame, plot->walk, run->load), text);
             if (pass)
                 label(plot, row, column - ui_width(text) / 2, STYLE_MUTED, text);
             else
@@ -246,22 +247,22 @@ static void annotate(const struct plot *plot, const int *tops)
               STYLE_BAD, tr(language, "overloaded", "과부하"));
 }
 
-const char *limit_chart_title(struct stage *stage, const struct walk *walk)
+const char *limit_chart_title(struct frame_context *frame, const struct walk *walk)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     enum resource_type type;
     if (!saturation_find_resource(walk, &type))
         return tr(language, "p99 latency by load", "부하별 지연 시간 p99");
-    return stage_print(stage, tr(language, "Utilization of %s by load", "부하별 %s 사용률"),
-                       resource_name(type, language));
+    return frame_context_print(frame, tr(language, "Utilization of %s by load", "부하별 %s 사용률"),
+                               resource_name(type, language));
 }
 
-void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
+void limit_chart(struct frame_context *frame, struct canvas *canvas, struct rect area,
                  const struct walk *walk)
 {
     struct marker markers[LIMIT_GUESSES_MAX + 1];
     int tops[LIMIT_TRIED_MAX];
-    struct plot plot = {.stage = stage, .canvas = canvas, .walk = walk};
+    struct plot plot = {.frame = frame, .canvas = canvas, .walk = walk};
     plot.shows_resource = saturation_find_resource(walk, &plot.resource);
     plot.intervals = plot.shows_resource ? 2 : INTERVALS;
     /* Bars often reach 100%, so the markers get a row above that gridline. */
@@ -284,8 +285,8 @@ void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
                      markers[i].style, "▼");
     for (int i = 0; i < count; i++) {
         const struct marker *marker = &markers[i];
-        const char *text = stage_print(stage, "%s %s", marker->name,
-                                       findings_short_load(stage, walk, marker->load));
+        const char *text = frame_context_print(frame, "%s %s", marker->name,
+                                               findings_short_load(frame, walk, marker->load));
         int column = column_of(&plot, marker->load);
         if (!label_beside(&plot, plot.marker_row, column, marker->style, text) &&
             !label_beside(&plot, plot.marker_row + 1, column, marker->style, text))

@@ -8,9 +8,9 @@
 #include "lab/screens/limit/findings.h"
 #include "lab/tui/ui/chart.h"
 
-const char *limit_chart_title(struct stage *stage, const struct walk *walk);
+const char *limit_chart_title(struct frame_context *frame, const struct walk *walk);
 /* Needs at least 6 rows. */
-void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
+void limit_chart(struct frame_context *frame, struct canvas *canvas, struct rect area,
                  const struct walk *walk);
 
 #endif

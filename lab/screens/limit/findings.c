@@ -11,17 +11,17 @@
 #define WORDS_BYTES     1024
 #define RIGHT_TOLERANCE 1.1
 
-const char *findings_load(struct stage *stage, const struct walk *walk, uint64_t load)
+const char *findings_load(struct frame_context *frame, const struct walk *walk, uint64_t load)
 {
     char words[WORDS_BYTES] = "";
-    limit_load_add(&TEXT(words), &limit_result(walk->search)->raised, load, stage->model->language);
-    return stage_print(stage, "%s", words);
+    limit_load_add(&TEXT(words), &limit_result(walk->search)->raised, load, frame->model->language);
+    return frame_context_print(frame, "%s", words);
 }
 
-const char *findings_short_load(struct stage *stage, const struct walk *walk, uint64_t load)
+const char *findings_short_load(struct frame_context *frame, const struct walk *walk, uint64_t load)
 {
-    return stage_print(stage, "%s%s", GROUPED(load),
-                       limit_result(walk->search)->raised.kept_as == UNIT_RATE ? "/s" : "");
+    return frame_context_print(frame, "%s%s", GROUPED(load),
+                               limit_result(walk->search)->raised.kept_as == UNIT_RATE ? "/s" : "");
 }
 
 const char *findings_unit(const struct walk *walk, enum language language)
@@ -37,33 +37,33 @@ const char *findings_unit(const struct walk *walk, enum language language)
     return raised->unit < LIMIT_OTHER ? units[raised->unit][language] : raised->key;
 }
 
-const char *findings_latency(struct stage *stage, int64_t time_ns)
+const char *findings_latency(struct frame_context *frame, int64_t time_ns)
 {
-    return stage_value(stage, UNIT_DURATION, time_ns);
+    return frame_context_value(frame, UNIT_DURATION, time_ns);
 }
 
-const char *findings_outcome(struct stage *stage, const struct walk *walk,
+const char *findings_outcome(struct frame_context *frame, const struct walk *walk,
                              const struct limit_tried *run)
 {
     char words[WORDS_BYTES] = "";
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     if (run->judged.count)
         goals_broken_add(&TEXT(words), &limit_result(walk->search)->goals, run->judged.broken,
                          language);
     else if (run->judged.p99_ns > 0)
-        text_printf(&TEXT(words), "p99 %s", findings_latency(stage, run->judged.p99_ns));
+        text_printf(&TEXT(words), "p99 %s", findings_latency(frame, run->judged.p99_ns));
     else
         return tr(language, "the goal is met", "목표 충족");
-    return stage_print(stage, "%s", words);
+    return frame_context_print(frame, "%s", words);
 }
 
-void findings_failure_add(struct text *to, struct stage *stage, const struct walk *walk)
+void findings_failure_add(struct text *to, struct frame_context *frame, const struct walk *walk)
 {
     const struct limit_result *result = limit_result(walk->search);
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     const struct limit_retest *retest = result->retest.judged.count ? &result->retest : NULL;
     text_printf(to, tr(language, "The run at %s fails because ", "%s에서는 실패합니다. "),
-                findings_short_load(stage, walk, retest ? retest->load : result->breaks_at));
+                findings_short_load(frame, walk, retest ? retest->load : result->breaks_at));
     goals_broken_add(to, &result->goals, retest ? retest->judged.broken : result->broke.broken,
                      language);
     text_add(to, ".");
@@ -75,9 +75,9 @@ static bool is_same_change(const struct limit_change *a, const struct limit_chan
            strcmp(a->value, b->value) == 0;
 }
 
-const char *findings_changes(struct stage *stage, const struct limit_changes *changes)
+const char *findings_changes(struct frame_context *frame, const struct limit_changes *changes)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     char words[WORDS_BYTES] = "";
     struct text text = TEXT(words);
     for (uint32_t i = 0, same; i < changes->count; i += same) {
@@ -86,10 +86,10 @@ const char *findings_changes(struct stage *stage, const struct limit_changes *ch
             same++;
         const char *owners =
             same == 1   ? change->part
-            : same == 2 ? stage_print(stage, tr(language, "%s and %s", "%s, %s"), change->part,
-                                      change[1].part)
-                        : stage_print(stage, tr(language, "%s and %u others", "%s 외 %u개"),
-                                      change->part, same - 1);
+            : same == 2 ? frame_context_print(frame, tr(language, "%s and %s", "%s, %s"),
+                                              change->part, change[1].part)
+                        : frame_context_print(frame, tr(language, "%s and %u others", "%s 외 %u개"),
+                                              change->part, same - 1);
         if (language == LANGUAGE_KO)
             text_printf(&text, "%s%s의 " UI_CODE("%s") ": %s → %s", i ? ", " : "", owners,
                         change->key, change->was, change->value);
@@ -97,12 +97,12 @@ const char *findings_changes(struct stage *stage, const struct limit_changes *ch
             text_printf(&text, "%s " UI_CODE("%s") " from %s to %s on %s", i ? ", and" : "Change",
                         change->key, change->was, change->value, owners);
     }
-    return stage_print(stage, tr(language, "%s.", "%s"), words);
+    return frame_context_print(frame, tr(language, "%s.", "%s"), words);
 }
 
-struct guess_verdict findings_verdict(struct stage *stage, const struct walk *walk)
+struct guess_verdict findings_verdict(struct frame_context *frame, const struct walk *walk)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     const struct limit_guesses *bets = &walk->bets;
     const char *names = NULL;
     uint64_t limit = walk_limit(walk);
@@ -115,35 +115,35 @@ struct guess_verdict findings_verdict(struct stage *stage, const struct walk *wa
             right       ? tr(language, "Right", "정답")
             : ratio > 1 ? tr(language, "Too high", "실제보다 높음")
                         : tr(language, "Too low", "실제보다 낮음"),
-            stage_print(stage,
-                        right ? tr(language, "You guessed %s, which is within 10%%.",
-                                   "예측은 %s, 오차는 10%% 이내입니다.")
-                              : tr(language, "You guessed %s.", "내 예측은 %s입니다."),
-                        findings_short_load(stage, walk, (uint64_t)bets->at[0].number)),
+            frame_context_print(frame,
+                                right ? tr(language, "You guessed %s, which is within 10%%.",
+                                           "예측은 %s, 오차는 10%% 이내입니다.")
+                                      : tr(language, "You guessed %s.", "내 예측은 %s입니다."),
+                                findings_short_load(frame, walk, (uint64_t)bets->at[0].number)),
             right};
     }
     for (uint32_t i = 0; i < bets->count; i++)
         if (limit_guesses_is_nearest(bets, i, limit))
-            names = names ? stage_print(stage, "%s, %s", names, limit_guesses_name(bets, i))
+            names = names ? frame_context_print(frame, "%s, %s", names, limit_guesses_name(bets, i))
                           : limit_guesses_name(bets, i);
     return (struct guess_verdict){
-        .sentence =
-            stage_print(stage, tr(language, "Closest guess: %s", "가장 가까운 예측: %s"), names)};
+        .sentence = frame_context_print(
+            frame, tr(language, "Closest guess: %s", "가장 가까운 예측: %s"), names)};
 }
 
 void findings_append_result(const struct model *model, struct text *to)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct walk *walk = walk_of(model);
-    stage_init(&stage, model);
-    struct guess_verdict verdict = findings_verdict(&stage, walk);
+    frame_context_init(&frame, model);
+    struct guess_verdict verdict = findings_verdict(&frame, walk);
     const char *wall = limit_result(walk->search)->walls[0].words[model->language];
     /* The screen behind the overlay shows the exact number. */
     if (model->slices && walk_limit(walk) && *wall) {
         text_printf(to,
                     tr(model->language, "The limit is %s. Bottleneck: %s.",
                        "한계는 %s이고, 병목은 %s입니다."),
-                    findings_load(&stage, walk, walk_limit(walk)), wall);
+                    findings_load(&frame, walk, walk_limit(walk)), wall);
         limit_caveats_append(to, limit_result(walk->search), model->language);
     } else {
         limit_answer_add(to, limit_result(walk->search), model->language);

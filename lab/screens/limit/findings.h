@@ -6,26 +6,27 @@
 #include "lab/screens/limit/bottleneck_rounds.h"
 
 /* Format a load as "4,000 requests/s" and as "4,000/s". */
-const char *findings_load(struct stage *stage, const struct walk *walk, uint64_t load);
-const char *findings_short_load(struct stage *stage, const struct walk *walk, uint64_t load);
+const char *findings_load(struct frame_context *frame, const struct walk *walk, uint64_t load);
+const char *findings_short_load(struct frame_context *frame, const struct walk *walk,
+                                uint64_t load);
 const char *findings_unit(const struct walk *walk, enum language language); /* "requests/s" */
-const char *findings_latency(struct stage *stage, int64_t time_ns);
+const char *findings_latency(struct frame_context *frame, int64_t time_ns);
 /* "p99 74 ms", or how the run missed its goal. */
-const char *findings_outcome(struct stage *stage, const struct walk *walk,
+const char *findings_outcome(struct frame_context *frame, const struct walk *walk,
                              const struct limit_tried *run);
 /* "Change cores from 2 to 4 on web-1 and web-2." */
-const char *findings_changes(struct stage *stage, const struct limit_changes *changes);
+const char *findings_changes(struct frame_context *frame, const struct limit_changes *changes);
 
 /* Both strings are NULL without a guess or a limit, and a group has no badge. */
 struct guess_verdict {
     const char *badge, *sentence;
     bool right;
 };
-struct guess_verdict findings_verdict(struct stage *stage, const struct walk *walk);
+struct guess_verdict findings_verdict(struct frame_context *frame, const struct walk *walk);
 
 /* Appends the whole result as text. */
 void findings_append_result(const struct model *model, struct text *to);
 /* Appends the reason why the lowest failing load fails. */
-void findings_failure_add(struct text *to, struct stage *stage, const struct walk *walk);
+void findings_failure_add(struct text *to, struct frame_context *frame, const struct walk *walk);
 
 #endif

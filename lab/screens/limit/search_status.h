@@ -9,10 +9,10 @@
 #include "lab/tui/ui/text.h"
 
 /* Needs 3 rows. */
-void search_status_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void search_status_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                         const struct walk *walk);
 /* Draws a bar of simulated time in the first row of the area. */
-void search_status_draw_meter(struct stage *stage, struct canvas *canvas, struct rect area,
+void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas, struct rect area,
                               uint64_t done_ns, uint64_t planned_ns);
 
 #endif

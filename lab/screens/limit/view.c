@@ -16,7 +16,7 @@
 #define WORDS_BYTES 1024
 
 struct view {
-    struct stage *stage;
+    struct frame_context *stage;
     struct canvas *canvas;
     enum language language;
     const struct walk *walk;
@@ -53,19 +53,19 @@ static struct rect header(const struct view *view)
     goals_add(&TEXT(goal), &view->result->goals, view->language);
     const char *note = slash ? slash + 1 : model->file;
     if (view->walk->round)
-        note = stage_print(view->stage,
-                           tr(view->language,
-                              view->walk->round == 1 ? "after %u fix" : "after %u fixes",
-                              "해결책 %u개 적용"),
-                           view->walk->round);
+        note = frame_context_print(view->stage,
+                                   tr(view->language,
+                                      view->walk->round == 1 ? "after %u fix" : "after %u fixes",
+                                      "해결책 %u개 적용"),
+                                   view->walk->round);
     return page_header(
         view->canvas,
         &(struct page_header){
             title, note,
-            .right =
-                UI_FIT(view->canvas->columns - (view->canvas->large ? 46 : 24),
-                       stage_print(view->stage, tr(view->language, "goal: %s", "목표: %s"), goal),
-                       tr(view->language, "custom goal", "사용자 지정 목표"))});
+            .right = UI_FIT(
+                view->canvas->columns - (view->canvas->large ? 46 : 24),
+                frame_context_print(view->stage, tr(view->language, "goal: %s", "목표: %s"), goal),
+                tr(view->language, "custom goal", "사용자 지정 목표"))});
 }
 
 /* --- The guess and the replay, which show the running system ---------------------------------- */
@@ -106,14 +106,15 @@ static void guess_card(const struct view *view, struct rect area)
             : tr(language, "In a group, type a name and a guess (Ann 400), then press Tab.",
                  "여러 명이라면 이름과 예측(예: 민수 400)을 입력하고 Tab을 누르세요.");
     for (uint32_t i = 0; i < draft->count; i++)
-        guesses = stage_print(view->stage, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
-                              limit_guesses_name(draft, i), GROUPED((uint64_t)draft->at[i].number));
+        guesses = frame_context_print(view->stage, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
+                                      limit_guesses_name(draft, i),
+                                      GROUPED((uint64_t)draft->at[i].number));
     draw_limit_paragraph(view, &inside, STYLE_MUTED, guesses, guesses);
 }
 
 static void system_caption(const struct view *view, struct rect *body)
 {
-    struct stage *stage = view->stage;
+    struct frame_context *stage = view->stage;
     const struct walk *walk = view->walk;
     enum language language = view->language;
     const char *load = findings_load(stage, walk, walk_shown_load(walk));
@@ -121,32 +122,32 @@ static void system_caption(const struct view *view, struct rect *body)
         const struct limit_tried *run = walk_selected(walk);
         live_caption(
             view->canvas, body,
-            stage_print(
+            frame_context_print(
                 stage,
                 tr(language,
                    "Replaying %s (%.1f s so far). The p99 below covers only the last second.",
                    "%s 테스트를 재생 중입니다(%.1f초). 아래 p99는 최근 1초의 값입니다."),
                 findings_short_load(stage, walk, walk_shown_load(walk)),
                 (double)walk->specimen.look.now_ns / (double)SECOND_NS),
-            stage_print(stage,
-                        run->held ? tr(language, "The whole run passed: %s.",
-                                       "전체 구간으로는 통과했습니다(%s).")
-                                  : tr(language, "The run missed its goal: %s.",
-                                       "전체 구간으로는 실패했습니다. %s."),
-                        findings_outcome(stage, walk, run)));
+            frame_context_print(stage,
+                                run->held ? tr(language, "The whole run passed: %s.",
+                                               "전체 구간으로는 통과했습니다(%s).")
+                                          : tr(language, "The run missed its goal: %s.",
+                                               "전체 구간으로는 실패했습니다. %s."),
+                                findings_outcome(stage, walk, run)));
     } else if (walk->phase == WALK_NEXT_GUESS) {
-        live_caption(
-            view->canvas, body,
-            stage_print(stage,
-                        tr(language, "The limit was %s. This is the same load with the fix.",
-                           "기존 한계는 %s입니다. 해결책을 적용하고 같은 부하로 실행 중입니다."),
-                        load),
-            findings_changes(stage, &walk->fix));
+        live_caption(view->canvas, body,
+                     frame_context_print(
+                         stage,
+                         tr(language, "The limit was %s. This is the same load with the fix.",
+                            "기존 한계는 %s입니다. 해결책을 적용하고 같은 부하로 실행 중입니다."),
+                         load),
+                     findings_changes(stage, &walk->fix));
     } else {
         live_caption(
             view->canvas, body,
-            stage_print(stage, tr(language, "The current load is %s.", "현재 부하는 %s입니다."),
-                        load),
+            frame_context_print(
+                stage, tr(language, "The current load is %s.", "현재 부하는 %s입니다."), load),
             tr(language,
                "The search raises the load until the goal is missed, and injects no faults.",
                "장애 없이 부하만 높여 가며 목표를 충족하지 못하는 지점을 찾습니다."));
@@ -155,7 +156,7 @@ static void system_caption(const struct view *view, struct rect *body)
 
 static void system_view(const struct view *view, struct rect body)
 {
-    struct stage *stage = view->stage;
+    struct frame_context *stage = view->stage;
     const struct preview_world *specimen = &view->walk->specimen;
     bool large = view->canvas->large;
     if (specimen->ready) {
@@ -224,7 +225,7 @@ static void search_top(const struct view *view, struct rect area)
 
 static void result_top(const struct view *view, struct rect area)
 {
-    struct stage *stage = view->stage;
+    struct frame_context *stage = view->stage;
     enum language language = view->language;
     const struct limit_result *result = view->result;
     char words[WORDS_BYTES] = "", brief[WORDS_BYTES] = "";
@@ -234,13 +235,14 @@ static void result_top(const struct view *view, struct rect area)
         return;
     }
     double ratio = (double)result->limit / (double)result->raised.start;
-    area = number(view, area, ratio < 1 ? STYLE_BAD : STYLE_FLOW, result->limit,
-                  tr(language, "Limit", "한계"),
-                  stage_print(stage,
-                              view->walk->round
-                                  ? tr(language, "%.*f× the old limit", "이전 한계의 %.*f배")
-                                  : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
-                              ratio < 1 ? 2 : ratio < 10, ratio));
+    area =
+        number(view, area, ratio < 1 ? STYLE_BAD : STYLE_FLOW, result->limit,
+               tr(language, "Limit", "한계"),
+               frame_context_print(
+                   stage,
+                   view->walk->round ? tr(language, "%.*f× the old limit", "이전 한계의 %.*f배")
+                                     : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
+                   ratio < 1 ? 2 : ratio < 10, ratio));
     struct guess_verdict verdict = findings_verdict(stage, view->walk);
     if (verdict.badge && result->outcome == LIMIT_FOUND && result->broke.count &&
         !walk_previous_result(view->walk) && !limit_recovery_is_hard(result))
@@ -271,23 +273,25 @@ static void result_top(const struct view *view, struct rect area)
 
 static void usage_card(const struct view *view, struct rect area, const struct limit_tried *run)
 {
-    struct stage *stage = view->stage;
+    struct frame_context *stage = view->stage;
     enum language language = view->language;
     bool found = walk_limit(view->walk) != 0;
     const char *wall = view->result->walls[0].words[language];
-    struct rect inside = card(
-        view, area,
-        (struct ui_frame){
-            found ? tr(language, "Bottleneck", "병목")
-                  : tr(language, "Busiest resources", "사용률이 높은 자원"),
-            .legend = run ? stage_print(stage, tr(language, "utilization at %s", "%s에서의 사용률"),
-                                        findings_short_load(stage, view->walk, run->load))
-                          : NULL});
+    struct rect inside =
+        card(view, area,
+             (struct ui_frame){
+                 found ? tr(language, "Bottleneck", "병목")
+                       : tr(language, "Busiest resources", "사용률이 높은 자원"),
+                 .legend = run ? frame_context_print(
+                                     stage, tr(language, "utilization at %s", "%s에서의 사용률"),
+                                     findings_short_load(stage, view->walk, run->load))
+                               : NULL});
     if (found) {
-        char *name = (char *)stage_print(stage, "%s",
-                                         *wall ? wall
-                                               : tr(language, "no saturated resource was found",
-                                                    "포화된 자원을 찾지 못했습니다"));
+        char *name =
+            (char *)frame_context_print(stage, "%s",
+                                        *wall ? wall
+                                              : tr(language, "no saturated resource was found",
+                                                   "포화된 자원을 찾지 못했습니다"));
         if (language == LANGUAGE_EN && *name >= 'a' && *name <= 'z' &&
             strncmp(name, "fsync", 5) != 0)
             *name -= 'a' - 'A';
@@ -298,20 +302,20 @@ static void usage_card(const struct view *view, struct rect area, const struct l
     int count = run ? saturation_list_usages(view->walk, run, usages) : 0;
     for (int i = 0; i < count && inside.rows > 0; i++) {
         const struct limit_usage *usage = &usages[i];
-        ui_meter(
-            view->canvas, live_take_rows(&inside, 1).row, inside.column, inside.columns,
-            &(struct ui_meter){stage_print(stage, "%s%s%s", usage->owner, *usage->owner ? " " : "",
-                                           resource_name(usage->type, language)),
-                               stage_print(stage, "%u%%", usage->percent), usage->percent, 100,
-                               .label_columns = 18, .value_columns = 4});
+        ui_meter(view->canvas, live_take_rows(&inside, 1).row, inside.column, inside.columns,
+                 &(struct ui_meter){frame_context_print(stage, "%s%s%s", usage->owner,
+                                                        *usage->owner ? " " : "",
+                                                        resource_name(usage->type, language)),
+                                    frame_context_print(stage, "%u%%", usage->percent),
+                                    usage->percent, 100, .label_columns = 18, .value_columns = 4});
     }
 }
 
 static void runs_card(const struct view *view, struct rect area)
 {
     const char *elapsed =
-        stage_print(view->stage, tr(view->language, "%.1f s elapsed", "%.1f초 경과"),
-                    (double)view->walk->elapsed_ns / (double)SECOND_NS);
+        frame_context_print(view->stage, tr(view->language, "%.1f s elapsed", "%.1f초 경과"),
+                            (double)view->walk->elapsed_ns / (double)SECOND_NS);
     struct rect inside =
         card(view, area,
              (struct ui_frame){tr(view->language, "Runs", "실행 기록"),
@@ -319,14 +323,14 @@ static void runs_card(const struct view *view, struct rect area)
                                .tag = tr(view->language, "newest first", "최신순")});
     for (uint32_t i = view->walk->seen; i-- > 0 && inside.rows > 0;) {
         const struct limit_tried *run = &view->result->tried[i];
-        ui_text_ellipsis(view->canvas, live_take_rows(&inside, 1).row, inside.column,
-                         inside.column + inside.columns, STYLE_MUTED,
-                         stage_print(view->stage, "%s " UI_TEXT("%9s") "  %s",
-                                     run->held ? UI_GOOD("✓") : UI_BAD("×"),
-                                     findings_short_load(view->stage, view->walk, run->load),
-                                     run_is_overloaded(run)
-                                         ? tr(view->language, "overloaded", "과부하")
-                                         : findings_outcome(view->stage, view->walk, run)));
+        ui_text_ellipsis(
+            view->canvas, live_take_rows(&inside, 1).row, inside.column,
+            inside.column + inside.columns, STYLE_MUTED,
+            frame_context_print(
+                view->stage, "%s " UI_TEXT("%9s") "  %s", run->held ? UI_GOOD("✓") : UI_BAD("×"),
+                findings_short_load(view->stage, view->walk, run->load),
+                run_is_overloaded(run) ? tr(view->language, "overloaded", "과부하")
+                                       : findings_outcome(view->stage, view->walk, run)));
     }
 }
 
@@ -338,7 +342,7 @@ static const char *after_fix(const struct view *view, bool with_name)
         with_name && view->result->wall_count > 1 ? wall[1].words[view->language] : "";
     if (view->walk->bets.count || view->walk->fix_lifts || wall->limit == LIMIT_UNKNOWN)
         return tr(view->language, "What is the new limit?", "그러면 한계는 얼마가 될까요?");
-    return stage_print(
+    return frame_context_print(
         view->stage,
         !wall->breaks_at
             ? tr(view->language, "New limit: at least %s.%s", "새 한계는 %s 이상입니다.%s")
@@ -376,10 +380,10 @@ static void next_card(const struct view *view, struct rect area)
         inside.rows--;
         draw_limit_paragraph(
             view, &inside, STYLE_TEXT, findings_changes(view->stage, &view->walk->fix),
-            stage_print(view->stage,
-                        tr(language, "Change %u settings (" UI_YOU("i") " lists them).",
-                           "설정 %u개를 바꿉니다(" UI_YOU("i") ": 목록 보기)."),
-                        wall->moved.count));
+            frame_context_print(view->stage,
+                                tr(language, "Change %u settings (" UI_YOU("i") " lists them).",
+                                   "설정 %u개를 바꿉니다(" UI_YOU("i") ": 목록 보기)."),
+                                wall->moved.count));
         inside.rows++;
         draw_limit_paragraph(view, &inside, STYLE_STRONG, after_fix(view, true),
                              after_fix(view, false));
@@ -405,7 +409,7 @@ static void next_card(const struct view *view, struct rect area)
 /* Draws the figures of the whole run, so that they agree with its bar in the chart. */
 static void run_band(const struct view *view, struct rect *body, const struct limit_tried *run)
 {
-    struct stage *stage = view->stage;
+    struct frame_context *stage = view->stage;
     enum language language = view->language;
     struct ui_band_field fields[] = {{tr(language, "run", "실행한 부하"), "-", .columns = 17},
                                      {status_label(STATUS_LOST, language), "-", .columns = 10},
@@ -418,10 +422,10 @@ static void run_band(const struct view *view, struct rect *body, const struct li
         fields[0].value = findings_short_load(stage, view->walk, run->load);
         fields[0].detail = run->held ? tr(language, UI_GOOD(" passed"), UI_GOOD(" 통과"))
                                      : tr(language, UI_BAD(" failed"), UI_BAD(" 실패"));
-        fields[1].value = stage_count(stage, judged->lost);
+        fields[1].value = frame_context_count(stage, judged->lost);
         fields[1].detail = tr(language, judged->lost == 1 ? " write" : " writes", "건");
         fields[1].style = judged->lost ? STYLE_BAD : STYLE_STRONG;
-        fields[2].value = stage_count(stage, judged->failed);
+        fields[2].value = frame_context_count(stage, judged->failed);
         fields[2].detail = tr(language, judged->failed == 1 ? " request" : " requests", "건");
         fields[2].style = judged->failed ? STYLE_BAD : STYLE_STRONG;
         fields[3].value = run_is_overloaded(run) ? tr(language, "keeps rising", "계속 증가")
@@ -434,9 +438,9 @@ static void run_band(const struct view *view, struct rect *body, const struct li
     }
     if (run && run->busiest[0].owner[0]) {
         enum style style = ui_utilization_style(run->busiest[0].percent, 100);
-        fields[4].value = stage_print(stage, "%u%%", run->busiest[0].percent);
-        fields[4].detail = stage_print(stage, " %s %s", run->busiest[0].owner,
-                                       resource_name(run->busiest[0].type, language));
+        fields[4].value = frame_context_print(stage, "%u%%", run->busiest[0].percent);
+        fields[4].detail = frame_context_print(stage, " %s %s", run->busiest[0].owner,
+                                               resource_name(run->busiest[0].type, language));
         fields[4].style = style == STYLE_FLOW ? STYLE_STRONG : style;
     }
     ui_band(view->canvas, body, fields, sizeof fields / sizeof *fields);
@@ -456,14 +460,15 @@ static const char *describe_chart(const struct view *view, const struct limit_tr
 {
     char words[WORDS_BYTES] = "";
     if (run && !run->held && walk_is_answered(view->walk))
-        return stage_print(view->stage, UI_BAD("%s"),
-                           findings_outcome(view->stage, view->walk, run));
+        return frame_context_print(view->stage, UI_BAD("%s"),
+                                   findings_outcome(view->stage, view->walk, run));
     if (!walk_limit(view->walk))
         return tr(view->language, "one bar for each run; load on a log scale",
                   "막대 하나가 실행 1회, 가로축은 로그 스케일");
     limit_evidence_append(&TEXT(words), view->result, view->language);
-    return stage_print(view->stage, "%s: %s",
-                       findings_short_load(view->stage, view->walk, view->result->limit), words);
+    return frame_context_print(view->stage, "%s: %s",
+                               findings_short_load(view->stage, view->walk, view->result->limit),
+                               words);
 }
 
 static void runs_view(const struct view *view, struct rect body)
@@ -490,9 +495,9 @@ static void runs_view(const struct view *view, struct rect body)
 
 void view_limit(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     const struct walk *walk = walk_of(model);
     const struct view view = {&stage, canvas, model->language, walk, limit_result(walk->search)};
-    stage_init(&stage, model);
+    frame_context_init(&stage, model);
     (walk->phase == WALK_RUNS ? runs_view : system_view)(&view, header(&view));
 }

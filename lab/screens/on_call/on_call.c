@@ -23,7 +23,7 @@ static void offers_read(struct model *model)
     struct on_call *call = on_call_of(model);
     if (!call->offers)
         call->offers = xcalloc(ONCALL_OFFERS_MAX, sizeof *call->offers);
-    call->offer_count = oncall_offers(call->offers, ONCALL_OFFERS_MAX);
+    call->offer_count = oncall_list_incidents(call->offers, ONCALL_OFFERS_MAX);
     for (uint32_t i = 0; i < call->offer_count; i++) {
         struct saved_call saved = {0};
         call->played[i] = progress_calls(model->progress, call->offers[i].id, &saved, 1) > 0;

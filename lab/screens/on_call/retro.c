@@ -233,9 +233,10 @@ static void write_result(struct document *document)
 /* --- The root cause --------------------------------------------------------------------------- */
 
 /* A single snapshot has no rates, and would show each of them as 0. */
-static void drop_rates(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
+static void drop_rates(void *user, struct frame_context *frame, const struct part *part,
+                       struct ui_box *box)
 {
-    (void)user, (void)stage, (void)part;
+    (void)user, (void)frame, (void)part;
     for (int i = 0; i < UI_BOX_LINES; i++)
         if (box->topics[i] == UI_TOPIC_RATE)
             box->lines[i] = box->short_lines[i] = NULL;
@@ -245,20 +246,20 @@ static void drop_rates(void *user, struct stage *stage, const struct part *part,
  * text. */
 static void write_system(struct document *document)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct map_options options = {.hosts = true, .edit = drop_rates};
     struct canvas part;
-    stage_init(&stage, document->model);
-    stage.looks[0] = on_call_of(document->model)->truth;
-    stage.before[0] = NULL;
+    frame_context_init(&frame, document->model);
+    frame.looks[0] = on_call_of(document->model)->truth;
+    frame.before[0] = NULL;
     struct rect area = {.columns = document->area.columns};
-    area.rows = map_height(&stage, area.columns, document->canvas->large ? 20 : 12, &options);
+    area.rows = map_height(&frame, area.columns, document->canvas->large ? 20 : 12, &options);
     document_heading(document, tr(document->model->language, "The system before your first change",
                                   "첫 변경 직전의 시스템"));
     if (!ui_part_begin(&part, document->canvas, area))
         return;
     if (document->area.rows)
-        map_show(&stage, &part, area, &options);
+        map_show(&frame, &part, area, &options);
     for (int i = 0; i < area.rows; i++) {
         struct canvas line = part;
         int row = document_row(document);

@@ -94,13 +94,14 @@ static void selection_draw(const struct model *model, struct canvas *canvas, str
         ui_button(canvas, row, column, &button);
 }
 
-static const char *format_review_summary(struct stage *stage, const struct project_view *view)
+static const char *format_review_summary(struct frame_context *frame,
+                                         const struct project_view *view)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct review *review = view->review;
     if (!view->is_searched)
-        return stage_print(
-            stage,
+        return frame_context_print(
+            frame,
             TR(UI_STRONG("%s") " Runs: %u of %u.\nEach fault is injected into each component, and "
                                "fixes are simulated for what breaks.",
                UI_STRONG("%s") " 실행: %u/%u회\n구성 요소마다 장애를 주입하고, 문제가 생기면 "
@@ -111,37 +112,38 @@ static const char *format_review_summary(struct stage *stage, const struct proje
     const char *result =
         review->trouble[0]
             ? review->trouble
-            : stage_print(stage,
-                          TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
-                             UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개."),
-                          review->finding_count, review->faults_tried);
-    return stage_print(stage,
-                       TR("%s Press " UI_YOU("a") " to read " UI_WARN("%u assumption%s") ".\n%s",
-                          "%s " UI_WARN("가정 %u개%s") "는 " UI_YOU("a") " 키로 확인하세요.\n%s"),
-                       result, review->assumptions.count,
-                       TR(review->assumptions.count == 1 ? "" : "s", ""),
-                       review_scope(model->language));
+            : frame_context_print(frame,
+                                  TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
+                                     UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개."),
+                                  review->finding_count, review->faults_tried);
+    return frame_context_print(
+        frame,
+        TR("%s Press " UI_YOU("a") " to read " UI_WARN("%u assumption%s") ".\n%s",
+           "%s " UI_WARN("가정 %u개%s") "는 " UI_YOU("a") " 키로 확인하세요.\n%s"),
+        result, review->assumptions.count, TR(review->assumptions.count == 1 ? "" : "s", ""),
+        review_scope(model->language));
 }
 
-static const char *model_note(struct stage *stage, const struct project_view *view)
+static const char *model_note(struct frame_context *frame, const struct project_view *view)
 {
     const struct variables *files = view->review ? &view->review->facts.deployment : NULL;
-    return files && files->count > 0 ? stage_print(stage, "%s: %s", view->name, files->rows[0].name)
-                                     : view->name;
+    return files && files->count > 0
+               ? frame_context_print(frame, "%s: %s", view->name, files->rows[0].name)
+               : view->name;
 }
 
 void project_view_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the web page's stack. */
+    static struct frame_context frame; /* It is too large for the web page's stack. */
     const struct project_view *view = project_view_of(model);
-    stage_init(&stage, model);
+    frame_context_init(&frame, model);
     struct rect body =
         page_header(canvas, &(struct page_header){.title = TR("Review", "프로젝트 검토"),
-                                                  .note = model_note(&stage, view)});
+                                                  .note = model_note(&frame, view)});
     if (!view->review)
         return;
     live_take_last_rows(&body, live_foot_rows(model, canvas));
-    const char *words = format_review_summary(&stage, view);
+    const char *words = format_review_summary(&frame, view);
     ui_paragraph(canvas, live_take_rows(&body, ui_paragraph_rows(body.columns, words) + 1), 0,
                  STYLE_TEXT, words);
     int count = view->is_searched ? (int)view->review->finding_count : 0;
@@ -151,8 +153,8 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
     struct map_options options = {.selected = count ? view->review->findings[view->cursor].component
                                                     : NULL};
     int rows =
-        spare >= 4 && !view->is_replay ? map_height(&stage, body.columns, spare, &options) : 0;
-    map_show(&stage, canvas, live_take_rows(&body, rows), &options);
+        spare >= 4 && !view->is_replay ? map_height(&frame, body.columns, spare, &options) : 0;
+    map_show(&frame, canvas, live_take_rows(&body, rows), &options);
     live_take_rows(&body, rows > 0);
     if (count == 0)
         return;

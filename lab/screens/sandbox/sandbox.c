@@ -14,12 +14,13 @@ static enum map_knowledge name_only(void *user, const struct part *part)
     return MAP_NAME_ONLY;
 }
 
-static void add_host(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
+static void add_host(void *user, struct frame_context *stage, const struct part *part,
+                     struct ui_box *box)
 {
     (void)user;
-    box->lines[0] = stage_print(stage, tr(stage->model->language, "on %s", "호스트 %s"),
-                                stage_machine(stage, 0, part));
-    box->short_lines[0] = stage_machine(stage, 0, part);
+    box->lines[0] = frame_context_print(stage, tr(stage->model->language, "on %s", "호스트 %s"),
+                                        frame_context_machine(stage, 0, part));
+    box->short_lines[0] = frame_context_machine(stage, 0, part);
     const struct look *look = stage->looks[0];
     for (const struct look_call *call = look->calls; call < look->calls + look->call_count;
          call++) {
@@ -28,8 +29,8 @@ static void add_host(void *user, struct stage *stage, const struct part *part, s
         box->lines[1] = box->lines[0]; /* A box of one row needs its role more than its host. */
         box->short_lines[1] = box->short_lines[0];
         box->lines[0] =
-            stage_print(stage, tr(stage->model->language, "replica of %s", "%s의 레플리카"),
-                        look_part_id(look, call->from)->name);
+            frame_context_print(stage, tr(stage->model->language, "replica of %s", "%s의 레플리카"),
+                                look_part_id(look, call->from)->name);
         box->short_lines[0] = tr(stage->model->language, "replica", "레플리카");
         break;
     }
@@ -39,7 +40,7 @@ static void add_host(void *user, struct stage *stage, const struct part *part, s
     }
 }
 
-static void card_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void card_draw(struct frame_context *stage, struct canvas *canvas, struct rect area)
 {
     const struct sandbox *sandbox = sandbox_of(stage->model);
     const struct sandbox_world *world = &sandbox->worlds[sandbox->cursor];
@@ -77,7 +78,8 @@ static void card_draw(struct stage *stage, struct canvas *canvas, struct rect ar
                      tr(language, "This file has no preview.", "이 파일은 미리 볼 수 없습니다."));
 }
 
-static void row_draw(struct stage *stage, struct canvas *canvas, struct rect area, int index)
+static void row_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
+                     int index)
 {
     const struct sandbox *sandbox = sandbox_of(stage->model);
     const struct sandbox_world *world = &sandbox->worlds[index];
@@ -106,7 +108,7 @@ static int list_row(const struct sandbox *sandbox, const struct canvas *canvas, 
     return row;
 }
 
-static void list_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void list_draw(struct frame_context *stage, struct canvas *canvas, struct rect area)
 {
     const struct sandbox *sandbox = sandbox_of(stage->model);
     enum language language = stage->model->language;
@@ -132,12 +134,12 @@ static void list_draw(struct stage *stage, struct canvas *canvas, struct rect ar
 
 void view_sandbox(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     const struct sandbox *sandbox = sandbox_of(model);
     enum language language = model->language;
     struct rect body = home_body(canvas);
     int count = (int)sandbox->count;
-    stage_init(&stage, model);
+    frame_context_init(&stage, model);
     stage.looks[0] = &sandbox->preview;
     home_header(model, canvas, TAB_SANDBOX);
     card_draw(

@@ -23,7 +23,7 @@ static void guess_draw(struct served_view *view, struct canvas *canvas, struct r
     struct rect area = card_take(canvas, body, SAY("Guess", "예측"), 4);
     bool tall = area.rows > 4;
     uint32_t keys = serving_at_stake(view->model);
-    const char *question = stage_print(
+    const char *question = frame_context_print(
         &view->stage,
         SAY(keys == 1 ? "Redis has acknowledged %u key. How many will be lost or rolled back?"
                       : "Redis has acknowledged %u keys. How many will be lost or rolled back?",
@@ -40,9 +40,10 @@ static void guess_draw(struct served_view *view, struct canvas *canvas, struct r
     script_parse_line(&fault, line);
     const char *run =
         script_line_is(&fault, "power-cut")
-            ? stage_print(&view->stage, SAY("Cut the power to host %s", "호스트 %s 전원 차단"),
-                          command_word(&fault.command, 1))
-            : stage_print(&view->stage, SAY("Run %s", "%s 실행"), line);
+            ? frame_context_print(&view->stage,
+                                  SAY("Cut the power to host %s", "호스트 %s 전원 차단"),
+                                  command_word(&fault.command, 1))
+            : frame_context_print(&view->stage, SAY("Run %s", "%s 실행"), line);
     ui_button(canvas, area.row + tall, area.column + 29,
               &(struct ui_button){
                   "Enter", UI_FIT(area.columns - 42, run, SAY("Inject the fault", "장애 주입")),
@@ -83,7 +84,8 @@ static void result_draw(struct served_view *view, struct canvas *canvas, struct 
     int row = area.row + tall, column = area.column;
     if (tall) {
         enum style style = lost ? STYLE_BAD : STYLE_GOOD;
-        column = 2 + ui_digits(canvas, area.row, column, style, stage_count(&view->stage, lost));
+        column =
+            2 + ui_digits(canvas, area.row, column, style, frame_context_count(&view->stage, lost));
         column = 4 + ui_text(canvas, row, column, 0, style,
                              SAY(lost == 1 ? "key lost" : "keys lost", "개 유실"));
     }

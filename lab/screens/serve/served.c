@@ -15,8 +15,8 @@ static int64_t app_metric(const struct served_view *view, const char *name)
 
 static const char *key_count(struct served_view *view, uint32_t count)
 {
-    return stage_print(&view->stage, SAY(count == 1 ? "%s key" : "%s keys", "키 %s개"),
-                       stage_count(&view->stage, count));
+    return frame_context_print(&view->stage, SAY(count == 1 ? "%s key" : "%s keys", "키 %s개"),
+                               frame_context_count(&view->stage, count));
 }
 
 /* --- The caption ------------------------------------------------------------------------------ */
@@ -34,22 +34,23 @@ static const char *risk_sentence(struct served_view *view)
     if (!lost && !counts->at_risk && !deleted)
         return SAY("Every acknowledged key is on disk.",
                    "성공 응답을 받은 키는 모두 디스크에 있습니다.");
-    const char *reappear = stage_print(
+    const char *reappear = frame_context_print(
         &view->stage,
         SAY(" %s that your app deleted would reappear.", " 앱이 삭제한 %s가 되살아납니다."),
         key_count(view, deleted));
-    return stage_print(&view->stage, format, key_count(view, lost ? lost : counts->at_risk),
-                       deleted ? reappear : "");
+    return frame_context_print(&view->stage, format, key_count(view, lost ? lost : counts->at_risk),
+                               deleted ? reappear : "");
 }
 
 static const char *result_headline(struct served_view *view)
 {
     const struct external_app_key_counts *counts = &view->keys.counts;
     if (counts->lost)
-        return stage_print(&view->stage,
-                           SAY("Redis recovered, but it lost acknowledged writes to %s.",
-                               "Redis는 복구됐지만 성공 응답을 보냈던 %s의 값이 유실됐습니다."),
-                           key_count(view, counts->lost));
+        return frame_context_print(
+            &view->stage,
+            SAY("Redis recovered, but it lost acknowledged writes to %s.",
+                "Redis는 복구됐지만 성공 응답을 보냈던 %s의 값이 유실됐습니다."),
+            key_count(view, counts->lost));
     return SAY("Redis recovered with all acknowledged keys intact.",
                "Redis가 복구됐고, 성공 응답을 보낸 키는 모두 남아 있습니다.");
 }
@@ -58,15 +59,16 @@ static const char *result_detail(struct served_view *view)
 {
     const struct external_app_key_counts *counts = &view->keys.counts;
     if (counts->back)
-        return stage_print(
+        return frame_context_print(
             &view->stage,
             SAY("%s that your app had deleted reappeared.", "앱이 삭제한 %s가 되살아났습니다."),
             key_count(view, counts->back));
     if (counts->all > view->serving->keys)
-        return stage_print(&view->stage,
-                           SAY("The result excludes %s that your app wrote after the fault.",
-                               "장애 이후에 앱이 쓴 %s는 결과에서 제외했습니다."),
-                           key_count(view, counts->all - view->serving->keys));
+        return frame_context_print(
+            &view->stage,
+            SAY("The result excludes %s that your app wrote after the fault.",
+                "장애 이후에 앱이 쓴 %s는 결과에서 제외했습니다."),
+            key_count(view, counts->all - view->serving->keys));
     if (counts->lost && !parameter_get(model_world(view->model), view->store->id, STORE_APPENDONLY))
         return SAY("AOF is off, so a write survives a crash only if an RDB snapshot contains it.",
                    "AOF가 꺼져 있어 RDB 스냅샷에 포함된 쓰기만 복구할 수 있습니다.");
@@ -75,7 +77,7 @@ static const char *result_detail(struct served_view *view)
 
 static void caption_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct stage *stage = &view->stage;
+    struct frame_context *frame = &view->stage;
     const char *headline = SAY("Your app is using a simulated Redis.",
                                "내 앱이 시뮬레이션 Redis를 사용하고 있습니다.");
     const char *detail =
@@ -89,8 +91,8 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
         detail = SAY("Connect from another terminal and write a key: " UI_CODE("SET order:1 tea"),
                      "다른 터미널에서 접속해 키를 써 보세요: " UI_CODE("SET order:1 tea"));
     } else if (view->phase == SERVING_BROKEN) {
-        headline = stage_print(
-            stage, SAY("%s is not serving your app.", "%s 서버가 앱의 요청을 처리하지 못합니다."),
+        headline = frame_context_print(
+            frame, SAY("%s is not serving your app.", "%s 서버가 앱의 요청을 처리하지 못합니다."),
             view->store->name);
         if (!view->serving->guessed || view->keys.counts.lost == 0)
             detail = SAY("See how your app reacts, then press " UI_YOU("r") " to recover.",
@@ -105,8 +107,8 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
     /* On a small screen, the Redis box has no room for these settings. */
     if (view->model->asking == FIELD_FAULT_GUESS) {
         const struct world *world = model_world(view->model);
-        detail = stage_print(
-            stage,
+        detail = frame_context_print(
+            frame,
             SAY("Redis runs with " UI_CODE("save \"%s\"") " and " UI_CODE("appendonly %s") ".",
                 "Redis 설정은 " UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s") "입니다."),
             parameter_text(world, view->store->id, STORE_SAVE),
@@ -122,7 +124,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
 
 static struct ui_node app_node(struct served_view *view)
 {
-    struct stage *stage = &view->stage;
+    struct frame_context *frame = &view->stage;
     int64_t commands = app_metric(view, "commands"), silent_ns = app_metric(view, "no_answer");
     int64_t errors = app_metric(view, "refused") + app_metric(view, "timed_out");
     int64_t connections = app_metric(view, "connections");
@@ -130,30 +132,31 @@ static struct ui_node app_node(struct served_view *view)
     struct text text = TEXT(program);
     text_add(&text, external_app_program(model_world(view->model), view->app->id));
     language_clean(&text, 0);
-    struct ui_node node = {
-        .columns = 30,
-        .box = {.title = SAY("your app", "내 앱"), .tag = stage_print(stage, "%s", program)}};
-    node.box.lines[0] =
-        stage_print(stage,
-                    SAY(commands == 1 ? UI_STRONG("%s") " command" : UI_STRONG("%s") " commands",
-                        "명령 " UI_STRONG("%s") "개"),
-                    stage_count(stage, commands));
+    struct ui_node node = {.columns = 30,
+                           .box = {.title = SAY("your app", "내 앱"),
+                                   .tag = frame_context_print(frame, "%s", program)}};
+    node.box.lines[0] = frame_context_print(
+        frame,
+        SAY(commands == 1 ? UI_STRONG("%s") " command" : UI_STRONG("%s") " commands",
+            "명령 " UI_STRONG("%s") "개"),
+        frame_context_count(frame, commands));
     node.box.lines[1] =
         silent_ns > (int64_t)SERVED_SLOW_NS
-            ? stage_print(stage, SAY(UI_BAD("waiting for %s"), UI_BAD("%s째 응답 없음")),
-                          stage_age(stage, (uint64_t)silent_ns))
-            : stage_print(stage,
-                          SAY(connections == 1 ? "%s connection" : "%s connections", "커넥션 %s개"),
-                          stage_count(stage, connections));
-    node.box.legend = stage_print(stage, SAY(errors == 1 ? "%s error" : "%s errors", "에러 %s건"),
-                                  stage_count(stage, errors));
+            ? frame_context_print(frame, SAY(UI_BAD("waiting for %s"), UI_BAD("%s째 응답 없음")),
+                                  frame_context_age(frame, (uint64_t)silent_ns))
+            : frame_context_print(
+                  frame, SAY(connections == 1 ? "%s connection" : "%s connections", "커넥션 %s개"),
+                  frame_context_count(frame, connections));
+    node.box.legend =
+        frame_context_print(frame, SAY(errors == 1 ? "%s error" : "%s errors", "에러 %s건"),
+                            frame_context_count(frame, errors));
     return node;
 }
 
 /* Each dot represents exactly one key, so no dots are drawn if the keys outnumber `max_dots`. */
 static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
 {
-    struct stage *stage = &view->stage;
+    struct frame_context *frame = &view->stage;
     const struct world *world = model_world(view->model);
     const struct external_app_key_counts *counts = &view->keys.counts;
     const char *save = parameter_text(world, view->store->id, STORE_SAVE);
@@ -162,8 +165,8 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
          lost = view->phase == SERVING_RECOVERED && counts->lost;
     uint32_t kept = counts->all - counts->lost, risk = view->serving->guessed ? counts->at_risk : 0;
     unsigned port = connect_port(view->model, view->store);
-    const char *keys = stage_print(
-        stage,
+    const char *keys = frame_context_print(
+        frame,
         counts->lost ? SAY(UI_BAD_BOLD("%s") " left", UI_BAD_BOLD("%s") " 남음") : UI_STRONG("%s"),
         key_count(view, kept));
     struct external_app_logged_command last;
@@ -174,15 +177,18 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
         .wire = {broken   ? WIRE_FAILING
                  : active ? WIRE_FLOWING
                           : WIRE_STILL,
-                 .beat = stage->beat, .above = port ? stage_print(stage, ":%u", port) : NULL},
+                 .beat = frame->beat,
+                 .above = port ? frame_context_print(frame, ":%u", port) : NULL},
         .box = {
             .title = view->store->name,
             .tag = "Redis",
-            .legend = UI_FIT(
-                33,
-                stage_print(stage, UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s"), save, aof),
-                stage_print(stage, UI_CODE("appendonly %s"), aof)),
-            .state = lost ? SAY("KEYS LOST", "키 유실") : stage_state(stage, 0, view->store),
+            .legend =
+                UI_FIT(33,
+                       frame_context_print(
+                           frame, UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s"), save, aof),
+                       frame_context_print(frame, UI_CODE("appendonly %s"), aof)),
+            .state =
+                lost ? SAY("KEYS LOST", "키 유실") : frame_context_state(frame, 0, view->store),
             .border = broken || lost ? STYLE_BAD : STYLE_LINE,
             .selected = look_part(&view->model->look, view->model->selected) == view->store,
             .lines = {view->wiped ? SAY(UI_BAD("memory wiped"), UI_BAD("메모리 지워짐")) : keys},
@@ -203,8 +209,9 @@ static void picture_draw(struct served_view *view, struct canvas *canvas, struct
         map_show(&view->stage, canvas, live_take_rows(body, rows), &options);
         return;
     }
-    const char *saved = stage_print(&view->stage, UI_STRONG("%s"),
-                                    key_count(view, counts->all - counts->lost - counts->at_risk));
+    const char *saved =
+        frame_context_print(&view->stage, UI_STRONG("%s"),
+                            key_count(view, counts->all - counts->lost - counts->at_risk));
     struct ui_node nodes[] = {
         app_node(view),
         store_node(view, canvas->large ? 16 : 8),
@@ -223,7 +230,7 @@ static void picture_draw(struct served_view *view, struct canvas *canvas, struct
  * forgets a lost write once its key is written again. */
 static void status_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct stage *stage = &view->stage;
+    struct frame_context *frame = &view->stage;
     const struct world *world = model_world(view->model);
     const struct system_status *status = &view->model->look.status;
     struct external_app_key newest;
@@ -239,28 +246,28 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     for (uint32_t i = 0; !latency && external_app_logged_command(world, view->app->id, i, &said);
          i++)
         if (said.answered_ns && !said.blocks)
-            latency =
-                stage_value(stage, UNIT_DURATION, (int64_t)(said.answered_ns - said.asked_ns));
+            latency = frame_context_value(frame, UNIT_DURATION,
+                                          (int64_t)(said.answered_ns - said.asked_ns));
     const struct ui_band_field fields[] = {
-        {status_label(STATUS_LOST, view->language), stage_count(stage, lost),
+        {status_label(STATUS_LOST, view->language), frame_context_count(frame, lost),
          counts_writes ? SAY(lost == 1 ? " write" : " writes", "건")
                        : SAY(lost == 1 ? " key" : " keys", "개"),
          lost ? STYLE_BAD : STYLE_STRONG, 15},
-        {status_label(STATUS_FAILURES, view->language), stage_count(stage, failed),
+        {status_label(STATUS_FAILURES, view->language), frame_context_count(frame, failed),
          SAY(failed == 1 ? " request" : " requests", "건"), failed ? STYLE_BAD : STYLE_STRONG, 15},
         {SAY("last latency", "최근 지연 시간"),
          silent    ? SAY("no response", "응답 없음")
          : latency ? latency
                    : "-",
          "", silent ? STYLE_BAD : STYLE_STRONG, 16},
-        {SAY("succeeded", "성공한 요청"), stage_count(stage, app_metric(view, "acked")),
+        {SAY("succeeded", "성공한 요청"), frame_context_count(frame, app_metric(view, "acked")),
          SAY(app_metric(view, "acked") == 1 ? " request" : " requests", "건"), STYLE_STRONG, 15},
         {status_label(STATUS_CAPACITY, view->language),
-         stage_print(stage, "%u%%", status->resources[0].percent),
-         status->busiest
-             ? stage_print(stage, " %s",
-                           resource_label(status->resource, status->peer_kind, view->language))
-             : "",
+         frame_context_print(frame, "%u%%", status->resources[0].percent),
+         status->busiest ? frame_context_print(
+                               frame, " %s",
+                               resource_label(status->resource, status->peer_kind, view->language))
+                         : "",
          STYLE_STRONG, 13}};
     live_take_last_rows(body, live_foot_rows(view->model, canvas));
     ui_band(canvas, body, fields, 5);
@@ -276,15 +283,15 @@ static const char *notes_text(struct served_view *view)
         language_clean(&text, before); /* A note may quote the app's commands. */
         text_add(&text, text.used > before ? "\n" : "");
     }
-    return stage_print(&view->stage, "%.*s", ui_max(0, (int)text.used - 1), notes);
+    return frame_context_print(&view->stage, "%.*s", ui_max(0, (int)text.used - 1), notes);
 }
 
 void view_served(const struct model *model, struct canvas *canvas)
 {
     static struct served_view shared;
     struct served_view *view = &shared;
-    struct stage *stage = &view->stage;
-    stage_init(stage, model);
+    struct frame_context *frame = &view->stage;
+    frame_context_init(frame, model);
     view->model = model;
     view->serving = serving_of(model);
     view->language = model->language;
@@ -295,10 +302,10 @@ void view_served(const struct model *model, struct canvas *canvas)
     serving_keys(model, &view->keys);
 
     unsigned port = connect_port(model, view->store);
-    const char *address = stage_print(
-        stage, SAY("listening on " UI_CODE("127.0.0.1:%u"), "접속 주소 " UI_CODE("127.0.0.1:%u")),
+    const char *address = frame_context_print(
+        frame, SAY("listening on " UI_CODE("127.0.0.1:%u"), "접속 주소 " UI_CODE("127.0.0.1:%u")),
         port);
-    struct rect body = live_header(stage, canvas,
+    struct rect body = live_header(frame, canvas,
                                    &(struct live_header){.title = SAY("Your app", "내 앱"),
                                                          .note = "",
                                                          .right = port ? address : ""});
@@ -318,7 +325,7 @@ void view_served(const struct model *model, struct canvas *canvas)
     int note_rows = *notes ? ui_paragraph_rows(body.columns, notes) : 0;
     if (note_rows == 0 || body.rows - note_rows >= (canvas->large ? 24 : 13))
         picture_draw(view, canvas, &body);
-    live_fault_bar(stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)),
+    live_fault_bar(frame, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)),
                    view->phase != SERVING_RECOVERED && model->asking != FIELD_FAULT_GUESS);
     live_take_rows(&body, body.rows - note_rows >= 9);
     if (note_rows && model->asking != FIELD_FAULT_GUESS)

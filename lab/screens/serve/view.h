@@ -9,7 +9,7 @@
 #define SERVED_SLOW_NS (SECOND_NS / 2) /* A longer wait for a response is shown in red. */
 
 struct served_view {
-    struct stage stage;
+    struct frame_context stage;
     const struct model *model;
     const struct serving *serving;
     enum language language;

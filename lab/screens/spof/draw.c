@@ -10,27 +10,29 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/live.h"
 
-#define TR(en, ko) tr(stage->model->language, en, ko)
+#define TR(en, ko) tr(frame->model->language, en, ko)
 
 enum { FAULT_COLUMNS = 13, MAX_NAME_COLUMNS = 24, WORDS_BYTES = 500 };
 
-static const char *format_availability(struct stage *stage, uint64_t share)
+static const char *format_availability(struct frame_context *frame, uint64_t share)
 {
-    return share == SPOF_UNKNOWN ? "-"
-                                 : stage_print(stage, "%u%%", (unsigned)(share / PERCENT_ONE));
+    return share == SPOF_UNKNOWN
+               ? "-"
+               : frame_context_print(frame, "%u%%", (unsigned)(share / PERCENT_ONE));
 }
 
-static const char *format_spof_reason(struct stage *stage, const struct spof *spof,
+static const char *format_spof_reason(struct frame_context *frame, const struct spof *spof,
                                       const struct spof_part *part)
 {
     char words[WORDS_BYTES] = "";
-    spof_why(&TEXT(words), spof, part, stage->model->language);
-    return stage_print(stage, "%s", words);
+    spof_why(&TEXT(words), spof, part, frame->model->language);
+    return frame_context_print(frame, "%s", words);
 }
 
-static void mark_spof(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
+static void mark_spof(void *user, struct frame_context *frame, const struct part *part,
+                      struct ui_box *box)
 {
-    const struct spof *spof = singles_of(stage->model)->spof;
+    const struct spof *spof = singles_of(frame->model)->spof;
     (void)user;
     for (uint32_t i = 0; i < spof->count; i++)
         if (spof->parts[i].spof && strcmp(spof->parts[i].name, part->name) == 0)
@@ -53,16 +55,16 @@ static void slices_draw(struct canvas *canvas, int row, int column, int columns,
     }
 }
 
-static void table_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void table_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct spof *spof = singles_of(stage->model)->spof;
-    int count = (int)spof->count, cursor = (int)singles_of(stage->model)->cursor;
+    const struct spof *spof = singles_of(frame->model)->spof;
+    int count = (int)spof->count, cursor = (int)singles_of(frame->model)->cursor;
     int names = ui_width(TR("Component", "구성 요소")), end = area.column + area.columns - 2;
     for (int i = 0; i < count; i++)
         names = ui_max(names, ui_min(ui_width(spof->parts[i].name), MAX_NAME_COLUMNS));
     const char *availability =
-        stage_print(stage, TR("Availability, last %d s", "가용성(마지막 %d초)"),
-                    (int)(SPOF_GOES_ON_NS / SECOND_NS));
+        frame_context_print(frame, TR("Availability, last %d s", "가용성(마지막 %d초)"),
+                            (int)(SPOF_GOES_ON_NS / SECOND_NS));
     int faults = area.column + 4 + names, shares = faults + FAULT_COLUMNS + ui_width(availability),
         strip = shares + 8;
     int slices = area.columns >= 160 ? SPOF_SLICES : ui_min(SPOF_SLICES / 3, end - strip),
@@ -85,14 +87,14 @@ static void table_draw(struct stage *stage, struct canvas *canvas, struct rect a
         ui_text_ellipsis(canvas, row, area.column + 2, area.column + 2 + names, STYLE_STRONG,
                          part->name);
         ui_text(canvas, row, faults, 0, STYLE_TEXT,
-                spof_fault_label(part->fault, stage->model->language));
+                spof_fault_label(part->fault, frame->model->language));
         ui_right(canvas, row, shares, style,
-                 format_availability(stage, spof_shown_availability(spof, part)));
+                 format_availability(frame, spof_shown_availability(spof, part)));
         ui_text(canvas, row, shares + 2, 0, style, part->spof ? "SPOF" : NULL);
         slices_draw(canvas, row, strip, slices, part);
         if (explains)
             ui_text_ellipsis(canvas, row, why, end, STYLE_TEXT,
-                             format_spof_reason(stage, spof, part));
+                             format_spof_reason(frame, spof, part));
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - cursor));
     }
     ui_scrollbar(canvas, area.row + 1, end + 1, visible, first, visible, count);
@@ -100,31 +102,32 @@ static void table_draw(struct stage *stage, struct canvas *canvas, struct rect a
 
 /* Describes the selected row in full, with each client's availability if there are several
  * clients. */
-static const char *describe_selected_spof(struct stage *stage, const struct spof *spof,
+static const char *describe_selected_spof(struct frame_context *frame, const struct spof *spof,
                                           const struct spof_part *part)
 {
-    const char *words =
-        stage_print(stage, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
-                    part->name, format_spof_reason(stage, spof, part));
+    const char *words = frame_context_print(
+        frame, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."), part->name,
+        format_spof_reason(frame, spof, part));
     if (part->acked_lost > 0)
-        words = stage_print(
-            stage,
+        words = frame_context_print(
+            frame,
             TR("%s Acknowledged writes lost: " UI_BAD("%s") ".", "%s 유실: " UI_BAD("%s건") "."),
             words, GROUPED((uint64_t)part->acked_lost));
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
-        words = stage_print(stage, "%s%s %s %s", words, i ? "," : TR(" Availability:", " 가용성:"),
-                            spof->clients[i], format_availability(stage, part->answered[i]));
+        words = frame_context_print(frame, "%s%s %s %s", words,
+                                    i ? "," : TR(" Availability:", " 가용성:"), spof->clients[i],
+                                    format_availability(frame, part->answered[i]));
     return words;
 }
 
-static void summary_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
+static void summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    const struct spof *spof = singles_of(stage->model)->spof;
+    const struct spof *spof = singles_of(frame->model)->spof;
     char sum[WORDS_BYTES] = "", warning[WORDS_BYTES] = "";
-    spof_sum(&TEXT(sum), spof, stage->model->language);
-    spof_warning(&TEXT(warning), spof, stage->model->language);
-    const char *words = stage_print(
-        stage,
+    spof_sum(&TEXT(sum), spof, frame->model->language);
+    spof_warning(&TEXT(warning), spof, frame->model->language);
+    const char *words = frame_context_print(
+        frame,
         TR(UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
                            "Availability "
                            "is measured over the last %d s of each outage.%s" UI_WARN("%s"),
@@ -139,28 +142,28 @@ static void summary_draw(struct stage *stage, struct canvas *canvas, struct rect
 
 void spof_screen_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage shown; /* It is too large for the web page's stack. */
-    struct stage *stage = &shown;
+    static struct frame_context shown; /* It is too large for the web page's stack. */
+    struct frame_context *frame = &shown;
     const struct spof *spof = singles_of(model)->spof;
-    stage_init(stage, model);
+    frame_context_init(frame, model);
     struct rect body = live_header(
-        stage, canvas,
+        frame, canvas,
         &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점")});
     if (!spof)
         return;
-    summary_draw(stage, canvas, &body);
+    summary_draw(frame, canvas, &body);
     if (singles_of(model)->cursor >= spof->count)
         return;
     const char *words =
-        describe_selected_spof(stage, spof, &spof->parts[singles_of(model)->cursor]);
+        describe_selected_spof(frame, spof, &spof->parts[singles_of(model)->cursor]);
     struct rect foot = live_take_last_rows(&body, 3 + 3 * canvas->large);
     const struct map_options options = {.selected = model->selected, .edit = mark_spof};
     int spare = body.rows - 3 - ui_min((int)spof->count, body.rows / 2);
-    int rows = spare >= 4 ? map_height(stage, body.columns, spare, &options) : 0;
-    map_show(stage, canvas, live_take_rows(&body, rows), &options);
+    int rows = spare >= 4 ? map_height(frame, body.columns, spare, &options) : 0;
+    map_show(frame, canvas, live_take_rows(&body, rows), &options);
     live_take_rows(&body, rows > 0);
     struct rect table = live_take_rows(&body, ui_min(body.rows - 1, (int)spof->count + 1));
-    table_draw(stage, canvas, table);
+    table_draw(frame, canvas, table);
     foot.row = table.row + table.rows + 1;
     ui_paragraph(canvas, live_take_rows(&foot, 2 + canvas->large), 0, STYLE_TEXT, words);
     ui_button(canvas, foot.row + canvas->large, foot.column,

@@ -17,7 +17,7 @@
 
 /* The rows of the log. Branches come first, and are listed only if there is more than one. */
 struct log {
-    struct stage stage;
+    struct frame_context frame;
     struct session_branch branches[MAX_BRANCHES];
     struct live_event events[LIVE_EVENTS_MAX];
     int branch_count, count, selected;
@@ -31,41 +31,43 @@ static uint32_t *cursor_of(const struct model *model)
 static struct log *build_event_log(const struct model *model)
 {
     static struct log log; /* It is too large for the stack. */
-    stage_init(&log.stage, model);
-    stage_init_comparison(&log.stage);
+    frame_context_init(&log.frame, model);
+    frame_context_init_comparison(&log.frame);
     log.branch_count = 0;
     while (
         past_of(model)->branching && log.branch_count < MAX_BRANCHES &&
         session_branch(model->session, (uint32_t)log.branch_count, &log.branches[log.branch_count]))
         log.branch_count++;
-    log.count = log.branch_count + live_events_collect(&log.stage, log.events, LIVE_EVENTS_MAX);
+    log.count = log.branch_count + live_events_collect(&log.frame, log.events, LIVE_EVENTS_MAX);
     log.selected = ui_min((int)*cursor_of(model), log.count - 1);
     return &log;
 }
 
-static const char *branch_text(struct stage *stage, const struct session_branch *branch)
+static const char *branch_text(struct frame_context *frame, const struct session_branch *branch)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     const struct branch_head *head = branch->head;
-    const char *origin = !head->from[0]
-                             ? tr(language, "the original run", "처음 실행")
-                             : stage_print(stage, tr(language, "from %s at %s", "%s에서 %s에 분기"),
-                                           head->from, live_time(stage, head->from_ns));
-    return stage_print(stage, UI_TEXT("%s") ": %s%s", head->name, origin,
-                       branch->present ? tr(language, " (current)", " (현재)") : "");
+    const char *origin =
+        !head->from[0]
+            ? tr(language, "the original run", "처음 실행")
+            : frame_context_print(frame, tr(language, "from %s at %s", "%s에서 %s에 분기"),
+                                  head->from, live_time(frame, head->from_ns));
+    return frame_context_print(frame, UI_TEXT("%s") ": %s%s", head->name, origin,
+                               branch->present ? tr(language, " (current)", " (현재)") : "");
 }
 
 /* A command names the host, whereas its event names the only process on that host. */
-static const char *host_note(struct stage *stage, const char *command)
+static const char *host_note(struct frame_context *frame, const char *command)
 {
     struct script_line line;
     if (!script_parse_line(&line, command) || line.command.count < 2)
         return "";
     const struct part *host =
-        look_part(stage->looks[0], command_word(&line.command, line.command.count - 1U));
-    if (!host || strcmp(status_component_name(stage->looks[0], host->id), host->name) == 0)
+        look_part(frame->looks[0], command_word(&line.command, line.command.count - 1U));
+    if (!host || strcmp(status_component_name(frame->looks[0], host->id), host->name) == 0)
         return "";
-    return stage_print(stage, tr(stage->model->language, " (host %s)", " (호스트 %s)"), host->name);
+    return frame_context_print(frame, tr(frame->model->language, " (host %s)", " (호스트 %s)"),
+                               host->name);
 }
 
 /* Finds the periods in which requests failed, and returns their number. */
@@ -87,17 +89,17 @@ static int failure_spans(const struct look *look, struct ui_span spans[MAX_SPANS
 
 static void row_draw(struct log *log, int index, struct canvas *canvas, struct rect area)
 {
-    struct stage *stage = &log->stage;
-    const char *first = tr(stage->model->language, "branch", "브랜치"), *text, *command;
+    struct frame_context *frame = &log->frame;
+    const char *first = tr(frame->model->language, "branch", "브랜치"), *text, *command;
     int end = area.column + area.columns - 2, column = area.column + 2 + TIME_COLUMNS;
     if (index < log->branch_count) {
-        text = branch_text(stage, &log->branches[index]);
+        text = branch_text(frame, &log->branches[index]);
         command = log->branches[index].head->first;
     } else {
         const struct live_event *event = &log->events[index - log->branch_count];
-        first = live_time(stage, event->time_ns);
-        text = stage_print(stage, UI_STYLED("%s") "%s: %s", UI_LETTER(event->style), event->who,
-                           host_note(stage, event->command), event->what);
+        first = live_time(frame, event->time_ns);
+        text = frame_context_print(frame, UI_STYLED("%s") "%s: %s", UI_LETTER(event->style),
+                                   event->who, host_note(frame, event->command), event->what);
         command = event->command;
     }
     if (index == log->selected)
@@ -112,20 +114,20 @@ static void draw(const struct model *model, struct canvas *canvas)
 {
     enum language language = model->language;
     struct log *log = build_event_log(model);
-    struct stage *stage = &log->stage;
+    struct frame_context *frame = &log->frame;
     struct ui_marker markers[UI_MAX_MARKERS];
     struct ui_span spans[MAX_SPANS];
-    stage->cases[0] = "A";
-    stage->cases[1] = "B";
+    frame->cases[0] = "A";
+    frame->cases[1] = "B";
     struct rect body = live_header(
-        stage, canvas, &(struct live_header){.title = tr(language, "Event log", "이벤트 로그")});
+        frame, canvas, &(struct live_header){.title = tr(language, "Event log", "이벤트 로그")});
     uint64_t end_ns = past_of(model)->end_ns > SECOND_NS ? past_of(model)->end_ns : SECOND_NS;
-    live_status_bar(stage, canvas, &body);
+    live_status_bar(frame, canvas, &body);
     ui_timeline(canvas, live_take_rows(&body, 3),
                 &(struct ui_timeline){
                     model->look.now_ns, end_ns, .events = markers,
-                    .event_count = live_markers(stage, 0, markers), .spans = spans,
-                    .span_count = failure_spans(stage->looks[0], spans), .language = language});
+                    .event_count = live_markers(frame, 0, markers), .spans = spans,
+                    .span_count = failure_spans(frame->looks[0], spans), .language = language});
     live_take_rows(&body, 1);
     ui_heading(canvas, live_take_rows(&body, 1).row, body.column, body.columns,
                tr(language, "Events", "이벤트"), tr(language, "newest first", "최신순"));

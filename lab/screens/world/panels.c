@@ -18,23 +18,23 @@
 
 /* --- A lesson's suggestions ------------------------------------------------------------------- */
 
-static int suggestions_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+static int suggestions_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                             bool heading)
 {
     struct panel_row rows[PANEL_MAX];
-    int count = ui_min((int)panel_suggestions(stage->model, rows), area.rows - heading);
+    int count = ui_min((int)panel_suggestions(frame->model, rows), area.rows - heading);
     int end = area.column + area.columns;
     if (count <= 0)
         return 0;
     if (heading)
         ui_heading(canvas, area.row, area.column, area.columns,
-                   tr(stage->model->language, "Try this", "해 볼 만한 실험"),
-                   tr(stage->model->language, "press the number", "번호를 누르면 실행"));
+                   tr(frame->model->language, "Try this", "해 볼 만한 실험"),
+                   tr(frame->model->language, "press the number", "번호를 누르면 실행"));
     for (int i = 0; i < count; i++) {
         int row = area.row + heading + i;
-        const char *key = stage_print(stage, "%d", i + 1), *words = rows[i].words;
-        const char *line = stage_print(stage, UI_CODE("%s"), rows[i].line);
-        const char *both = stage_print(stage, "%s%s%s", words, *words ? "  " : "", line);
+        const char *key = frame_context_print(frame, "%d", i + 1), *words = rows[i].words;
+        const char *line = frame_context_print(frame, UI_CODE("%s"), rows[i].line);
+        const char *both = frame_context_print(frame, "%s%s%s", words, *words ? "  " : "", line);
         int column = ui_text(canvas, row, area.column, end, STYLE_YOU | STYLE_BOLD, key) + 2;
         ui_text_ellipsis(canvas, row, column, end, STYLE_TEXT,
                          ui_width(both) <= end - column || !*words ? both : words);
@@ -45,19 +45,22 @@ static int suggestions_draw(struct stage *stage, struct canvas *canvas, struct r
 
 /* --- Watched metrics -------------------------------------------------------------------------- */
 
-const char *watched_name(struct stage *stage, const struct look *look, const struct chart *chart)
+const char *watched_name(struct frame_context *frame, const struct look *look,
+                         const struct chart *chart)
 {
     char label[LINE_BYTES];
-    if (append_metric_label(&TEXT(label), look, &chart->metric, stage->model->language))
-        return stage_print(stage, "%s", label);
+    if (append_metric_label(&TEXT(label), look, &chart->metric, frame->model->language))
+        return frame_context_print(frame, "%s", label);
     /* A total must not be read as a rate or as the current value. */
     const struct metric *row = metric_name_row(look, &chart->metric);
     if (!row || row->type != METRIC_COUNTER || chart->metric.form != METRIC_NOW)
         return chart->name;
-    return stage_print(stage, tr(stage->model->language, "%s total", "%s 누적"), chart->name);
+    return frame_context_print(frame, tr(frame->model->language, "%s total", "%s 누적"),
+                               chart->name);
 }
 
-const char *watched_value(struct stage *stage, const struct look *look, const struct chart *chart)
+const char *watched_value(struct frame_context *frame, const struct look *look,
+                          const struct chart *chart)
 {
     const struct figure *figure = look_figure(look, chart->name);
     struct track track = {.chart = chart, .unit = chart->unit};
@@ -65,32 +68,32 @@ const char *watched_value(struct stage *stage, const struct look *look, const st
         return UI_HIDDEN;
     if (figure ? !figure->known || figure->counting
                : !track_at(&track, (uint32_t)(look->now_ns / chart->step_ns) - 1, &track.now))
-        return tr(stage->model->language, "no data", "값 없음");
+        return tr(frame->model->language, "no data", "값 없음");
     int64_t number = figure ? figure->value.number : track.now;
     char digits[32];
     if (chart->unit == UNIT_DURATION) {
-        status_duration_add(&TEXT(digits), number, stage->model->language);
-        return stage_print(stage, "%s", digits);
+        status_duration_add(&TEXT(digits), number, frame->model->language);
+        return frame_context_print(frame, "%s", digits);
     }
     if (chart->unit != UNIT_PERCENT)
-        return stage_value(stage, (enum unit)chart->unit, number);
+        return frame_context_value(frame, (enum unit)chart->unit, number);
     /* Rounding down keeps 99.99% from reading as 100%. */
     text_add_decimal(&TEXT(digits), number / (int64_t)(PERCENT_ONE / 10), 1);
-    return stage_print(stage, "%s%%", digits);
+    return frame_context_print(frame, "%s%%", digits);
 }
 
 /* The samples cover the run up to the present.  Compared variants share the scale. */
-static void watched_sparkline(const struct stage *stage, unsigned side, uint32_t index,
+static void watched_sparkline(const struct frame_context *frame, unsigned side, uint32_t index,
                               struct canvas *canvas, struct rect area)
 {
     struct ui_series series = {.max = 1, .style = STYLE_FLOW};
     const int64_t *current = NULL;
-    for (unsigned i = 0; i < stage->sides; i++) {
-        const struct chart *chart = &stage->looks[i]->charts[index];
-        int end = ui_min((int)chart->count, (int)(stage->looks[i]->now_ns / chart->step_ns));
+    for (unsigned i = 0; i < frame->sides; i++) {
+        const struct chart *chart = &frame->looks[i]->charts[index];
+        int end = ui_min((int)chart->count, (int)(frame->looks[i]->now_ns / chart->step_ns));
         for (int k = (int)chart->first; k < end; k++)
             series.max = chart->samples[k] > series.max ? chart->samples[k] : series.max;
-        const struct figure *figure = look_figure(stage->looks[i], chart->name);
+        const struct figure *figure = look_figure(frame->looks[i], chart->name);
         if (figure && figure->known && !figure->counting) {
             series.max = figure->value.number > series.max ? figure->value.number : series.max;
             current = i == side ? &figure->value.number : current;
@@ -146,20 +149,20 @@ static bool is_watched_by_default(const struct model *model, const char *name)
 }
 
 /* Until something happens, a chart is a flat line and a count of problems is zero. */
-static bool is_eventful(const struct stage *stage)
+static bool is_eventful(const struct frame_context *frame)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *look = frame->looks[0];
     const struct status_history *history = &look->tracks.status;
-    for (uint32_t i = 0; i < stage->news_count; i++)
-        if (stage_has_news(stage, 0, &stage->news[i]) &&
-            (trace_roles(stage->news[i].what) & TRACE_IS_FAULT))
+    for (uint32_t i = 0; i < frame->news_count; i++)
+        if (frame_context_has_news(frame, 0, &frame->news[i]) &&
+            (trace_roles(frame->news[i].what) & TRACE_IS_FAULT))
             return true;
     for (uint32_t i = status_history_until(history, look->now_ns); i-- > 0;)
         if (!look->status.hidden[STATUS_LATENCY] &&
             (uint64_t)history->samples[i].values[STATUS_LATENCY] >=
                 STATUS_SLOW_NS(STATUS_DEFAULT_GOAL_NS))
             return true;
-    return typed_count(stage->model->session) > 0 ||
+    return typed_count(frame->model->session) > 0 ||
            (!look->status.hidden[STATUS_FAILURES] && look->status.values[STATUS_FAILURES] > 0);
 }
 
@@ -172,66 +175,70 @@ static bool is_unused_counter(const struct look *look, const struct chart *chart
 }
 
 /* Lists the charts that add something to the screen, and those that the user asked for. */
-static int list_watched(const struct stage *stage, unsigned side, uint32_t indexes[LOOK_CHARTS])
+static int list_watched(const struct frame_context *frame, unsigned side,
+                        uint32_t indexes[LOOK_CHARTS])
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     int count = 0;
     for (uint32_t i = 0; i < look->chart_count; i++) {
         const struct chart *chart = &look->charts[i];
         bool adds_nothing =
             is_shown_elsewhere(look, &chart->metric) ||
-            (stage->sides == 1 && is_unused_counter(look, chart) && !is_eventful(stage));
-        if (!adds_nothing || !is_watched_by_default(stage->model, chart->name))
+            (frame->sides == 1 && is_unused_counter(look, chart) && !is_eventful(frame));
+        if (!adds_nothing || !is_watched_by_default(frame->model, chart->name))
             indexes[count++] = i;
     }
     return count;
 }
 
-int panels_count_watched(const struct stage *stage)
+int panels_count_watched(const struct frame_context *frame)
 {
     uint32_t indexes[LOOK_CHARTS];
-    return list_watched(stage, 0, indexes);
+    return list_watched(frame, 0, indexes);
 }
 
-int panels_watched(struct stage *stage, unsigned side, struct canvas *canvas, struct rect area)
+int panels_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                   struct rect area)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     uint32_t indexes[LOOK_CHARTS];
-    int count = list_watched(stage, side, indexes), names = 0;
+    int count = list_watched(frame, side, indexes), names = 0;
     count = ui_min(count, area.rows - 1);
     if (count <= 0)
         return 0;
-    const char *title = tr(stage->model->language, "Metrics", "지표");
+    const char *title = tr(frame->model->language, "Metrics", "지표");
     ui_heading(canvas, area.row, area.column, area.columns,
-               stage->sides > 1 ? stage_print(stage, "%c  %s", 'A' + side, title) : title, NULL);
+               frame->sides > 1 ? frame_context_print(frame, "%c  %s", 'A' + side, title) : title,
+               NULL);
     for (int i = 0; i < count; i++)
-        names = ui_max(names, ui_width(watched_name(stage, look, &look->charts[indexes[i]])));
+        names = ui_max(names, ui_width(watched_name(frame, look, &look->charts[indexes[i]])));
     int values_end = area.column + ui_min(names + 1 + VALUE_COLUMNS, area.columns);
     for (int i = 0; i < count; i++) {
         int row = area.row + 1 + i;
         const struct chart *chart = &look->charts[indexes[i]];
         int start =
-            ui_right(canvas, row, values_end, STYLE_TEXT, watched_value(stage, look, chart));
+            ui_right(canvas, row, values_end, STYLE_TEXT, watched_value(frame, look, chart));
         ui_text_ellipsis(canvas, row, area.column, start - 1, STYLE_MUTED,
-                         watched_name(stage, look, chart));
+                         watched_name(frame, look, chart));
         if (!chart->hidden)
             watched_sparkline(
-                stage, side, indexes[i], canvas,
+                frame, side, indexes[i], canvas,
                 (struct rect){row, values_end + 2, 1, area.column + area.columns - values_end - 2});
     }
     return 1 + count;
 }
 
 /* Draws names and values without sparklines, as many per row as fit. */
-static int watched_inline(struct stage *stage, struct canvas *canvas, struct rect area)
+static int watched_inline(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *look = frame->looks[0];
     int rows = 0, column = area.column, end = area.column + area.columns;
     uint32_t indexes[LOOK_CHARTS];
-    for (int i = 0, count = list_watched(stage, 0, indexes); i < count; i++) {
+    for (int i = 0, count = list_watched(frame, 0, indexes); i < count; i++) {
         const struct chart *chart = &look->charts[indexes[i]];
-        const char *text = stage_print(stage, "%s " UI_TEXT("%s"), watched_name(stage, look, chart),
-                                       watched_value(stage, look, chart));
+        const char *text =
+            frame_context_print(frame, "%s " UI_TEXT("%s"), watched_name(frame, look, chart),
+                                watched_value(frame, look, chart));
         if (rows == 0 || column + ui_width(text) > end) {
             if (rows == area.rows || ui_width(text) > area.columns)
                 break;
@@ -251,11 +258,11 @@ static void skip_panel(struct rect *area, int rows)
     live_take_rows(area, rows + (rows > 0));
 }
 
-static void draw_latency(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_latency(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    enum language language = stage->model->language;
+    enum language language = frame->model->language;
     struct ui_marker markers[UI_MAX_MARKERS];
-    const struct status_bar bar = live_status(stage, markers);
+    const struct status_bar bar = live_status(frame, markers);
     struct status_series series;
     const char *note = tr(language, "successful requests only", "성공한 요청만 집계");
     status_series_build(&series, &bar, 0, STATUS_LATENCY, bar.end_ns, STATUS_POINTS_MAX);
@@ -267,63 +274,64 @@ static void draw_latency(struct stage *stage, struct canvas *canvas, struct rect
     status_chart_draw(canvas, area, &bar, 0, STATUS_LATENCY, true);
 }
 
-static void side_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool watched)
+static void side_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                      bool watched)
 {
     struct rect rows = area;
     rows.rows = ui_max(area.rows - 4, area.rows / 2);
-    skip_panel(&area, suggestions_draw(stage, canvas, rows, true));
+    skip_panel(&area, suggestions_draw(frame, canvas, rows, true));
     if (watched)
-        skip_panel(&area, panels_watched(stage, 0, canvas, area));
-    live_events(stage, canvas, area, true, true);
+        skip_panel(&area, panels_watched(frame, 0, canvas, area));
+    live_events(frame, canvas, area, true, true);
 }
 
-void panels_draw(struct stage *stage, struct canvas *canvas, struct rect area, bool tall)
+void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall)
 {
     int columns = ui_min(ui_max(area.columns * 2 / 5 - 1, 34), MAX_SIDE_COLUMNS);
     struct rect side = {area.row, area.column + area.columns - columns, area.rows, columns};
     area.columns -= columns + (canvas->large ? GAP_COLUMNS : 3);
     if (tall) {
         struct ui_marker markers[UI_MAX_MARKERS];
-        const struct status_bar bar = live_status(stage, markers);
+        const struct status_bar bar = live_status(frame, markers);
         status_charts_draw(canvas, area, &bar);
         live_take_rows(&side, area.rows > STATUS_CHART_ROWS);
         skip_panel(&side,
-                   live_utilization(stage, canvas,
+                   live_utilization(frame, canvas,
                                     (struct rect){side.row, side.column, side.rows / 4, columns}));
     } else {
         /* The row that a message may cover counts as spare, so that a message never displaces
          * the chart. */
-        int foot = live_foot_rows(stage->model, canvas);
-        skip_panel(&area, panels_watched(stage, 0, canvas, area));
+        int foot = live_foot_rows(frame->model, canvas);
+        skip_panel(&area, panels_watched(frame, 0, canvas, area));
         if (area.rows + foot > PANEL_CHART_ROWS && area.rows >= PANEL_CHART_ROWS &&
-            is_eventful(stage))
-            draw_latency(stage, canvas, live_take_rows(&area, MAX_CHART_ROWS));
+            is_eventful(frame))
+            draw_latency(frame, canvas, live_take_rows(&area, MAX_CHART_ROWS));
     }
-    side_draw(stage, canvas, side, tall);
+    side_draw(frame, canvas, side, tall);
 }
 
-int panels_full_rows(const struct stage *stage)
+int panels_full_rows(const struct frame_context *frame)
 {
-    int watched = panels_count_watched(stage);
-    if (is_eventful(stage))
+    int watched = panels_count_watched(frame);
+    if (is_eventful(frame))
         return (watched ? watched + 2 : 0) + PANEL_CHART_ROWS + 3;
     struct panel_row rows[PANEL_MAX];
-    int suggestions = (int)panel_suggestions(stage->model, rows);
+    int suggestions = (int)panel_suggestions(frame->model, rows);
     return ui_max(watched + 2, (suggestions ? suggestions + 1 : 0) + 5);
 }
 
-int panels_compact_rows(const struct stage *stage)
+int panels_compact_rows(const struct frame_context *frame)
 {
     struct panel_row rows[PANEL_MAX];
-    return ui_min((int)panel_suggestions(stage->model, rows), 4) +
-           (panels_count_watched(stage) > 0);
+    return ui_min((int)panel_suggestions(frame->model, rows), 4) +
+           (panels_count_watched(frame) > 0);
 }
 
-void panels_draw_compact(struct stage *stage, struct canvas *canvas, struct rect area)
+void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    live_take_rows(&area, suggestions_draw(stage, canvas, area, false));
+    live_take_rows(&area, suggestions_draw(frame, canvas, area, false));
     struct rect watched = area;
     watched.rows = area.rows > 2 ? 2 : ui_min(area.rows, 1);
-    live_take_rows(&area, watched_inline(stage, canvas, watched));
-    live_events(stage, canvas, area, false, false);
+    live_take_rows(&area, watched_inline(frame, canvas, watched));
+    live_events(frame, canvas, area, false, false);
 }

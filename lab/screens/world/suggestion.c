@@ -40,14 +40,14 @@ static void plan_replacing_call_target(struct plan *plan, const struct suggestio
  * NULL if there is nothing to run. */
 static const char *build_suggested_plan(const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     if (!model_world(model))
         return NULL;
-    stage_init(&stage, model);
-    stage_init_comparison(&stage);
-    if (stage.sides > 1) /* A comparison has no caption that could give the reason. */
+    frame_context_init(&frame, model);
+    frame_context_init_comparison(&frame);
+    if (frame.sides > 1) /* A comparison has no caption that could give the reason. */
         return NULL;
-    const struct suggestion suggestion = finding_most_urgent(&stage, 0).suggestion;
+    const struct suggestion suggestion = finding_most_urgent(&frame, 0).suggestion;
     if (suggestion.action == SUGGEST_NOTHING ||
         (suggestion.can_wait && fault_key_applies(model, FAULT_KEY_RECOVER)))
         return NULL;

@@ -42,7 +42,7 @@ static void empty_draw(const struct model *model, struct canvas *canvas, struct 
     }
 }
 
-static void caption_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
+static void caption_draw(struct frame_context *stage, struct canvas *canvas, struct rect *body)
 {
     const struct model *model = stage->model;
     int columns = ui_min(body->columns, PAGE_TEXT_COLUMNS);
@@ -92,7 +92,7 @@ static bool has_shared_host(const struct look *look)
 }
 
 /* A large screen gives the diagram every row that the panels cannot use. */
-static int diagram_rows(struct stage *stage, const struct canvas *canvas, struct rect area,
+static int diagram_rows(struct frame_context *stage, const struct canvas *canvas, struct rect area,
                         bool tall, const struct map_options *options)
 {
     int reserved = tall            ? STATUS_CHART_ROWS + 1
@@ -105,7 +105,7 @@ static int diagram_rows(struct stage *stage, const struct canvas *canvas, struct
 }
 
 /* A narrow key line has no room for Tab, so the key stands beside the name that it changes. */
-static void draw_fault_bar(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_fault_bar(struct frame_context *stage, struct canvas *canvas, struct rect area)
 {
     if (canvas->columns < CHROME_NARROW_COLUMNS && !canvas->phone && area.rows > 0) {
         int columns = ui_text(canvas, area.row, area.column, 0, STYLE_YOU | STYLE_BOLD, "Tab") + 1 -
@@ -117,7 +117,7 @@ static void draw_fault_bar(struct stage *stage, struct canvas *canvas, struct re
     live_fault_bar(stage, canvas, area, !suggestion_is_offered(stage->model));
 }
 
-static void system_draw(struct stage *stage, struct canvas *canvas, struct rect body)
+static void system_draw(struct frame_context *stage, struct canvas *canvas, struct rect body)
 {
     const struct model *model = stage->model;
     bool tall = canvas->rows >= TALL_ROWS && canvas->columns >= TALL_COLUMNS;
@@ -151,16 +151,16 @@ static void system_draw(struct stage *stage, struct canvas *canvas, struct rect 
 
 void view_world(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     struct live_header header = {tr(model->language, "Sandbox", "샌드박스"),
                                  .cost = !twins_exist(model)};
     char variant[LINE_BYTES];
-    stage_init(&stage, model);
-    stage_init_comparison(&stage);
+    frame_context_init(&stage, model);
+    frame_context_init_comparison(&stage);
     if (twins_exist(model) && model->twins.large) {
         twins_label_add(&TEXT(variant), model, model->twins.large - 1);
-        header.note = stage_print(&stage, tr(model->language, "variant %c only", "변형 %c만 표시"),
-                                  variant[0]);
+        header.note = frame_context_print(
+            &stage, tr(model->language, "variant %c only", "변형 %c만 표시"), variant[0]);
         header.right = variant;
     }
     struct rect body = live_header(&stage, canvas, &header);

@@ -17,8 +17,8 @@ struct proxy_command {
 void through_print_addresses(const struct through *through, enum language language, FILE *to)
 {
     struct line_snapshot snapshot;
-    for (uint32_t i = 0; i < through_lines(through); i++) {
-        through_snapshot(through, i, &snapshot);
+    for (uint32_t i = 0; i < fault_proxy_lines(through); i++) {
+        fault_proxy_snapshot(through, i, &snapshot);
         fprintf(to,
                 tr(language, "%s: point your app at 127.0.0.1:%u instead of %s\n",
                    "%s: 앱을 127.0.0.1:%u에 연결하세요 (%s 대신)\n"),
@@ -67,7 +67,7 @@ static void status_print(const struct line_snapshot *snapshot, enum language lan
                 snapshot->links - snapshot->row_count);
 }
 
-/* Parses a delay. Returns 0 unless it is between 1 ms and THROUGH_DELAY_MAX. */
+/* Parses a delay. Returns 0 unless it is between 1 ms and FAULT_PROXY_DELAY_MAX. */
 static uint64_t delay_read(const char *word)
 {
     char *unit;
@@ -78,8 +78,8 @@ static uint64_t delay_read(const char *word)
                           : strcmp(unit, "s") == 0   ? 1000
                           : strcmp(unit, "min") == 0 ? 60000
                                                      : 0);
-    double ns = ms * (double)THROUGH_MS;
-    return ms >= 1 && ns <= (double)THROUGH_DELAY_MAX ? (uint64_t)ns : 0;
+    double ns = ms * (double)FAULT_PROXY_MS;
+    return ms >= 1 && ns <= (double)FAULT_PROXY_DELAY_MAX ? (uint64_t)ns : 0;
 }
 
 /* Parses the arguments after the verb. Returns false if one is neither a server nor a delay. */
@@ -88,8 +88,8 @@ static bool parse_proxy_arguments(const struct through *through, char **rest,
 {
     bool named = false;
     for (const char *word; (word = strtok_r(NULL, BLANKS, rest)) != NULL;) {
-        uint32_t i = 0, lines = through_lines(through);
-        while (i < lines && strcmp(through_target(through, i)->name, word) != 0)
+        uint32_t i = 0, lines = fault_proxy_lines(through);
+        while (i < lines && strcmp(fault_proxy_target(through, i)->name, word) != 0)
             i++;
         if (i < lines && !named) {
             named = true;
@@ -112,10 +112,11 @@ static void execute_proxy_command(struct through *through,
     struct line_snapshot snapshot;
     for (uint32_t i = proxy_command->first; i < proxy_command->end; i++) {
         if (proxy_command->delay_ns)
-            through_set_delay(through, i, proxy_command->delay_ns);
-        if (proxy_command->state != LINE_STATES && !through_set(through, i, proxy_command->state))
+            fault_proxy_set_delay(through, i, proxy_command->delay_ns);
+        if (proxy_command->state != LINE_STATES &&
+            !fault_proxy_set(through, i, proxy_command->state))
             fprintf(to, "%s\n", line_port_taken_words(language));
-        through_snapshot(through, i, &snapshot);
+        fault_proxy_snapshot(through, i, &snapshot);
         fprintf(to, "%s: %s", snapshot.target->name, line_words(snapshot.state)->is[language]);
         if (snapshot.state == LINE_SLOW)
             fprintf(to, " +%s", wait_words(snapshot.delay_ns, language).at);
@@ -131,8 +132,8 @@ static void misuse_print(const struct through *through, enum line_state state,
     fputs(tr(language, "Invalid argument. Omit the server name, or use one of:",
              "인자가 올바르지 않습니다. 서버 이름은 생략하거나 다음 중 하나를 지정하세요:"),
           to);
-    for (uint32_t i = 0; i < through_lines(through); i++)
-        fprintf(to, " %s", through_target(through, i)->name);
+    for (uint32_t i = 0; i < fault_proxy_lines(through); i++)
+        fprintf(to, " %s", fault_proxy_target(through, i)->name);
     if (state == LINE_SLOW)
         fputs(tr(language, ". The delay must be between 1ms and 10min.",
                  ". 지연 시간은 1ms~10min 범위여야 합니다."),
@@ -144,7 +145,7 @@ bool through_run_command(struct through *through, char *line, enum language lang
 {
     char *rest;
     const char *verb = strtok_r(line, BLANKS, &rest);
-    struct proxy_command proxy_command = {.end = through_lines(through)};
+    struct proxy_command proxy_command = {.end = fault_proxy_lines(through)};
     if (!verb || verb[0] == '#')
         return true;
     if (strcmp(verb, "quit") == 0 || strcmp(verb, "q") == 0 || strcmp(verb, "exit") == 0)

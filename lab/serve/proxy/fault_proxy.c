@@ -19,7 +19,7 @@ static bool endpoint_listen(struct through *through, uint32_t i, uint16_t *tried
     struct proxy_endpoint *line = &through->lines[i];
     line->state = LINE_HEALTHY;
     line->since_ns = through->now_ns;
-    line->delay_ns = THROUGH_SECOND;
+    line->delay_ns = FAULT_PROXY_SECOND;
     for (uint32_t port = first; port < first + (named ? 1 : PROXY_PORT_ATTEMPTS); port++) {
         *tried = (uint16_t)port;
         errno = EADDRINUSE;
@@ -30,8 +30,8 @@ static bool endpoint_listen(struct through *through, uint32_t i, uint16_t *tried
     return false;
 }
 
-struct through *through_open(const struct targets *targets, const struct through_options *options,
-                             uint16_t *failed)
+struct through *fault_proxy_open(const struct targets *targets,
+                                 const struct fault_proxy_options *options, uint16_t *failed)
 {
     struct through *through = calloc(1, sizeof *through);
     *failed = 0;
@@ -47,14 +47,14 @@ struct through *through_open(const struct targets *targets, const struct through
             continue;
         int reason = errno;
         through->targets.count = i;
-        through_close(through);
+        fault_proxy_close(through);
         errno = reason;
         return NULL;
     }
     return through;
 }
 
-void through_close(struct through *through)
+void fault_proxy_close(struct through *through)
 {
     for (uint32_t i = 0; i < through->targets.count; i++)
         stream_port_close(&through->lines[i].port);
@@ -65,17 +65,17 @@ void through_close(struct through *through)
     free(through);
 }
 
-int through_descriptor(const struct through *through)
+int fault_proxy_descriptor(const struct through *through)
 {
     return through->streams.descriptor;
 }
 
-uint32_t through_lines(const struct through *through)
+uint32_t fault_proxy_lines(const struct through *through)
 {
     return through->targets.count;
 }
 
-const struct target *through_target(const struct through *through, uint32_t line)
+const struct target *fault_proxy_target(const struct through *through, uint32_t line)
 {
     return &through->targets.at[line];
 }
@@ -91,7 +91,7 @@ static bool endpoint_accept(struct through *through, uint32_t line)
         stream_accept(&through->streams, &through->lines[line].port, link_tag(index, APP), &from);
     if (stream == STREAM_WAITS)
         return false;
-    if (stream < 0 || index == THROUGH_LINKS_MAX) {
+    if (stream < 0 || index == FAULT_PROXY_LINKS_MAX) {
         if (stream >= 0)
             stream_close(stream, true);
         line_count_rejection(through, line);
@@ -128,7 +128,7 @@ static void pump_due(struct through *through)
 
 /* All events are recorded before any connection is closed, so an event never applies to an
  * earlier connection in the same slot. */
-void through_turn(struct through *through)
+void fault_proxy_turn(struct through *through)
 {
     struct stream_event events[STREAM_EVENTS];
     int count = streams_events(&through->streams, events);
@@ -164,12 +164,12 @@ static void endpoint_apply_state(struct through *through, uint32_t line)
     pump_due(through);
 }
 
-bool through_set(struct through *through, uint32_t line, enum line_state state)
+bool fault_proxy_set(struct through *through, uint32_t line, enum line_state state)
 {
     struct proxy_endpoint *endpoint = &through->lines[line];
     if (endpoint->state == state)
         return true;
-    through_turn(through); /* Handle the bytes that arrived under the old state. */
+    fault_proxy_turn(through); /* Handle the bytes that arrived under the old state. */
     if (!stream_port_set(&through->streams, &endpoint->port,
                          state == LINE_CUT      ? PORT_SILENT
                          : state == LINE_KILLED ? PORT_REFUSES
@@ -184,9 +184,10 @@ bool through_set(struct through *through, uint32_t line, enum line_state state)
     return true;
 }
 
-void through_set_delay(struct through *through, uint32_t line, uint64_t delay_ns)
+void fault_proxy_set_delay(struct through *through, uint32_t line, uint64_t delay_ns)
 {
     through->now_ns = through->options.wall_ns();
-    through->lines[line].delay_ns = delay_ns < THROUGH_DELAY_MAX ? delay_ns : THROUGH_DELAY_MAX;
+    through->lines[line].delay_ns =
+        delay_ns < FAULT_PROXY_DELAY_MAX ? delay_ns : FAULT_PROXY_DELAY_MAX;
     endpoint_apply_state(through, line);
 }

@@ -4,19 +4,19 @@
  * it and at most one active fault.
  *
  * Bytes are forwarded unchanged. The proxy knows no protocol and never exposes the data. The main
- * loop watches through_descriptor and calls through_turn when it is readable.
+ * loop watches fault_proxy_descriptor and calls fault_proxy_turn when it is readable.
  */
 #ifndef LAB_SERVE_PROXY_FAULT_PROXY_H
 #define LAB_SERVE_PROXY_FAULT_PROXY_H
 
 #include "lab/serve/proxy/target.h"
 
-#define THROUGH_LINKS_MAX  10000u       /* Maximum connections over all endpoints. */
-#define THROUGH_FLOW_BYTES (256u << 10) /* Buffer limit per connection and direction. */
-#define THROUGH_MS         UINT64_C(1000000)
-#define THROUGH_SECOND     (1000 * THROUGH_MS)
-#define THROUGH_DELAY_MAX  (600 * THROUGH_SECOND)
-#define THROUGH_ROWS       40
+#define FAULT_PROXY_LINKS_MAX  10000u       /* Maximum connections over all endpoints. */
+#define FAULT_PROXY_FLOW_BYTES (256u << 10) /* Buffer limit per connection and direction. */
+#define FAULT_PROXY_MS         UINT64_C(1000000)
+#define FAULT_PROXY_SECOND     (1000 * FAULT_PROXY_MS)
+#define FAULT_PROXY_DELAY_MAX  (600 * FAULT_PROXY_SECOND)
+#define FAULT_PROXY_ROWS       40
 
 enum line_state {
     LINE_CUT,    /* Nothing is forwarded, not even a close, and new connections hang. */
@@ -31,7 +31,7 @@ enum line_state {
 /* Events that the proxy detects by itself. */
 enum line_news { NEWS_SERVER_DOWN, NEWS_SERVER_UP, NEWS_NO_ROOM };
 
-struct through_options {
+struct fault_proxy_options {
     /* Port of the first endpoint. With 0, each endpoint uses its server's port + 10000 or the
      * next free port. */
     uint16_t port;
@@ -43,18 +43,18 @@ struct through_options {
 struct through;
 /* Opens the proxy. On failure, returns NULL with errno set, and `failed` holds the port that
  * could not be opened, or 0. */
-struct through *through_open(const struct targets *targets, const struct through_options *options,
-                             uint16_t *failed);
-void through_close(struct through *through); /* Resets the open connections. */
-int through_descriptor(const struct through *through);
-void through_turn(struct through *through);
+struct through *fault_proxy_open(const struct targets *targets,
+                                 const struct fault_proxy_options *options, uint16_t *failed);
+void fault_proxy_close(struct through *through); /* Resets the open connections. */
+int fault_proxy_descriptor(const struct through *through);
+void fault_proxy_turn(struct through *through);
 
-uint32_t through_lines(const struct through *through);
-const struct target *through_target(const struct through *through, uint32_t line);
+uint32_t fault_proxy_lines(const struct through *through);
+const struct target *fault_proxy_target(const struct through *through, uint32_t line);
 /* Sets an endpoint's fault. Returns false if another program took the port while the endpoint
  * was killed, in which case it stays killed. */
-bool through_set(struct through *through, uint32_t line, enum line_state state);
-void through_set_delay(struct through *through, uint32_t line, uint64_t delay_ns);
+bool fault_proxy_set(struct through *through, uint32_t line, enum line_state state);
+void fault_proxy_set_delay(struct through *through, uint32_t line, uint64_t delay_ns);
 
 /* A connection is waiting from the first byte that the app sends after a response until the next
  * response begins. */
@@ -71,11 +71,12 @@ struct link_snapshot {
 struct line_counts {
     uint64_t sent, received; /* Bytes, from the app's point of view. */
     uint64_t answers;
-    uint64_t lost;        /* Connections that lost a response. */
-    uint64_t gave_up;     /* Connections that the app closed while waiting during a fault. */
-    uint64_t turned_away; /* Rejected for lack of file descriptors or above THROUGH_LINKS_MAX. */
-    uint64_t answer_ns;   /* Latency of the last response. */
-    uint64_t gave_up_ns;  /* How long the app waited before it last gave up. */
+    uint64_t lost;    /* Connections that lost a response. */
+    uint64_t gave_up; /* Connections that the app closed while waiting during a fault. */
+    uint64_t
+        turned_away;     /* Rejected for lack of file descriptors or above FAULT_PROXY_LINKS_MAX. */
+    uint64_t answer_ns;  /* Latency of the last response. */
+    uint64_t gave_up_ns; /* How long the app waited before it last gave up. */
 };
 
 struct line_snapshot {
@@ -89,11 +90,11 @@ struct line_snapshot {
     uint64_t held; /* Bytes buffered in the proxy. */
     uint32_t links, in_state[LINK_IDLE + 1], resending;
     uint64_t longest_ns;
-    struct link_snapshot rows[THROUGH_ROWS]; /* Sorted by state, then by longest duration. */
+    struct link_snapshot rows[FAULT_PROXY_ROWS]; /* Sorted by state, then by longest duration. */
     uint32_t row_count;
 };
 /* Takes a snapshot of an endpoint. This visits every connection, so call it once per frame, not
  * for each event. */
-void through_snapshot(const struct through *through, uint32_t line, struct line_snapshot *look);
+void fault_proxy_snapshot(const struct through *through, uint32_t line, struct line_snapshot *look);
 
 #endif

@@ -11,9 +11,9 @@
     (64u << 20) /* Above this total, each side buffers only one small chunk. */
 #define SMALL_BYTES 2048u
 /* A close this soon after a request, as with QUIT, is not counted as a timeout. */
-#define QUIT_GRACE_NS (10 * THROUGH_MS)
-#define RTO_MIN_NS    (200 * THROUGH_MS) /* Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
-#define RTO_MAX_NS    (120 * THROUGH_SECOND)
+#define QUIT_GRACE_NS (10 * FAULT_PROXY_MS)
+#define RTO_MIN_NS    (200 * FAULT_PROXY_MS) /* Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
+#define RTO_MAX_NS    (120 * FAULT_PROXY_SECOND)
 
 static void emit_proxy_event(const struct through *through, uint32_t line, enum line_news news)
 {
@@ -84,7 +84,7 @@ static void count_sent(struct through *through, struct link *link, uint64_t byte
 static void count_received(struct through *through, struct link *link, uint64_t bytes)
 {
     struct proxy_endpoint *line = &through->lines[link->line];
-    uint64_t second = through->now_ns / THROUGH_SECOND;
+    uint64_t second = through->now_ns / FAULT_PROXY_SECOND;
     link->received += bytes;
     line->counts.received += bytes;
     if (link->state == LINK_WAITS) {
@@ -152,11 +152,11 @@ static bool server_connect(struct through *through, struct link *link)
  * blocks. */
 static size_t readable_bytes_allowed(const struct through *through, const struct side *side)
 {
-    if (!side->readable || side->ended || side->held >= THROUGH_FLOW_BYTES)
+    if (!side->readable || side->ended || side->held >= FAULT_PROXY_FLOW_BYTES)
         return 0;
     if (through->held >= TOTAL_BUFFER_BYTES)
         return side->first ? 0 : SMALL_BYTES;
-    size_t left = THROUGH_FLOW_BYTES - side->held;
+    size_t left = FAULT_PROXY_FLOW_BYTES - side->held;
     return left < PIECE_BYTES ? left : PIECE_BYTES;
 }
 

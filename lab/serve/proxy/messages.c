@@ -72,7 +72,7 @@ const char *line_port_taken_words(enum language language)
 struct wait_words wait_words(uint64_t time_ns, enum language language)
 {
     struct wait_words words;
-    unsigned long long ms = time_ns / THROUGH_MS;
+    unsigned long long ms = time_ns / FAULT_PROXY_MS;
     if (ms >= 1000)
         snprintf(words.at, sizeof words.at, "%llu.%llu%s", ms / 1000, ms / 100 % 10,
                  tr(language, " s", "초"));

@@ -12,11 +12,11 @@ static bool comes_before(const struct link_snapshot *a, const struct link_snapsh
 static void row_add(struct line_snapshot *snapshot, const struct link_snapshot *row)
 {
     uint32_t at = snapshot->row_count;
-    snapshot->row_count += at < THROUGH_ROWS;
+    snapshot->row_count += at < FAULT_PROXY_ROWS;
     for (; at > 0 && comes_before(row, &snapshot->rows[at - 1]); at--)
-        if (at < THROUGH_ROWS)
+        if (at < FAULT_PROXY_ROWS)
             snapshot->rows[at] = snapshot->rows[at - 1];
-    if (at < THROUGH_ROWS)
+    if (at < FAULT_PROXY_ROWS)
         snapshot->rows[at] = *row;
 }
 
@@ -42,10 +42,12 @@ static void link_add(struct line_snapshot *snapshot, const struct link *link, ui
     row_add(snapshot, &row);
 }
 
-void through_snapshot(const struct through *through, uint32_t line, struct line_snapshot *snapshot)
+void fault_proxy_snapshot(const struct through *through, uint32_t line,
+                          struct line_snapshot *snapshot)
 {
     const struct proxy_endpoint *endpoint = &through->lines[line];
-    uint64_t now_ns = through->options.wall_ns(), ago = now_ns / THROUGH_SECOND - endpoint->second;
+    uint64_t now_ns = through->options.wall_ns(),
+             ago = now_ns / FAULT_PROXY_SECOND - endpoint->second;
     *snapshot = (struct line_snapshot){.target = &through->targets.at[line],
                                        .port = endpoint->port.number,
                                        .state = endpoint->state,

@@ -56,15 +56,15 @@ struct proxy_endpoint {
 
 struct through {
     struct targets targets;
-    struct through_options options;
+    struct fault_proxy_options options;
     struct streams streams;
     struct proxy_endpoint lines[TARGETS_MAX];
     uint64_t now_ns, turn;
     size_t held;
     uint32_t used, first_free; /* Number of slots ever used, and the first free index plus 1. */
     uint32_t due_count;
-    struct link *due[THROUGH_LINKS_MAX + 1]; /* A 1-based min-heap ordered by due_ns. */
-    struct link links[THROUGH_LINKS_MAX];
+    struct link *due[FAULT_PROXY_LINKS_MAX + 1]; /* A 1-based min-heap ordered by due_ns. */
+    struct link links[FAULT_PROXY_LINKS_MAX];
     char buffer[PIECE_BYTES];
 };
 

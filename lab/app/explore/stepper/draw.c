@@ -146,7 +146,7 @@ static void draw_bottom_buttons(const struct model *model, struct canvas *canvas
 /* The table stays below the editor where there is room, because it judges each edit. */
 static void draw_editor(const struct model *model, struct canvas *canvas, struct rect body)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     int values = stepper_list_rows(explore_get_state(model), (int[STEPPER_ROWS]){0});
     int table_rows = canvas->large   ? body.rows - EDITOR_ROWS - 1
                      : canvas->phone ? 2
@@ -156,8 +156,8 @@ static void draw_editor(const struct model *model, struct canvas *canvas, struct
         table.row = body.row;
     body.row += canvas->phone ? table_rows + 1 : 0;
     body.rows -= table_rows + 1;
-    stage_init(&stage, model);
-    code_editor_card_draw(&stage, canvas, body);
+    frame_context_init(&frame, model);
+    code_editor_card_draw(&frame, canvas, body);
     stepper_draw_table(model, canvas, table);
 }
 

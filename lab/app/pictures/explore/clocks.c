@@ -38,7 +38,7 @@ static int get_clock_column(const struct clock_axes *axes, uint64_t time_ns)
     return axes->right - (int)min_u64(back, (uint64_t)axes->right);
 }
 
-static void draw_region_clock(struct stage *stage, struct canvas *canvas, int region,
+static void draw_region_clock(struct frame_context *stage, struct canvas *canvas, int region,
                               const struct part *server)
 {
     const struct look *look = stage->looks[0];
@@ -46,12 +46,12 @@ static void draw_region_clock(struct stage *stage, struct canvas *canvas, int re
     const struct part *database = look_part_id(look, ids->databases[CLOCK_REGIONS - 1 - region]);
     const uint64_t offset_ns =
         look_setting(look, look_part_id(look, server->machine), "clock_offset");
-    const struct part *shown = stage_state(stage, 0, database) ? database : server;
-    const char *title = stage_print(stage, UI_FLOW("%s") " %s", region_marks[region],
-                                    database ? database->name : server->name);
+    const struct part *shown = frame_context_state(stage, 0, database) ? database : server;
+    const char *title = frame_context_print(stage, UI_FLOW("%s") " %s", region_marks[region],
+                                            database ? database->name : server->name);
     const int column = shape_draw_component_label(
         stage, canvas, (struct rect){region, 0, 1, canvas->columns}, shown, title);
-    if (stage_state(stage, 0, shown))
+    if (frame_context_state(stage, 0, shown))
         return;
     const char *clock = PRINT("clock " UI_STYLED("%.1f s"), "시계 " UI_STYLED("%.1f초"),
                               UI_LETTER(offset_ns ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG),
@@ -59,8 +59,8 @@ static void draw_region_clock(struct stage *stage, struct canvas *canvas, int re
     const char *with_id = clock;
     for (int i = IDS_LATEST - 1; i >= 0 && ids->latest[i].present && with_id == clock; i--)
         if (get_id_region(&ids->latest[i]) == region)
-            with_id = stage_print(stage, "%s  ID " UI_TEXT("%s"), clock,
-                                  format_generated_id(stage, ids, ids->latest[i].key));
+            with_id = frame_context_print(stage, "%s  ID " UI_TEXT("%s"), clock,
+                                          format_generated_id(stage, ids, ids->latest[i].key));
     const char *explained =
         region == 0 && with_id != clock
             ? PRINT("%s (ms-worker-sequence)", "%s (밀리초-워커-일련번호)", with_id)
@@ -165,7 +165,7 @@ static struct clock_axes place_clock_axes(const struct look *look, const struct 
     return axes;
 }
 
-static void draw_clocks(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_clocks(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const struct part *servers[CLOCK_REGIONS];

@@ -7,12 +7,12 @@
 #include "sim/net/tls.h"
 
 enum {
-    FLIGHTS_MIN_COLUMNS = 34,
-    FLIGHTS_WIDE_COLUMNS = 66, /* From this width on, the margins hold names and phases. */
-    FLIGHTS_MAX_COLUMNS = 100,
-    FLIGHTS_OF_CLOSE = 2, /* Each side sends a FIN. */
-    FLIGHTS_TIME_COLUMNS = 8,
-    FLIGHTS_PHASE_COLUMNS = 15
+    PACKET_LADDER_MIN_COLUMNS = 34,
+    PACKET_LADDER_WIDE_COLUMNS = 66, /* From this width on, the margins hold names and phases. */
+    PACKET_LADDER_MAX_COLUMNS = 100,
+    PACKET_LADDER_OF_CLOSE = 2, /* Each side sends a FIN. */
+    PACKET_LADDER_TIME_COLUMNS = 8,
+    PACKET_LADDER_PHASE_COLUMNS = 15
 };
 
 struct flight {
@@ -20,18 +20,19 @@ struct flight {
     struct captured_packet last; /* The last packet is the one that the flight is sent for. */
 };
 
-struct flights {
+struct packet_ladder {
     struct flight list[CAPTURED_MAX_PACKETS];
     int count;
     uint64_t now_ns;
 };
 
-static struct flights group_packets_into_flights(struct stage *stage,
-                                                 const struct captured_request *request,
-                                                 uint64_t now_ns, enum request_phase last_phase)
+static struct packet_ladder group_packets_into_flights(struct frame_context *frame,
+                                                       const struct captured_request *request,
+                                                       uint64_t now_ns,
+                                                       enum request_phase last_phase)
 {
     assert(request->count <= CAPTURED_MAX_PACKETS);
-    struct flights flights = {.now_ns = now_ns};
+    struct packet_ladder flights = {.now_ns = now_ns};
     for (int i = 0; i < request->count; i++) {
         const struct captured_packet *packet = &request->packets[i];
         struct flight *flight = flights.count ? &flights.list[flights.count - 1] : NULL;
@@ -42,14 +43,14 @@ static struct flights group_packets_into_flights(struct stage *stage,
             flights.list[flights.count++] = (struct flight){packet->name, *packet};
             continue;
         }
-        flight->names = stage_print(stage, "%s, %s", flight->names, packet->name);
+        flight->names = frame_context_print(frame, "%s, %s", flight->names, packet->name);
         if (packet->phase != PHASE_CLOSE)
             flight->last = *packet;
     }
     return flights;
 }
 
-static const char *get_phase_name(const struct stage *stage, enum request_phase phase)
+static const char *get_phase_name(const struct frame_context *frame, enum request_phase phase)
 {
     switch (phase) {
     case PHASE_TCP:
@@ -88,15 +89,15 @@ static void draw_flight_arrow(struct canvas *canvas, struct rect line, const str
     ui_text(canvas, line.row, start, 0, STYLE_STRONG, name);
 }
 
-void flights_draw_packet(struct canvas *canvas, struct rect line,
-                         const struct captured_packet *packet, uint64_t now_ns)
+void packet_ladder_draw_packet(struct canvas *canvas, struct rect line,
+                               const struct captured_packet *packet, uint64_t now_ns)
 {
     draw_flight_arrow(canvas, line, &(struct flight){packet->name, *packet}, now_ns,
                       !packet->from_client);
 }
 
 /* Writes when the client sent or received the flight, ending before the column `end`. */
-static void draw_flight_time(struct stage *stage, struct canvas *canvas, int row, int end,
+static void draw_flight_time(struct frame_context *frame, struct canvas *canvas, int row, int end,
                              const struct flight *flight, uint64_t now_ns)
 {
     const struct captured_packet *packet = &flight->last;
@@ -104,14 +105,14 @@ static void draw_flight_time(struct stage *stage, struct canvas *canvas, int row
     uint64_t time_ns = packet->from_client ? packet->sent_ns : packet->arrival_ns;
     if (time_ns <= now_ns && (packet->from_client || !packet->lost))
         ui_right(canvas, row, end, is_response ? STYLE_STRONG : STYLE_MUTED,
-                 format_packet_capture_time(stage, time_ns));
+                 format_packet_capture_time(frame, time_ns));
 }
 
-static void draw_phase_name(struct stage *stage, struct canvas *canvas, int row, int column,
+static void draw_phase_name(struct frame_context *frame, struct canvas *canvas, int row, int column,
                             enum request_phase phase)
 {
     ui_text(canvas, row, column, 0, get_request_phase_style(phase),
-            UI_FIT(canvas->columns - column, get_phase_name(stage, phase)));
+            UI_FIT(canvas->columns - column, get_phase_name(frame, phase)));
 }
 
 /* --- One round trip in each row --------------------------------------------------------------- */
@@ -122,7 +123,7 @@ struct round_trips {
 };
 
 /* The rows of the close go first if there are too many, and then the oldest. */
-static int pair_flights_into_round_trips(const struct flights *flights, int max_rows,
+static int pair_flights_into_round_trips(const struct packet_ladder *flights, int max_rows,
                                          struct round_trips *trips)
 {
     *trips = (struct round_trips){.count = 0};
@@ -138,17 +139,17 @@ static int pair_flights_into_round_trips(const struct flights *flights, int max_
     return ui_max(0, trips->count - max_rows);
 }
 
-static void draw_one_round_trip_per_row(struct stage *stage, const struct flights *flights,
-                                        struct canvas *canvas)
+static void draw_one_round_trip_per_row(struct frame_context *frame,
+                                        const struct packet_ladder *flights, struct canvas *canvas)
 {
     const char *app = SAY("app", "앱"), *server = SAY("server", "서버");
-    int columns = ui_min(canvas->columns, FLIGHTS_MAX_COLUMNS + FLIGHTS_PHASE_COLUMNS);
-    bool wide = columns >= FLIGHTS_WIDE_COLUMNS, has_phases = columns >= 76;
+    int columns = ui_min(canvas->columns, PACKET_LADDER_MAX_COLUMNS + PACKET_LADDER_PHASE_COLUMNS);
+    bool wide = columns >= PACKET_LADDER_WIDE_COLUMNS, has_phases = columns >= 76;
     /* A wide picture has the names in its first row, between the arrows. */
     int top = !wide, edge = wide ? 5 : 1, center = wide ? 8 : 1;
-    int left = columns >= 96 ? FLIGHTS_TIME_COLUMNS : 0;
-    int end = columns - (has_phases ? FLIGHTS_PHASE_COLUMNS + 2 : 0);
-    int arrow = (end - left - FLIGHTS_TIME_COLUMNS - 2 * edge - center) / 2;
+    int left = columns >= 96 ? PACKET_LADDER_TIME_COLUMNS : 0;
+    int end = columns - (has_phases ? PACKET_LADDER_PHASE_COLUMNS + 2 : 0);
+    int arrow = (end - left - PACKET_LADDER_TIME_COLUMNS - 2 * edge - center) / 2;
     int middle = left + edge + arrow, right = middle + center + arrow;
     struct round_trips trips;
     int first = pair_flights_into_round_trips(flights, canvas->rows - top, &trips);
@@ -175,21 +176,22 @@ static void draw_one_round_trip_per_row(struct stage *stage, const struct flight
                               (struct rect){row, middle + center - after, 1, arrow + after + inset},
                               received, flights->now_ns, false);
         if (sent && left)
-            draw_flight_time(stage, canvas, row, left, sent, flights->now_ns);
+            draw_flight_time(frame, canvas, row, left, sent, flights->now_ns);
         if (received || !left)
-            draw_flight_time(stage, canvas, row, end, received ? received : sent, flights->now_ns);
+            draw_flight_time(frame, canvas, row, end, received ? received : sent, flights->now_ns);
         enum request_phase phase = (sent ? sent : received)->last.phase;
         const struct flight *above = i == first ? NULL : trips.sent[i - 1];
         if (has_phases && (!above || above->last.phase != phase))
-            draw_phase_name(stage, canvas, row, end + 2, phase);
+            draw_phase_name(frame, canvas, row, end + 2, phase);
     }
 }
 
-void flights_draw_handshake(struct stage *stage, const struct captured_request *request,
-                            uint64_t now_ns, struct canvas *canvas)
+void packet_ladder_draw_handshake(struct frame_context *frame,
+                                  const struct captured_request *request, uint64_t now_ns,
+                                  struct canvas *canvas)
 {
-    struct flights flights = group_packets_into_flights(stage, request, now_ns, PHASE_QUIC);
-    draw_one_round_trip_per_row(stage, &flights, canvas);
+    struct packet_ladder flights = group_packets_into_flights(frame, request, now_ns, PHASE_QUIC);
+    draw_one_round_trip_per_row(frame, &flights, canvas);
 }
 
 /* --- One flight in each row ------------------------------------------------------------------- */
@@ -202,13 +204,13 @@ static int count_expected_flights(const struct endpoints *ends)
     return 6 + (tls == TLS_1_2 ? 4 : tls == TLS_1_3 ? 2 : 0);
 }
 
-static void draw_one_flight_per_row(struct stage *stage, const struct endpoints *ends,
-                                    struct flights *flights, struct canvas *canvas)
+static void draw_one_flight_per_row(struct frame_context *frame, const struct endpoints *ends,
+                                    struct packet_ladder *flights, struct canvas *canvas)
 {
     int top = count_expected_flights(ends) < canvas->rows, rows = canvas->rows - top;
-    bool wide = canvas->columns >= FLIGHTS_WIDE_COLUMNS;
-    int margin = wide ? ui_max(canvas->columns / 5, FLIGHTS_PHASE_COLUMNS + 9) : 0;
-    int left = wide ? margin : FLIGHTS_TIME_COLUMNS + 1, right = canvas->columns - 1 - margin;
+    bool wide = canvas->columns >= PACKET_LADDER_WIDE_COLUMNS;
+    int margin = wide ? ui_max(canvas->columns / 5, PACKET_LADDER_PHASE_COLUMNS + 9) : 0;
+    int left = wide ? margin : PACKET_LADDER_TIME_COLUMNS + 1, right = canvas->columns - 1 - margin;
     const char *app = SAY("app", "앱"), *server = SAY("server", "서버");
     while (flights->count > rows && flights->list[flights->count - 1].last.phase == PHASE_CLOSE)
         flights->count--;
@@ -220,7 +222,7 @@ static void draw_one_flight_per_row(struct stage *stage, const struct endpoints 
         ui_text(canvas, 0, left - 1, 0, STYLE_STRONG, app);
         ui_right(canvas, 0, wide ? right + 3 : canvas->columns, STYLE_STRONG, server);
     } else if (wide) {
-        ui_right(canvas, 0, left - FLIGHTS_TIME_COLUMNS - 2, STYLE_STRONG, app);
+        ui_right(canvas, 0, left - PACKET_LADDER_TIME_COLUMNS - 2, STYLE_STRONG, app);
         ui_text(canvas, 0, right + 2, 0, STYLE_STRONG, server);
     }
     for (int first = ui_max(0, flights->count - rows), i = first; i < flights->count; i++) {
@@ -228,27 +230,27 @@ static void draw_one_flight_per_row(struct stage *stage, const struct endpoints 
         int row = top + i - first;
         draw_flight_arrow(canvas, (struct rect){row, left + 1, 1, right - left - 1}, flight,
                           flights->now_ns, !flight->last.from_client);
-        draw_flight_time(stage, canvas, row, left - 1, flight, flights->now_ns);
+        draw_flight_time(frame, canvas, row, left - 1, flight, flights->now_ns);
         if (wide && (i == first || flight[-1].last.phase != flight->last.phase))
-            draw_phase_name(stage, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
+            draw_phase_name(frame, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
                             flight->last.phase);
     }
 }
 
-bool flights_draw_first_request(struct stage *stage, struct canvas *canvas)
+bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas *canvas)
 {
     struct endpoints ends;
     struct captured_requests requests;
-    if (canvas->rows < 3 || canvas->columns < FLIGHTS_MIN_COLUMNS ||
-        !endpoints_find(stage->looks[0], &ends))
+    if (canvas->rows < 3 || canvas->columns < PACKET_LADDER_MIN_COLUMNS ||
+        !endpoints_find(frame->looks[0], &ends))
         return false;
-    read_requests_from_packet_capture(stage, 0, &ends, &requests);
-    struct flights flights =
-        group_packets_into_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
+    read_requests_from_packet_capture(frame, 0, &ends, &requests);
+    struct packet_ladder flights =
+        group_packets_into_flights(frame, &requests.list[0], requests.now_ns, PHASE_CLOSE);
     /* Arrows in both directions are easier to read, so they are used if the response fits. */
-    if (canvas->rows >= count_expected_flights(&ends) - FLIGHTS_OF_CLOSE)
-        draw_one_flight_per_row(stage, &ends, &flights, canvas);
+    if (canvas->rows >= count_expected_flights(&ends) - PACKET_LADDER_OF_CLOSE)
+        draw_one_flight_per_row(frame, &ends, &flights, canvas);
     else
-        draw_one_round_trip_per_row(stage, &flights, canvas);
+        draw_one_round_trip_per_row(frame, &flights, canvas);
     return true;
 }

@@ -84,7 +84,7 @@ static void draw_connection_lane(struct canvas *canvas, struct rect lane,
     ui_repeat(canvas, lane.row, lane.column + sql, held - sql, STYLE_WARN, "━");
 }
 
-static void draw_pool_box(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_pool_box(struct frame_context *stage, struct canvas *canvas, struct rect area,
                           const struct pool_lanes *pool)
 {
     const int64_t active = look_number(pool->look, pool->servers[0], "pool_active");
@@ -111,7 +111,7 @@ static void draw_pool_box(struct stage *stage, struct canvas *canvas, struct rec
     ui_parts_add(canvas, area, "pool", pool->servers[0]->name);
 }
 
-static void draw_pool_between_boxes(struct stage *stage, struct canvas *canvas,
+static void draw_pool_between_boxes(struct frame_context *stage, struct canvas *canvas,
                                     const struct pool_lanes *pool)
 {
     const bool is_wide = canvas->columns >= POOL_WIDE_COLUMNS;
@@ -134,10 +134,10 @@ static void draw_pool_between_boxes(struct stage *stage, struct canvas *canvas,
     struct rect callee = {shop.row + (pool->api ? 0 : rows / 2 - 1), canvas->columns - right, 3,
                           right};
     box = shape_make_component_box(stage, pool->database, chain_database_name(pool->database));
-    box.lines[0] =
-        stage_print(stage, "CPU " UI_TEXT("%s"), chain_cpu(stage, 0, pool->database, false).value);
+    box.lines[0] = frame_context_print(stage, "CPU " UI_TEXT("%s"),
+                                       chain_cpu(stage, 0, pool->database, false).value);
     ui_box(canvas, callee, &box);
-    wire = chain_wire(stage, 0, pool->database, !stage_is_dead(stage, 0, server));
+    wire = chain_wire(stage, 0, pool->database, !frame_context_is_dead(stage, 0, server));
     shape_connect_boxes(canvas, callee.row + 1, lanes, callee, &wire);
     if (!pool->api)
         return;
@@ -150,13 +150,13 @@ static void draw_pool_between_boxes(struct stage *stage, struct canvas *canvas,
     }
     callee.row = shop.row + rows - callee.rows;
     box = shape_make_component_box(stage, pool->api, "API");
-    box.lines[0] =
-        stage_amount(stage, STYLE_STRONG, look_number(pool->look, pool->api, "threads_busy"),
-                     "%s calls", "호출 %s건");
+    box.lines[0] = frame_context_amount(stage, STYLE_STRONG,
+                                        look_number(pool->look, pool->api, "threads_busy"),
+                                        "%s calls", "호출 %s건");
     ui_box(canvas, callee, &box);
 }
 
-static void draw_pool_below_labels(struct stage *stage, struct canvas *canvas,
+static void draw_pool_below_labels(struct frame_context *stage, struct canvas *canvas,
                                    const struct pool_lanes *pool)
 {
     const int left = canvas->columns - ui_width("MySQL NO POWER");
@@ -170,7 +170,8 @@ static void draw_pool_below_labels(struct stage *stage, struct canvas *canvas,
                                    pool->database, chain_database_name(pool->database));
     ui_text(canvas, 0, end, 0, STYLE_MUTED,
             UI_FIT(canvas->columns - end,
-                   stage_print(stage, "CPU %s", chain_cpu(stage, 0, pool->database, false).value)));
+                   frame_context_print(stage, "CPU %s",
+                                       chain_cpu(stage, 0, pool->database, false).value)));
     draw_pool_box(
         stage, canvas,
         (struct rect){1, 0, ui_min(canvas->rows - 1, POOL_MAX_LANE_ROWS + 2), canvas->columns},
@@ -180,7 +181,7 @@ static void draw_pool_below_labels(struct stage *stage, struct canvas *canvas,
 /* --- Several instances ------------------------------------------------------------------------ */
 
 /* The bar has a cell for each connection if it is wide enough. */
-static void draw_instance_row(struct stage *stage, struct canvas *canvas, struct rect bar,
+static void draw_instance_row(struct frame_context *stage, struct canvas *canvas, struct rect bar,
                               const struct part *server)
 {
     const struct look *look = stage->looks[0];
@@ -189,7 +190,7 @@ static void draw_instance_row(struct stage *stage, struct canvas *canvas, struct
                   waiters = count_pool_waiters(look, server);
     const int64_t idle = look_number(look, server, "pool_idle");
     const int cells = ui_min((int)size, bar.columns), end = bar.column + bar.columns + 1;
-    const bool is_dead = stage_state(stage, 0, server) != NULL;
+    const bool is_dead = frame_context_state(stage, 0, server) != NULL;
     shape_draw_component_label(stage, canvas,
                                (struct rect){bar.row, 0, 1, is_dead ? canvas->columns : bar.column},
                                server, server->name);
@@ -202,11 +203,11 @@ static void draw_instance_row(struct stage *stage, struct canvas *canvas, struct
               "■");
     ui_parts_add(canvas, bar, "pool", server->name);
     const char *note = waiters ? shape_format_waiting(stage, waiters)
-                               : PRINT("%s idle", "유휴 %s개", stage_count(stage, idle));
+                               : PRINT("%s idle", "유휴 %s개", frame_context_count(stage, idle));
     ui_text(canvas, bar.row, end, 0, STYLE_MUTED, UI_FIT(canvas->columns - end, note));
 }
 
-static void draw_instance_pools(struct stage *stage, struct canvas *canvas,
+static void draw_instance_pools(struct frame_context *stage, struct canvas *canvas,
                                 const struct pool_lanes *pool)
 {
     const int spare = canvas->rows - pool->server_count - 1, left = ui_width("shop-00 ");
@@ -222,7 +223,7 @@ static void draw_instance_pools(struct stage *stage, struct canvas *canvas,
     bar.row += spare > 1;
     shape_draw_component_label(stage, canvas, (struct rect){bar.row, 0, 1, canvas->columns},
                                pool->database, chain_database_name(pool->database));
-    if (stage_state(stage, 0, pool->database))
+    if (frame_context_state(stage, 0, pool->database))
         return;
     const struct ui_meter meter = {
         .used = look_number(pool->look, pool->database, "connections"),
@@ -232,14 +233,14 @@ static void draw_instance_pools(struct stage *stage, struct canvas *canvas,
     const char *count =
         PRINT("%s of %s", "%s / %s",
               styled_count(stage, meter.used, ui_utilization_style(meter.used, meter.total)),
-              stage_count(stage, meter.total));
+              frame_context_count(stage, meter.total));
     ui_meter(canvas, bar.row, start, end - 1 - start, &meter);
     ui_text(canvas, bar.row, end, 0, STYLE_MUTED,
             UI_FIT(canvas->columns - end,
-                   stage_print(stage, "%s " UI_CODE("max_connections"), count), count));
+                   frame_context_print(stage, "%s " UI_CODE("max_connections"), count), count));
 }
 
-bool pool_lanes_draw_connections(struct stage *stage, struct canvas *canvas)
+bool pool_lanes_draw_connections(struct frame_context *stage, struct canvas *canvas)
 {
     struct pool_lanes pool;
     if (canvas->rows < POOL_MIN_ROWS || canvas->columns < POOL_MIN_COLUMNS ||

@@ -42,10 +42,11 @@ static int64_t compute_server_capacity(const struct look *look, const struct par
     return (int64_t)(cpu_ns ? min_u64(rate, cores * SECOND_NS / cpu_ns) : rate);
 }
 
-static bool read_retry_load(const struct stage *stage, struct retry_load *load)
+static bool read_retry_load(const struct frame_context *stage, struct retry_load *load)
 {
     const struct look *look = stage->looks[0];
-    const struct part *client = stage_user(stage, 0), *server = chain_first(look, KIND_SERVER);
+    const struct part *client = frame_context_user(stage, 0),
+                      *server = chain_first(look, KIND_SERVER);
     if (!client || !server || client->to != server->id)
         return false;
     *load = (struct retry_load){.look = look,
@@ -62,7 +63,8 @@ static bool read_retry_load(const struct stage *stage, struct retry_load *load)
     return load->capacity > 0;
 }
 
-static void draw_load_bar(struct stage *stage, struct canvas *canvas, const struct retry_load *load)
+static void draw_load_bar(struct frame_context *stage, struct canvas *canvas,
+                          const struct retry_load *load)
 {
     const int columns = canvas->columns;
     const int64_t total = load->orders + load->retries;
@@ -71,7 +73,8 @@ static void draw_load_bar(struct stage *stage, struct canvas *canvas, const stru
     const int sent = shape_scale_amount(total - load->blocked, scale, columns);
     const int orders = shape_scale_amount(load->orders, total, sent);
     const int limit = shape_scale_amount(load->capacity, scale, columns);
-    const char *label = stage_amount(stage, STYLE_FLOW, load->orders, "%s orders/s", "주문 %s/s");
+    const char *label =
+        frame_context_amount(stage, STYLE_FLOW, load->orders, "%s orders/s", "주문 %s/s");
     if (load->retries)
         label = PRINT("%s + %s retries/s", "%s + 재시도 %s/s", label,
                       styled_count(stage, load->retries, STYLE_WARN));
@@ -82,9 +85,9 @@ static void draw_load_bar(struct stage *stage, struct canvas *canvas, const stru
     ui_repeat(canvas, 1, sent, end - sent, STYLE_MUTED, "░");
     ui_parts_add(canvas, (struct rect){0, 0, 2, columns}, "client", load->client->name);
     const char *breaker = load->blocked ? SAY("░ breaker blocks", "░ 서킷이 차단") : "";
-    if (!stage_is_dead(stage, 0, load->server)) {
+    if (!frame_context_is_dead(stage, 0, load->server)) {
         const char *capacity =
-            PRINT("↑ capacity %s/s", "↑ 용량 %s/s", stage_count(stage, load->capacity));
+            PRINT("↑ capacity %s/s", "↑ 용량 %s/s", frame_context_count(stage, load->capacity));
         canvas_fill(canvas, 1, limit, 1, 1, STYLE_BASE);
         ui_text(canvas, 1, limit, 0, STYLE_STRONG, "┃");
         ui_text(canvas, 2, limit, 0,
@@ -97,18 +100,19 @@ static void draw_load_bar(struct stage *stage, struct canvas *canvas, const stru
 }
 
 /* Says why the server's work does not turn into orders, or returns NULL. */
-static const char *format_wasted_work(struct stage *stage, const struct retry_load *load)
+static const char *format_wasted_work(struct frame_context *stage, const struct retry_load *load)
 {
     const char *state = shape_get_component_state(stage, load->server);
     const int64_t errors = read_rate_or_zero(load->look, load->server, "errors");
     const int64_t shed = read_rate_or_zero(load->look, load->server, "refused");
     if (state)
-        return stage_print(stage, UI_BAD_BOLD("%s"), state);
+        return frame_context_print(stage, UI_BAD_BOLD("%s"), state);
     if (load->threads.abandoned || load->queue.abandoned)
         return SAY(UI_BAD("○ timed out"), UI_BAD("○ 타임아웃"));
     if (shed)
-        return stage_amount(stage, STYLE_BAD, shed, "%s rejected/s", "거절 %s/s");
-    return errors ? stage_amount(stage, STYLE_BAD, errors, "%s errors/s", "에러 %s/s") : NULL;
+        return frame_context_amount(stage, STYLE_BAD, shed, "%s rejected/s", "거절 %s/s");
+    return errors ? frame_context_amount(stage, STYLE_BAD, errors, "%s errors/s", "에러 %s/s")
+                  : NULL;
 }
 
 static struct ui_dots make_thread_dots(const struct retry_load *load)
@@ -120,7 +124,7 @@ static struct ui_dots make_thread_dots(const struct retry_load *load)
                             .is_limit = true};
 }
 
-static void draw_load_boxes(struct stage *stage, struct canvas *canvas,
+static void draw_load_boxes(struct frame_context *stage, struct canvas *canvas,
                             const struct retry_load *load)
 {
     const int rows = canvas->rows - LOAD_BAR_ROWS, right = canvas->columns - LOAD_THREADS_COLUMNS;
@@ -131,7 +135,7 @@ static void draw_load_boxes(struct stage *stage, struct canvas *canvas,
     const int64_t per_dot =
         shape_draw_pile(canvas, ui_frame(canvas, queue, 1, &frame), &load->queue);
     if (per_dot > 1)
-        frame.legend = PRINT("● = %s requests", "● = %s건", stage_count(stage, per_dot));
+        frame.legend = PRINT("● = %s requests", "● = %s건", frame_context_count(stage, per_dot));
     ui_frame(canvas, queue, 1, &frame);
     ui_parts_add(canvas, queue, "queue", load->server->name);
     struct ui_box box = shape_make_component_box(stage, load->server, SAY("threads", "스레드"));
@@ -143,7 +147,7 @@ static void draw_load_boxes(struct stage *stage, struct canvas *canvas,
     shape_connect_boxes(canvas, queue.row + (rows - 1) / 2, queue, threads, &wire);
 }
 
-static void draw_load_rows(struct stage *stage, struct canvas *canvas,
+static void draw_load_rows(struct frame_context *stage, struct canvas *canvas,
                            const struct retry_load *load)
 {
     const int last = canvas->rows - 1, left = ui_width("threads ");
@@ -164,7 +168,7 @@ static void draw_load_rows(struct stage *stage, struct canvas *canvas,
                  "threads", load->server->name);
 }
 
-bool retry_load_draw_against_capacity(struct stage *stage, struct canvas *canvas)
+bool retry_load_draw_against_capacity(struct frame_context *stage, struct canvas *canvas)
 {
     struct retry_load load;
     if (canvas->rows < LOAD_MIN_ROWS || canvas->columns < LOAD_MIN_COLUMNS ||

@@ -58,15 +58,15 @@ static bool read_request_queries(const struct look_code *code, struct request_qu
     return queries->count > 0 && code->fact_count > 0;
 }
 
-static const char *format_round_trip_time(struct stage *stage, uint64_t time_ns)
+static const char *format_round_trip_time(struct frame_context *stage, uint64_t time_ns)
 {
     double ms = (double)time_ns / (double)MS_NS;
-    return ms >= 1000 ? stage_age(stage, time_ns)
-                      : stage_print(stage, "%.*f ms",
-                                    ms < 0.995  ? 2
-                                    : ms < 9.95 ? 1
-                                                : 0,
-                                    ms);
+    return ms >= 1000 ? frame_context_age(stage, time_ns)
+                      : frame_context_print(stage, "%.*f ms",
+                                            ms < 0.995  ? 2
+                                            : ms < 9.95 ? 1
+                                                        : 0,
+                                            ms);
 }
 
 static enum style get_round_trip_style(const struct code_line *line)
@@ -80,7 +80,7 @@ static const char *get_round_trip_glyph(const struct canvas *canvas, const struc
 }
 
 /* A narrow row names the step as Spring does, in place of its code. */
-static void draw_query_row(struct stage *stage, struct canvas *canvas, struct rect row,
+static void draw_query_row(struct frame_context *stage, struct canvas *canvas, struct rect row,
                            const struct code_line *line, int code_columns)
 {
     const char *spring = line->spring[stage->model->language];
@@ -96,8 +96,9 @@ static void draw_query_row(struct stage *stage, struct canvas *canvas, struct re
     ui_text(canvas, row.row, column, 0, STYLE_MUTED, UI_FIT(room, spring));
     if (trips)
         ui_right(canvas, row.row, row.column + row.columns, STYLE_MUTED,
-                 stage_print(stage, UI_STRONG("%s") " × %s", stage_count(stage, trips),
-                             format_round_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
+                 frame_context_print(
+                     stage, UI_STRONG("%s") " × %s", frame_context_count(stage, trips),
+                     format_round_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
 }
 
 /* Fills the area in reading order, and returns how many round trips a dot represents. */
@@ -117,19 +118,19 @@ static int64_t draw_round_trip_dots(struct canvas *canvas, struct rect area,
     return per_dot;
 }
 
-static void draw_request_box(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_request_box(struct frame_context *stage, struct canvas *canvas, struct rect area,
                              const struct request_queries *queries)
 {
-    const char *trips = stage_count(stage, queries->trips);
+    const char *trips = frame_context_count(stage, queries->trips);
     struct ui_frame frame = {
         .title = UI_FIT(area.columns - ui_width("╭  ─ 000 round trips ─╮"),
                         SAY("mean request so far", "지금까지의 요청 평균"),
                         SAY("mean request", "요청 평균")),
         .tag = PRINT(UI_STRONG("%s") " round trips", "왕복 " UI_STRONG("%s") "번", trips)};
     const struct part *server = chain_first(stage->looks[0], KIND_SERVER);
-    const char *state = stage_state(stage, 0, server);
+    const char *state = frame_context_state(stage, 0, server);
     if (state) {
-        frame.tag = stage_print(stage, UI_BAD_BOLD("%s"), state);
+        frame.tag = frame_context_print(stage, UI_BAD_BOLD("%s"), state);
         frame.border = STYLE_BAD;
     }
     struct rect inside = ui_frame(canvas, area, 1, &frame);
@@ -142,10 +143,12 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
         inside.row++, inside.rows--;
     int64_t per_dot = draw_round_trip_dots(canvas, inside, queries);
     if (queries->rival && queries->pool_waits)
-        frame.legend = PRINT(UI_WARN("%s holds %s connections"), UI_WARN("%s: 커넥션 %s개 점유"),
-                             queries->rival->name, stage_count(stage, queries->rival_connections));
+        frame.legend =
+            PRINT(UI_WARN("%s holds %s connections"), UI_WARN("%s: 커넥션 %s개 점유"),
+                  queries->rival->name, frame_context_count(stage, queries->rival_connections));
     else if (per_dot > 1)
-        frame.legend = PRINT("● = %s round trips", "● = 왕복 %s번", stage_count(stage, per_dot));
+        frame.legend =
+            PRINT("● = %s round trips", "● = 왕복 %s번", frame_context_count(stage, per_dot));
     else
         frame.legend = SAY("● = 1 round trip", "● = 왕복 1번");
     ui_frame(canvas, area, 1, &frame);
@@ -154,8 +157,8 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
 }
 
 /* The wires are as long as a round trip takes, as far as there is room. */
-static void draw_database_box_and_wires(struct stage *stage, struct canvas *canvas, int column,
-                                        const struct request_queries *queries)
+static void draw_database_box_and_wires(struct frame_context *stage, struct canvas *canvas,
+                                        int column, const struct request_queries *queries)
 {
     const struct look *look = stage->looks[0];
     const struct part *database = look_part_id(look, look->code.facts[0].keeper);
@@ -174,14 +177,14 @@ static void draw_database_box_and_wires(struct stage *stage, struct canvas *canv
                   format_round_trip_time(stage, trip_ns));
     struct ui_meter cpu = chain_cpu(stage, 0, database, false);
     struct ui_box box = chain_node(stage, 0, database, NULL, chain_database_name(database), 0).box;
-    box.lines[0] = stage_print(
+    box.lines[0] = frame_context_print(
         stage, "CPU " UI_STYLED("%s"),
         UI_LETTER(cpu.used >= 80 ? ui_utilization_style(cpu.used, cpu.total) : STYLE_TEXT),
         cpu.value);
     ui_box(canvas, (struct rect){middle - 2, column + length, 5, DATABASE_COLUMNS}, &box);
 }
 
-bool round_trips_draw_request(struct stage *stage, struct canvas *canvas)
+bool round_trips_draw_request(struct frame_context *stage, struct canvas *canvas)
 {
     const struct look *look = stage->looks[0];
     struct request_queries queries;

@@ -25,7 +25,7 @@ struct incident *oncall_find(const char *name, enum language language, struct te
     return NULL;
 }
 
-uint32_t oncall_offers(struct oncall_offer *offers, uint32_t max_count)
+uint32_t oncall_list_incidents(struct oncall_offer *offers, uint32_t max_count)
 {
     uint32_t count, read = 0;
     struct content *items = content_paths_list(SHELF_ON_CALL, &count);

@@ -15,7 +15,7 @@ struct oncall_offer {
     char sentence[LANGUAGES][160]; /* For example, "Nobody can log in." */
 };
 /* Lists the incidents by number, and omits those that cannot be read. */
-uint32_t oncall_offers(struct oncall_offer *offers, uint32_t max_count);
+uint32_t oncall_list_incidents(struct oncall_offer *offers, uint32_t max_count);
 
 /* Opens an incident by number, folder name or path. On failure, returns NULL and writes the
  * reason to `why`. */

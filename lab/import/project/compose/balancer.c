@@ -15,7 +15,7 @@ void compose_add_extra_balancer(struct compose_service *service, const char *nam
     import_flag(service->import, FACT_PLUMBING);
     import_flag(service->import, FACT_HIDDEN);
     service->import->component = outer;
-    if (service->way_count == WAYS_MOST)
+    if (service->way_count == WAYS_MAX)
         return;
     snprintf(service->ways[service->way_count].name, PLAN_NAME, "%s", name);
     service->ways[service->way_count++].user = user;

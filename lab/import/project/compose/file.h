@@ -11,7 +11,7 @@
 #include "lab/import/common/plan.h"
 
 #define REPLICAS_MOST 16u /* The most servers that one balancer supports. */
-#define WAYS_MOST     8u
+#define WAYS_MAX      8u
 #define COMPOSE_MAX_DEFINITIONS                                                                    \
     16u /* Limits the definitions of one service, counting overrides and bases.                    \
          */
@@ -149,7 +149,7 @@ struct compose_service {
         char name[PLAN_NAME];
         const char *user;
         /* The additional balancers of a proxy, for backends that are not interchangeable. */
-    } ways[WAYS_MOST];
+    } ways[WAYS_MAX];
     uint32_t way_count;
     /* The workload of a client of this service, such as "op=http", or NULL if it gets no client. */
     const char *user;

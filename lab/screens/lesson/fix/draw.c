@@ -45,69 +45,70 @@ static const struct trial *pictured_trial(const struct model *model)
     return snapshot && snapshot->look.now_ns > 0 ? trial : &table->trials[0];
 }
 
-static void set_row_count_goal(struct stage *stage, const struct fix_table *table)
+static void set_row_count_goal(struct frame_context *frame, const struct fix_table *table)
 {
     for (uint32_t i = 0; i < table->column_count; i++) {
         const struct fix_column *column = &table->columns[i];
         if (!column->condition || column->goal.op != OP_EQUAL ||
             strcmp(column->metric.name, "rows") != 0)
             continue;
-        stage->goal_table = column->metric.owner;
-        stage->goal_rows = fix_goal_amount(column, &table->trials[0].measurements[i]);
+        frame->goal_table = column->metric.owner;
+        frame->goal_rows = fix_goal_amount(column, &table->trials[0].measurements[i]);
     }
 }
 
 /* Returns false if the trial has no snapshot of this variant. */
-static bool load_trial_stage(struct stage *stage, const struct model *model,
+static bool load_trial_stage(struct frame_context *frame, const struct model *model,
                              const struct trial *trial, uint32_t variant)
 {
     const struct trial_snapshot *snapshot = trial->recordings[variant].snapshot;
-    flow_stage(stage, model);
-    stage->sides = 1;
-    stage->cases[0] = stage->cases[1] = "";
-    stage->asks[0] = stage->now;
-    stage->variants[0] = variant;
-    stage->open = false;
-    stage->recorded = true;
+    flow_stage(frame, model);
+    frame->sides = 1;
+    frame->cases[0] = frame->cases[1] = "";
+    frame->asks[0] = frame->now;
+    frame->variants[0] = variant;
+    frame->open = false;
+    frame->recorded = true;
     if (!snapshot)
         return false;
-    set_row_count_goal(stage, fix_of(model)->table);
-    trial_snapshot_show(snapshot, stage);
-    stage->ended = trial->recordings[variant].frozen;
-    stage->fault_ns = fix_of(model)->table->fault_ns;
-    stage->beat =
+    set_row_count_goal(frame, fix_of(model)->table);
+    trial_snapshot_show(snapshot, frame);
+    frame->ended = trial->recordings[variant].frozen;
+    frame->fault_ns = fix_of(model)->table->fault_ns;
+    frame->beat =
         trial->plays ? 1 + (unsigned)(trial->played_ns * BEATS_PER_SECOND / SECOND_NS) : 0;
     return true;
 }
 
 /* A row is compared with "No change" only once both show the same moment. */
-static struct stage *baseline_of(const struct stage *stage)
+static struct frame_context *baseline_of(const struct frame_context *frame)
 {
-    static struct stage baseline;
-    const struct trial *unchanged = &fix_of(stage->model)->table->trials[0];
-    bool compares = stage->ended && pictured_trial(stage->model) != unchanged &&
-                    load_trial_stage(&baseline, stage->model, unchanged, stage->variants[0]);
+    static struct frame_context baseline;
+    const struct trial *unchanged = &fix_of(frame->model)->table->trials[0];
+    bool compares = frame->ended && pictured_trial(frame->model) != unchanged &&
+                    load_trial_stage(&baseline, frame->model, unchanged, frame->variants[0]);
     return compares ? &baseline : NULL;
 }
 
 /* Returns the picture's height, which is the same for every option so that the table below it
  * does not move. */
-static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas, int columns)
+static int picture_rows_wanted(struct frame_context *frame, const struct canvas *canvas,
+                               int columns)
 {
-    static struct stage other;
-    const struct fix_table *table = fix_of(stage->model)->table;
+    static struct frame_context other;
+    const struct fix_table *table = fix_of(frame->model)->table;
     struct rect area = {0, 0, PHONE_PICTURE_ROWS, columns};
     int rows = canvas->large ? PICTURE_MAX_ROWS : 0;
-    if (!stage->picture->rows && !canvas->phone)
+    if (!frame->picture->rows && !canvas->phone)
         return PICTURE_MAX_ROWS;
-    if (!stage->picture->rows) {
-        load_trial_stage(&other, stage->model, &table->trials[0], stage->variants[0]);
+    if (!frame->picture->rows) {
+        load_trial_stage(&other, frame->model, &table->trials[0], frame->variants[0]);
         return ui_max(picture_compared_rows(&other, NULL, 0, canvas, area),
-                      picture_compared_rows(stage, baseline_of(stage), 0, canvas, area));
+                      picture_compared_rows(frame, baseline_of(frame), 0, canvas, area));
     }
     for (const struct trial *trial = table->trials; trial < table->trials + table->trial_count;
          trial++)
-        if (load_trial_stage(&other, stage->model, trial, table_shown_variant(table, trial)) ||
+        if (load_trial_stage(&other, frame->model, trial, table_shown_variant(table, trial)) ||
             trial == table->trials)
             rows = ui_max(rows, other.picture->rows(&other, columns));
     return rows;
@@ -115,19 +116,20 @@ static int picture_rows_wanted(struct stage *stage, const struct canvas *canvas,
 
 /* A tap on the picture opens the editor, because a phone has no `e` key. The bottom border of a
  * code listing is left out of that target, because it scrolls the listing. */
-static void fix_picture_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void fix_picture_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    int rows = picture_draw_compared(stage, baseline_of(stage), 0, canvas, area);
-    if ((stage->picture->rows || canvas->phone) && fix_has_code(stage->model) &&
-        !fix_of(stage->model)->combining)
-        canvas_spot(canvas, area.row, area.column, rows - (stage->picture->rows != NULL),
+    int rows = picture_draw_compared(frame, baseline_of(frame), 0, canvas, area);
+    if ((frame->picture->rows || canvas->phone) && fix_has_code(frame->model) &&
+        !fix_of(frame->model)->combining)
+        canvas_spot(canvas, area.row, area.column, rows - (frame->picture->rows != NULL),
                     area.columns, spot_key("e"));
 }
 
-static void case_name_draw(const struct stage *stage, struct canvas *canvas, struct rect line)
+static void case_name_draw(const struct frame_context *frame, struct canvas *canvas,
+                           struct rect line)
 {
-    const struct model *model = stage->model;
-    const char *variant = pictured_trial(model)->recordings[stage->variants[0]].variant;
+    const struct model *model = frame->model;
+    const char *variant = pictured_trial(model)->recordings[frame->variants[0]].variant;
     if (line.rows)
         ui_text_ellipsis(canvas, line.row, line.column, line.column + line.columns, STYLE_MUTED,
                          flow_case(model, variant));
@@ -295,15 +297,15 @@ static int sum_of_rows(const int rows[FIX_PARTS])
     return total;
 }
 
-static void rows_wanted(int rows[FIX_PARTS], struct stage *stage, const struct canvas *canvas,
-                        int columns)
+static void rows_wanted(int rows[FIX_PARTS], struct frame_context *frame,
+                        const struct canvas *canvas, int columns)
 {
-    const struct fix_table *table = fix_of(stage->model)->table;
+    const struct fix_table *table = fix_of(frame->model)->table;
     bool has_room = canvas->large || canvas->phone;
     rows[FIX_TOP_GAP] = canvas->phone;
-    rows[FIX_CASE] = pictured_trial(stage->model)->variant_count > 1;
+    rows[FIX_CASE] = pictured_trial(frame->model)->variant_count > 1;
     rows[FIX_GOAL_GAP] = canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_CASE]) : 1;
-    rows[FIX_PICTURE] = picture_rows_wanted(stage, canvas, columns);
+    rows[FIX_PICTURE] = picture_rows_wanted(frame, canvas, columns);
     rows[FIX_PICTURE_GAP] = rows[FIX_VERDICT_GAP] = rows[FIX_TABLE_GAP] = 1;
     rows[FIX_HEADER] = !canvas->phone;
     rows[FIX_RULE] = has_room;
@@ -367,10 +369,10 @@ static struct rect span_of(const struct rect areas[FIX_PARTS], enum fix_part fir
 static void fix_editor_draw(const struct model *model, struct canvas *canvas, struct rect area,
                             const struct table_layout *layout)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     int rows = canvas->large ? ui_min(area.rows, EDITOR_ROWS) : area.rows;
-    flow_stage(&stage, model);
-    code_editor_card_draw(&stage, canvas, (struct rect){area.row, area.column, rows, area.columns});
+    flow_stage(&frame, model);
+    code_editor_card_draw(&frame, canvas, (struct rect){area.row, area.column, rows, area.columns});
     area.row += rows + 1;
     area.rows -= rows + 1;
     if (area.rows < MIN_TABLE_ROWS + 2)
@@ -403,7 +405,7 @@ static bool hints_draw(const struct model *model, struct canvas *canvas,
 
 void fix_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     const struct fix *fix = fix_of(model);
     struct rect body = lesson_header(model, canvas), areas[FIX_PARTS];
     char goal[4096] = "";
@@ -411,13 +413,13 @@ void fix_draw(const struct model *model, struct canvas *canvas)
     if (!fix->table)
         return;
     const struct trial *pictured = pictured_trial(model);
-    load_trial_stage(&stage, model, pictured, table_shown_variant(fix->table, pictured));
+    load_trial_stage(&frame, model, pictured, table_shown_variant(fix->table, pictured));
     struct table_layout layout = fix_table_layout(model, canvas, body.columns);
     fix_add_goal(&TEXT(goal), model);
     rows[FIX_GOAL] = ui_paragraph_rows(body.columns, goal);
     rows[FIX_VERDICT] = verdict_rows(model, canvas, body.columns, &layout);
-    rows_wanted(rows, &stage, canvas, body.columns);
-    rows_fit(rows, body.rows, stage.picture->rows != NULL, canvas->phone);
+    rows_wanted(rows, &frame, canvas, body.columns);
+    rows_fit(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
     for (int i = 0, row = body.row; i < FIX_PARTS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[FIX_GOAL], 0, STYLE_STRONG, goal);
@@ -427,8 +429,8 @@ void fix_draw(const struct model *model, struct canvas *canvas)
         return;
     }
     if (!fix->hint_open) {
-        case_name_draw(&stage, canvas, areas[FIX_CASE]);
-        fix_picture_draw(&stage, canvas, areas[FIX_PICTURE]);
+        case_name_draw(&frame, canvas, areas[FIX_CASE]);
+        fix_picture_draw(&frame, canvas, areas[FIX_PICTURE]);
         selected_verdict_draw(model, canvas, areas[FIX_VERDICT], &layout);
     }
     if (!fix->hint_open || hints_draw(model, canvas, areas)) {

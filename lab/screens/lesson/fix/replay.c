@@ -65,7 +65,7 @@ static void focus_on_shown_case(struct model *model)
 {
     const struct trial *trial = fix_selected(model);
     char command[2 * LINE_BYTES];
-    if (trial->variant_count <= STAGE_SIDES)
+    if (trial->variant_count <= FRAME_CONTEXT_SIDES)
         return;
     text_printf(&TEXT(command), "twins %s %s", trial->recordings[trial->shown].variant,
                 trial->recordings[trial->shown == 0].variant);
@@ -133,25 +133,26 @@ static void play_or_pause(struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static const char *caption_of(struct stage *stage)
+static const char *caption_of(struct frame_context *stage)
 {
     const struct model *model = stage->model;
     const struct trial *trial = fix_selected(model);
     const char *shown =
-        trial->variant_count > STAGE_SIDES
-            ? stage_print(stage, " (%s)", flow_case(model, trial->recordings[trial->shown].variant))
+        trial->variant_count > FRAME_CONTEXT_SIDES
+            ? frame_context_print(stage, " (%s)",
+                                  flow_case(model, trial->recordings[trial->shown].variant))
             : "";
     char *commands = table_commands(fix_of(model)->table, &trial->change);
-    const char *caption = stage_print(stage, UI_STRONG("%s: %s%s") "\n" UI_CODE("%s"),
-                                      tr(model->language, "Replay", "다시 보기"),
-                                      fix_label(model, &trial->change).text, shown, commands);
+    const char *caption = frame_context_print(
+        stage, UI_STRONG("%s: %s%s") "\n" UI_CODE("%s"), tr(model->language, "Replay", "다시 보기"),
+        fix_label(model, &trial->change).text, shown, commands);
     free(commands);
     return caption;
 }
 
 /* The table's numbers are measured at the end of the run, so they appear only when the replay
  * reaches the end. */
-static const char *card_text(struct stage *stage)
+static const char *card_text(struct frame_context *stage)
 {
     const struct model *model = stage->model;
     const struct fix_table *table = fix_of(model)->table;
@@ -170,12 +171,12 @@ static const char *card_text(struct stage *stage)
                         UI_LETTER(fix_cell_style(&table->columns[i], trial, measurement)),
                         fix_cell(&table->columns[i], trial, measurement, model->language).text);
     }
-    return stage_print(stage, "%s", lines);
+    return frame_context_print(stage, "%s", lines);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
+    static struct frame_context stage;
     enum language language = model->language;
     flow_stage(&stage, model);
     const char *goals = card_text(&stage);

@@ -169,20 +169,20 @@ bool flow_figure(const struct model *model, const char *name, struct value *valu
 
 /* --- The stage (stage.c) ---------------------------------------------------------------------- */
 
-struct stage;
+struct frame_context;
 struct tally;
 /* Fills a stage with the lesson's picture, cases and questions. */
-void flow_stage(struct stage *stage, const struct model *model);
+void flow_stage(struct frame_context *stage, const struct model *model);
 /* Returns the case that a question is about, which is 0 if it names none. */
-unsigned flow_side(const struct stage *stage, const struct question *question);
+unsigned flow_side(const struct frame_context *stage, const struct question *question);
 /* Returns the large number of a question as it is now (tally.c). */
-struct tally flow_tally(struct stage *stage, uint32_t index);
+struct tally flow_tally(struct frame_context *stage, uint32_t index);
 /* Returns the metric of the large number, which is `counter=` or else the answer. */
 struct metric_name flow_tally_metric(const struct question *question);
 /* Reads the large number as it was at the end of the run. Returns false if there is none. */
 bool flow_tally_final(const struct model *model, uint32_t index, int64_t *number);
 /* Returns the color that a value of the question's metric has by the metric's sense. */
-enum style flow_tally_style(const struct stage *stage, uint32_t index, int64_t number);
+enum style flow_tally_style(const struct frame_context *stage, uint32_t index, int64_t number);
 bool flow_counts_total(const struct question *question); /* Its answer only grows during a run. */
 
 extern const struct guide lesson_guide;

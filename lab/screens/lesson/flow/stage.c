@@ -13,39 +13,40 @@ static struct asked asked_at(const struct model *model, uint32_t index)
 }
 
 /* Returns the case that "rdb:orders.acked_lost" names, or -1. */
-static int named_side(const struct stage *stage, const struct question *question)
+static int named_side(const struct frame_context *frame, const struct question *question)
 {
     const struct metric_name metric = flow_tally_metric(question);
-    for (unsigned side = 0; metric.variants[0] && side < stage->sides; side++) {
-        const char *name = session_variant(stage->model->session, stage->variants[side])->name;
+    for (unsigned side = 0; metric.variants[0] && side < frame->sides; side++) {
+        const char *name = session_variant(frame->model->session, frame->variants[side])->name;
         if (metric_name_applies_to(&metric, name))
             return (int)side;
     }
     return -1;
 }
 
-unsigned flow_side(const struct stage *stage, const struct question *question)
+unsigned flow_side(const struct frame_context *frame, const struct question *question)
 {
-    return stage->sides > 1 && stage->asks[1].question == question;
+    return frame->sides > 1 && frame->asks[1].question == question;
 }
 
 /* The act's first question is about the case that it names, and its second about the other. */
-static void assign_questions(struct stage *stage)
+static void assign_questions(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     uint32_t first = flow_first_question(model);
-    bool on_right = named_side(stage, flow_question_at(model, first)) == 1;
-    stage->asks[!on_right] = (struct asked){0};
-    stage->asks[on_right] = asked_at(model, first);
+    bool on_right = named_side(frame, flow_question_at(model, first)) == 1;
+    frame->asks[!on_right] = (struct asked){0};
+    frame->asks[on_right] = asked_at(model, first);
     for (uint32_t i = flow_question_count(model); i-- > first + 1;)
         if (flow_asks(model, i))
-            stage->asks[!on_right] = asked_at(model, i);
+            frame->asks[!on_right] = asked_at(model, i);
 }
 
 /* Fix has a column for each of more than two cases, so its picture shows only one. */
 static bool compares_cases(const struct model *model)
 {
-    return flow_of(model)->step != STEP_VARY || session_variants(model->session) == STAGE_SIDES;
+    return flow_of(model)->step != STEP_VARY ||
+           session_variants(model->session) == FRAME_CONTEXT_SIDES;
 }
 
 static const char *label_of(const struct model *model, const char *name)
@@ -73,57 +74,57 @@ static bool mentions(const struct model *model, const struct question *question,
 
 /* A second case would announce that the first one fails, and its name would say how to prevent
  * that. Guess therefore shows both only if the question itself compares them. */
-static void keep_asked_case(struct stage *stage)
+static void keep_asked_case(struct frame_context *frame)
 {
-    const struct question *question = stage->now.question;
-    int side = named_side(stage, question);
-    bool names_second = mentions(stage->model, question, stage->cases[1]);
+    const struct question *question = frame->now.question;
+    int side = named_side(frame, question);
+    bool names_second = mentions(frame->model, question, frame->cases[1]);
     if (!question->metric.variants[0] && names_second &&
-        mentions(stage->model, question, stage->cases[0]))
+        mentions(frame->model, question, frame->cases[0]))
         return;
     side = side < 0 ? names_second : side;
-    stage->sides = 1;
-    stage->looks[0] = stage->looks[side];
-    stage->before[0] = stage->before[side];
-    stage->variants[0] = stage->variants[side];
-    stage->cases[0] = stage->cases[1] = "";
-    stage->asks[0] = stage->now;
-    stage->asks[1] = (struct asked){0};
+    frame->sides = 1;
+    frame->looks[0] = frame->looks[side];
+    frame->before[0] = frame->before[side];
+    frame->variants[0] = frame->variants[side];
+    frame->cases[0] = frame->cases[1] = "";
+    frame->asks[0] = frame->now;
+    frame->asks[1] = (struct asked){0};
 }
 
-void flow_stage(struct stage *stage, const struct model *model)
+void flow_stage(struct frame_context *frame, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     const struct question *question = flow_question(model);
     int64_t scale;
-    stage_init(stage, model);
-    stage->picture = picture_named(flow_view(model));
-    stage->label = label_of;
-    stage->open = flow_open_question(model);
-    stage->ended = flow->step == STEP_VARY ? flow->script.done : flow->ended;
+    frame_context_init(frame, model);
+    frame->picture = picture_named(flow_view(model));
+    frame->label = label_of;
+    frame->open = flow_open_question(model);
+    frame->ended = flow->step == STEP_VARY ? flow->script.done : flow->ended;
     if (question) {
         uint64_t fault_ns =
             flow->fault[0] ? flow->fault_ns : flow->schedule.question_ns[flow->question];
-        stage->now = stage->asks[0] = asked_at(model, flow->question);
-        stage->fault_ns = fault_ns == TIME_NEVER ? 0 : fault_ns;
+        frame->now = frame->asks[0] = asked_at(model, flow->question);
+        frame->fault_ns = fault_ns == TIME_NEVER ? 0 : fault_ns;
     }
     if (question && question->unit[0] && lesson_unit(question, &scale) == UNIT_COUNT)
-        stage->unit = question->unit;
-    if (stage->picture->unit)
-        stage->unit = stage->picture->unit;
+        frame->unit = question->unit;
+    if (frame->picture->unit)
+        frame->unit = frame->picture->unit;
     if (compares_cases(model))
-        stage_init_comparison(stage);
-    if (stage->sides == 1)
+        frame_context_init_comparison(frame);
+    if (frame->sides == 1)
         return;
-    for (unsigned side = 0; side < stage->sides; side++) {
-        const char *label = flow_case(model, stage->cases[side]);
+    for (unsigned side = 0; side < frame->sides; side++) {
+        const char *label = flow_case(model, frame->cases[side]);
         char variant[LINE_BYTES];
-        twins_label_add(&TEXT(variant), stage->model, side);
-        stage->cases[side] =
-            label != stage->cases[side] ? label : stage_print(stage, "%s", variant);
+        twins_label_add(&TEXT(variant), frame->model, side);
+        frame->cases[side] =
+            label != frame->cases[side] ? label : frame_context_print(frame, "%s", variant);
     }
     if (question)
-        assign_questions(stage);
+        assign_questions(frame);
     if (question && flow->step == STEP_PREDICT)
-        keep_asked_case(stage);
+        keep_asked_case(frame);
 }

@@ -44,19 +44,20 @@ bool flow_tally_final(const struct model *model, uint32_t index, int64_t *number
 }
 
 /* Acknowledged writes are at risk until the fault, and lost after it. */
-static struct tally count_writes(struct stage *stage, unsigned side, bool is_final)
+static struct tally count_writes(struct frame_context *frame, unsigned side, bool is_final)
 {
-    enum language language = stage->model->language;
-    struct writes writes = stage_writes(stage, side);
+    enum language language = frame->model->language;
+    struct writes writes = frame_context_writes(frame, side);
     bool lost = writes.gone > 0 || is_final;
     int64_t number = lost ? writes.gone : writes.risk;
-    const char *unit = word_counted(language, stage->unit, number);
+    const char *unit = word_counted(language, frame->unit, number);
     return (struct tally){.known = !writes.hidden,
                           .number = number,
-                          .words = stage_print(stage,
-                                               lost ? tr(language, "%s lost", "%s 유실")
-                                                    : tr(language, "%s at risk", "%s 유실 위험"),
-                                               unit),
+                          .words =
+                              frame_context_print(frame,
+                                                  lost ? tr(language, "%s lost", "%s 유실")
+                                                       : tr(language, "%s at risk", "%s 유실 위험"),
+                                                  unit),
                           .style = number == 0 ? STYLE_GOOD
                                    : lost      ? STYLE_BAD
                                                : STYLE_WARN,
@@ -64,17 +65,17 @@ static struct tally count_writes(struct stage *stage, unsigned side, bool is_fin
 }
 
 /* A number is in the healthy color only if more of it is better and the system is healthy. */
-static enum style style_of(const struct stage *stage, unsigned side,
+static enum style style_of(const struct frame_context *frame, unsigned side,
                            const struct metric_name *metric, int64_t number)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct metric *row = metric_name_row(look, metric);
     enum metric_sense sense = row ? row->sense : metric->sense;
     if (sense == SENSE_HARM)
         return number ? STYLE_BAD : STYLE_GOOD;
     if (number ? status_is_wrong(&look->status)
                : (metric_is(metric, "keys") || (metric->flags & METRIC_THROUGHPUT)) &&
-                     look->now_ns >= stage->fault_ns)
+                     look->now_ns >= frame->fault_ns)
         return STYLE_BAD;
     if (sense == SENSE_BACKLOG && number)
         return STYLE_WARN;
@@ -84,27 +85,27 @@ static enum style style_of(const struct stage *stage, unsigned side,
     return sense == SENSE_BENEFIT && healthy ? STYLE_FLOW : STYLE_STRONG;
 }
 
-enum style flow_tally_style(const struct stage *stage, uint32_t index, int64_t number)
+enum style flow_tally_style(const struct frame_context *frame, uint32_t index, int64_t number)
 {
-    const struct question *question = flow_question_at(stage->model, index);
+    const struct question *question = flow_question_at(frame->model, index);
     const struct metric_name metric = flow_tally_metric(question);
-    return style_of(stage, flow_side(stage, question), &metric, number);
+    return style_of(frame, flow_side(frame, question), &metric, number);
 }
 
-static struct tally count_metric(struct stage *stage, unsigned side,
+static struct tally count_metric(struct frame_context *frame, unsigned side,
                                  const struct question *question, const struct metric_name *metric)
 {
     const char *name = question->counter[0] ? question->counter : question->answer;
-    const struct figure *figure = look_figure(stage->looks[side], metric->path);
+    const struct figure *figure = look_figure(frame->looks[side], metric->path);
     struct value value = figure ? figure->value : (struct value){0};
     bool known = figure ? figure->known && !figure->hidden
                         : metric->scope != OWNER_NONE && metric->scope != OWNER_SEARCH &&
-                              stage_figure(stage, name, &value);
+                              frame_context_figure(frame, name, &value);
     int64_t number = in_question_unit(question, value);
     /* A Redis that is down has no keys, but only the restart shows whether they are lost. */
-    const struct part *store = stage_store(stage, side);
-    if (metric_is(metric, "keys") && store && !store->up && !flow_at_result(stage->model))
-        return tally_none(tr(stage->model->language, "waiting for the restart", "재시작 대기 중"));
+    const struct part *store = frame_context_store(frame, side);
+    if (metric_is(metric, "keys") && store && !store->up && !flow_at_result(frame->model))
+        return tally_none(tr(frame->model->language, "waiting for the restart", "재시작 대기 중"));
     return (struct tally){.known = known, .number = number, .words = ""};
 }
 
@@ -114,25 +115,25 @@ bool flow_counts_total(const struct question *question)
     return metric.sense == SENSE_HARM || metric.form != METRIC_NOW || (metric.flags & METRIC_ROWS);
 }
 
-struct tally flow_tally(struct stage *stage, uint32_t index)
+struct tally flow_tally(struct frame_context *frame, uint32_t index)
 {
-    const struct question *question = flow_question_at(stage->model, index);
-    unsigned side = flow_side(stage, question);
+    const struct question *question = flow_question_at(frame->model, index);
+    unsigned side = flow_side(frame, question);
     struct tally tally = {.words = ""};
-    if (stage->open)
+    if (frame->open)
         return tally;
     /* A choice about the second case is counted like the number that was asked of the first. */
     const struct question *counted =
-        question->answer[0] || question->counter[0] || stage->sides == 1 ? question
-                                                                         : stage->now.question;
+        question->answer[0] || question->counter[0] || frame->sides == 1 ? question
+                                                                         : frame->now.question;
     const struct metric_name metric = flow_tally_metric(counted);
-    if (counted->counter[0] || !stage->picture->count ||
-        !stage->picture->count(stage, side, &tally))
+    if (counted->counter[0] || !frame->picture->count ||
+        !frame->picture->count(frame, side, &tally))
         tally = metric_is(&metric, "acked_lost") || metric_is(&metric, "lost") ||
                         metric_is(&metric, "unreachable")
-                    ? count_writes(stage, side, flow_at_result(stage->model))
-                    : count_metric(stage, side, counted, &metric);
-    tally.style = tally.style ? tally.style : style_of(stage, side, &metric, tally.number);
+                    ? count_writes(frame, side, flow_at_result(frame->model))
+                    : count_metric(frame, side, counted, &metric);
+    tally.style = tally.style ? tally.style : style_of(frame, side, &metric, tally.number);
     tally.words = tally.words ? tally.words : "";
     return tally;
 }

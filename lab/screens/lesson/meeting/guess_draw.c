@@ -20,7 +20,7 @@ struct fields {
 
 /* Returns the text of a person's field. A choice and marked components are shown as their
  * numbers. */
-static const char *field_text(struct stage *stage, uint32_t person)
+static const char *field_text(struct frame_context *stage, uint32_t person)
 {
     const struct model *model = stage->model;
     enum question_form form = flow_question(model)->form;
@@ -32,11 +32,11 @@ static const char *field_text(struct stage *stage, uint32_t person)
         return text;
     for (unsigned i = 0; i < LESSON_MARKS; i++)
         if (form == QUESTION_MAP ? number >> i & 1 : number == i)
-            text = stage_print(stage, "%s%s%u", text, text[0] ? "," : "", i + 1);
+            text = frame_context_print(stage, "%s%s%u", text, text[0] ? "," : "", i + 1);
     return text;
 }
 
-static void draw_field(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_field(struct frame_context *stage, struct canvas *canvas, struct rect area,
                        const struct fields *fields, uint32_t person)
 {
     const struct model *model = stage->model;
@@ -64,7 +64,7 @@ static void draw_field(struct stage *stage, struct canvas *canvas, struct rect a
                     spot_row((int)person - (int)flow->person));
 }
 
-static void draw_fields(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_fields(struct frame_context *stage, struct canvas *canvas, struct rect area,
                         const void *user)
 {
     const struct fields *fields = user;
@@ -110,16 +110,17 @@ static void add_fields(const struct model *model, const struct canvas *canvas, s
 
 /* Moves the question's last sentence onto the previous line if it fits, to free a row for the
  * instruction. */
-static const char *on_one_line(struct stage *stage, const char *text, int columns)
+static const char *on_one_line(struct frame_context *stage, const char *text, int columns)
 {
     const char *newline = ui_width(text) < columns ? strchr(text, '\n') : NULL;
-    return newline ? stage_print(stage, "%.*s %s", (int)(newline - text), text, newline + 1) : text;
+    return newline ? frame_context_print(stage, "%.*s %s", (int)(newline - text), text, newline + 1)
+                   : text;
 }
 
 void group_guess_draw(const struct model *model, struct canvas *canvas, const char *instruction,
                       const char *button)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     const char *names[LESSON_MARKS];
     struct map_marks marks = {.names = names, .cursor = (int)flow->mark};

@@ -15,7 +15,7 @@
 /* The values are drawn and read back, so that a note says exactly what the status bar does. */
 static void add_status(struct text *to, const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     struct canvas canvas;
     char value[4 * VALUE_COLUMNS];
     if (explore_is_shown(model))
@@ -23,7 +23,7 @@ static void add_status(struct text *to, const struct model *model)
     else if (flow_active(model))
         flow_stage(&stage, model);
     else
-        stage_init(&stage, model);
+        frame_context_init(&stage, model);
     const struct status_bar bar = status_bar_of(&stage);
     if (!canvas_init(&canvas, 1, VALUE_COLUMNS))
         return;

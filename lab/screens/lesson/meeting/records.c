@@ -59,12 +59,12 @@ static void record_lesson_recaps(struct model *model, struct lesson_record *less
 
 void records_from_flow(struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context frame; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
     model_look(model);
     record_lesson_recaps(model, lesson);
-    flow_stage(&stage, model);
+    flow_stage(&frame, model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         struct question_record *record =
             flow_asks(model, i)
@@ -73,7 +73,7 @@ void records_from_flow(struct model *model)
         if (!record)
             continue;
         record->answered = flow->counted_known[i];
-        const struct tally tally = flow_tally(&stage, i);
+        const struct tally tally = flow_tally(&frame, i);
         record->style = tally.known && !tally.provisional ? tally.style : STYLE_TEXT;
         record->answer.number = flow->counted[i].number;
         memset(record->guesses, 0, sizeof record->guesses);

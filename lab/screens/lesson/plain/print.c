@@ -39,9 +39,9 @@ void plain_blocks(const struct model *model, enum lesson_step step)
 
 void plain_append_code(struct text *to, const struct model *model)
 {
-    static struct stage stage; /* It is too large for the stack. */
-    flow_stage(&stage, model);
-    code_append_routes(to, &stage);
+    static struct frame_context frame; /* It is too large for the stack. */
+    flow_stage(&frame, model);
+    code_append_routes(to, &frame);
 }
 
 void plain_print_facts(const struct model *model, bool has_shown_brief)

@@ -144,29 +144,31 @@ static void draw_buttons(struct canvas *canvas, struct rect area, const struct c
         ui_button(canvas, area.row, column + 2, &secondary);
 }
 
-static void move_last_line_to_caption(struct stage *stage, struct card *card, const char **overflow)
+static void move_last_line_to_caption(struct frame_context *stage, struct card *card,
+                                      const char **overflow)
 {
     const struct card_line *line = &card->lines[--card->line_count];
-    *overflow = stage_print(stage, "\n%s%s%s%s", line->badge ? line->badge : "",
-                            line->badge ? ": " : "", line->text, *overflow);
+    *overflow = frame_context_print(stage, "\n%s%s%s%s", line->badge ? line->badge : "",
+                                    line->badge ? ": " : "", line->text, *overflow);
 }
 
-static void measure(struct stage *stage, const struct canvas *canvas, struct card *card)
+static void measure(struct frame_context *stage, const struct canvas *canvas, struct card *card)
 {
     const char *overflow = "";
     while (card->line_count && !canvas->phone &&
            lay_out(canvas, card, true).rows > frame_max_card_rows(canvas))
         move_last_line_to_caption(stage, card, &overflow);
     if (overflow[0]) {
-        card->frame.caption = stage_print(stage, "%s%s", card->frame.caption, overflow);
+        card->frame.caption = frame_context_print(stage, "%s%s", card->frame.caption, overflow);
         card->frame.optional_caption = false;
     }
     card->frame.card_rows = lay_out(canvas, card, false).rows;
     card->frame.min_card_rows = lay_out(canvas, card, true).rows;
 }
 
-static void draw_desktop_buttons(struct stage *stage, struct canvas *canvas, struct rect area,
-                                 const struct card *card, const struct card_layout *layout)
+static void draw_desktop_buttons(struct frame_context *stage, struct canvas *canvas,
+                                 struct rect area, const struct card *card,
+                                 const struct card_layout *layout)
 {
     draw_buttons(canvas,
                  (struct rect){area.row + layout->button_row, area.column + layout->button_column,
@@ -177,7 +179,7 @@ static void draw_desktop_buttons(struct stage *stage, struct canvas *canvas, str
                             area.column + area.columns);
 }
 
-static void draw_page(struct stage *stage, struct canvas *canvas, struct card *card)
+static void draw_page(struct frame_context *stage, struct canvas *canvas, struct card *card)
 {
     struct rect area = frame_draw(stage, canvas, &card->frame);
     struct card_layout layout = lay_out(canvas, card, area.rows < card->frame.card_rows);
@@ -202,7 +204,7 @@ static void draw_page(struct stage *stage, struct canvas *canvas, struct card *c
 }
 
 /* The header and the buttons are fixed, and everything between them scrolls. */
-static void draw_phone(struct stage *stage, struct canvas *canvas, struct card *card)
+static void draw_phone(struct frame_context *stage, struct canvas *canvas, struct card *card)
 {
     const struct model *model = stage->model;
     card->frame.scrolls = true;
@@ -230,7 +232,7 @@ static void draw_phone(struct stage *stage, struct canvas *canvas, struct card *
     lesson_phone_buttons(canvas, buttons, card->buttons[0], card->buttons[1]);
 }
 
-void card_draw(struct stage *stage, struct canvas *canvas, struct card *card)
+void card_draw(struct frame_context *stage, struct canvas *canvas, struct card *card)
 {
     measure(stage, canvas, card);
     if (canvas->phone)

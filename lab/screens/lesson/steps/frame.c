@@ -37,21 +37,21 @@ enum part_index {
     PART_COUNT
 };
 
-const char *frame_prose(struct stage *stage, const char *words)
+const char *frame_prose(struct frame_context *stage, const char *words)
 {
     char filled[PROSE_BYTES];
     prose_format(&TEXT(filled), stage->model, words);
-    return stage_print(stage, "%s", filled);
+    return frame_context_print(stage, "%s", filled);
 }
 
-const char *frame_facts(struct stage *stage)
+const char *frame_facts(struct frame_context *stage)
 {
     const struct model *model = stage->model;
     enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_PREDICT;
     char facts[PROSE_BYTES] = "", filled[PROSE_BYTES];
     lesson_facts(&TEXT(facts), flow_text(model), step, flow_part(model, step));
     prose_format_live(&TEXT(filled), model, facts);
-    return stage_print(stage, "%s", filled);
+    return frame_context_print(stage, "%s", filled);
 }
 
 int frame_card_columns(const struct canvas *canvas)
@@ -85,14 +85,14 @@ static int picture_rows(const struct canvas *canvas)
 }
 
 /* A picture may compare more cases than the stage has sides. */
-static unsigned case_count(const struct stage *stage)
+static unsigned case_count(const struct frame_context *stage)
 {
     return stage->sides > 1 && session_variants(stage->model->session) == STATUS_BAR_CASES
                ? STATUS_BAR_CASES
                : stage->sides;
 }
 
-static void compute_wanted_rows(int rows[PART_COUNT], struct stage *stage,
+static void compute_wanted_rows(int rows[PART_COUNT], struct frame_context *stage,
                                 const struct canvas *canvas, const struct frame *frame, int columns)
 {
     const struct lessons_state *state = lessons_of(stage->model);
@@ -125,7 +125,7 @@ static void compute_wanted_rows(int rows[PART_COUNT], struct stage *stage,
 
 /* Shrinks the sections in this order until all of them fit: decoration, then the picture's
  * detail, then the caption, which scrolls. The question and its controls shrink last. */
-static void fit_rows(int rows[PART_COUNT], int available, const struct stage *stage,
+static void fit_rows(int rows[PART_COUNT], int available, const struct frame_context *stage,
                      const struct canvas *canvas, const struct frame *frame)
 {
     int picture = MIN_PICTURE_ROWS + (stage->sides > 1);
@@ -176,7 +176,8 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct stage *st
     rows[CARD_GAP] += available - total_rows(rows);
 }
 
-int frame_hidden_rows(struct stage *stage, const struct canvas *canvas, const struct frame *frame)
+int frame_hidden_rows(struct frame_context *stage, const struct canvas *canvas,
+                      const struct frame *frame)
 {
     struct rect body = page_body(canvas);
     int rows[PART_COUNT];
@@ -195,7 +196,8 @@ void frame_scroll(struct model *model, int by)
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Breaks a two-row caption between sentences, if both halves then fit into one row each. */
-static const char *balance_caption_lines(struct stage *stage, const char *caption, int columns)
+static const char *balance_caption_lines(struct frame_context *stage, const char *caption,
+                                         int columns)
 {
     const char *best = caption;
     size_t half = strlen(caption) / 2, best_offset = SIZE_MAX;
@@ -204,8 +206,8 @@ static const char *balance_caption_lines(struct stage *stage, const char *captio
     for (size_t end = 0, length;
          (length = lesson_sentence_length(caption + end)) > 0 && caption[end + length];
          end += length + 1) {
-        const char *split = stage_print(stage, "%.*s\n%s", (int)(end + length), caption,
-                                        caption + end + length + 1);
+        const char *split = frame_context_print(stage, "%.*s\n%s", (int)(end + length), caption,
+                                                caption + end + length + 1);
         size_t offset = end + length > half ? end + length - half : half - end - length;
         if (offset < best_offset && ui_paragraph_rows(columns, split) == 2) {
             best = split;
@@ -216,7 +218,7 @@ static const char *balance_caption_lines(struct stage *stage, const char *captio
 }
 
 /* A caption that scrolls uses its last row for the "read more" notice. */
-static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_caption(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const char *caption)
 {
     enum language language = stage->model->language;
@@ -238,7 +240,7 @@ static void draw_caption(struct stage *stage, struct canvas *canvas, struct rect
     canvas_spot(canvas, row, area.column, 1, end - area.column, spot_key(at_end ? "PgUp" : "PgDn"));
 }
 
-static void draw_picture(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_picture(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const struct map_marks *marks)
 {
     struct canvas part;
@@ -273,14 +275,14 @@ static bool is_measuring(const struct model *model)
     return false;
 }
 
-static void draw_status_bar(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_status_bar(struct frame_context *stage, struct canvas *canvas, struct rect area)
 {
     struct status_bar bar = status_bar_of(stage);
     if (area.rows == 0)
         return;
     bar.case_count = case_count(stage);
     bar.main_case = flow_side(stage, stage->now.question);
-    for (unsigned i = 0; bar.case_count > STAGE_SIDES && i < bar.case_count; i++) {
+    for (unsigned i = 0; bar.case_count > FRAME_CONTEXT_SIDES && i < bar.case_count; i++) {
         const struct look *look = &stage->model->twins.looks[i];
         const char *name = session_variant(stage->model->session, i)->name;
         bar.cases[i] = (struct status_case){&look->status, &look->tracks.status,
@@ -291,7 +293,7 @@ static void draw_status_bar(struct stage *stage, struct canvas *canvas, struct r
     status_bar_draw(canvas, area, &bar);
 }
 
-struct rect frame_draw(struct stage *stage, struct canvas *canvas, struct frame *frame)
+struct rect frame_draw(struct frame_context *stage, struct canvas *canvas, struct frame *frame)
 {
     struct rect body = lesson_header(stage->model, canvas), areas[PART_COUNT];
     int rows[PART_COUNT];

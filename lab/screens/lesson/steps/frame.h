@@ -22,26 +22,27 @@ struct frame {
 
 /* Draws everything but the card's content, and returns the area for that. It has at least
  * min_card_rows rows, unless that exceeds frame_max_card_rows(). */
-struct rect frame_draw(struct stage *stage, struct canvas *canvas, struct frame *frame);
+struct rect frame_draw(struct frame_context *stage, struct canvas *canvas, struct frame *frame);
 /* Returns the number of rows of the frame that do not fit above a phone's buttons. */
-int frame_hidden_rows(struct stage *stage, const struct canvas *canvas, const struct frame *frame);
+int frame_hidden_rows(struct frame_context *stage, const struct canvas *canvas,
+                      const struct frame *frame);
 void frame_scroll(struct model *model, int by); /* PgDn and PgUp. */
 int frame_card_columns(const struct canvas *canvas);
 int frame_max_card_rows(const struct canvas *canvas);
 
 /* Return lesson prose with its {placeholders} filled in. The strings last as long as the stage. */
-const char *frame_prose(struct stage *stage, const char *words);
-const char *frame_facts(struct stage *stage); /* The caption of Guess. */
+const char *frame_prose(struct frame_context *stage, const char *words);
+const char *frame_facts(struct frame_context *stage); /* The caption of Guess. */
 
 /* --- timeline.c ------------------------------------------------------------------------------- */
 
 /* Fills `markers` with the labelled events of the open script, and returns their number. */
-int timeline_markers(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS]);
-void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area);
+int timeline_markers(struct frame_context *stage, struct ui_marker markers[UI_MAX_MARKERS]);
+void timeline_draw(struct frame_context *stage, struct canvas *canvas, struct rect area);
 /* Draws only the clock and the speed, at the end of a row that has room for them. */
-void timeline_clock_draw(struct stage *stage, struct canvas *canvas, int row, int end);
+void timeline_clock_draw(struct frame_context *stage, struct canvas *canvas, int row, int end);
 /* Returns the caption of Watch at the current time, or that of the result. */
-const char *timeline_caption(struct stage *stage);
+const char *timeline_caption(struct frame_context *stage);
 
 /* --- outages.c -------------------------------------------------------------------------------- */
 

@@ -44,7 +44,7 @@ static bool has_next_person(const struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static void draw_field(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_field(struct frame_context *stage, struct canvas *canvas, struct rect area,
                        const void *user)
 {
     const struct model *model = stage->model;
@@ -74,7 +74,7 @@ static int64_t marked_components(const struct model *model)
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     const char *names[LESSON_MARKS];
     struct map_marks marks = {.names = names, .cursor = (int)flow->mark};
@@ -95,8 +95,9 @@ static void draw(const struct model *model, struct canvas *canvas)
         card.frame.marks = &marks;
     }
     if (flow->people > 1 && flow_open_question(model))
-        card.frame.tag = stage_print(&stage, tr(model->language, "%s is guessing", "%s 님 차례"),
-                                     person_name(model, flow->person));
+        card.frame.tag =
+            frame_context_print(&stage, tr(model->language, "%s is guessing", "%s 님 차례"),
+                                person_name(model, flow->person));
     if (has_next_person(model))
         card.buttons[0].label = tr(model->language, "Next person", "다음 사람");
     card_draw(&stage, canvas, &card);

@@ -7,7 +7,7 @@
 
 /* Places blocks on pages, and draws only the blocks of one page. */
 struct pager {
-    struct stage *stage;
+    struct frame_context *stage;
     struct canvas *canvas;
     struct rect area;
     int shown;     /* The page to draw, or -1 to only count the pages. */

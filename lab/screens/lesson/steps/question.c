@@ -14,7 +14,7 @@
 #define LIST_INDENT      5
 #define MARKS_PER_COLUMN 6
 
-const char *question_text(struct stage *stage, uint32_t index, int columns)
+const char *question_text(struct frame_context *stage, uint32_t index, int columns)
 {
     char text[PROSE_BYTES];
     prose_format_live(&TEXT(text), stage->model, flow_question_at(stage->model, index)->words);
@@ -24,8 +24,9 @@ const char *question_text(struct stage *stage, uint32_t index, int columns)
                         (!mark || asks + length <= mark);)
         asks += length + strspn(asks + length, " ");
     int facts = ui_max(0, (int)(asks - text) - 1);
-    const char *joined = stage_print(stage, "%.*s" UI_STRONG("%s"), (int)(asks - text), text, asks);
-    const char *split = stage_print(stage, "%.*s\n" UI_STRONG("%s"), facts, text, asks);
+    const char *joined =
+        frame_context_print(stage, "%.*s" UI_STRONG("%s"), (int)(asks - text), text, asks);
+    const char *split = frame_context_print(stage, "%.*s\n" UI_STRONG("%s"), facts, text, asks);
     int rows = ui_max(2, ui_paragraph_rows(columns, joined));
     return facts && ui_paragraph_rows(columns, split) <= rows ? split : joined;
 }
@@ -43,20 +44,21 @@ const char *question_unit(const struct model *model, uint32_t index)
 }
 
 /* Returns the unit as it follows a number, such as " orders" or "%". Korean units have no space. */
-static const char *unit_suffix(struct stage *stage, uint32_t index)
+static const char *unit_suffix(struct frame_context *stage, uint32_t index)
 {
     const char *unit = question_unit(stage->model, index);
     bool attached = !unit[0] || unit[0] == '%' || (unit[0] & 0x80);
-    return attached ? unit : stage_print(stage, " %s", unit);
+    return attached ? unit : frame_context_print(stage, " %s", unit);
 }
 
-const char *question_value(struct stage *stage, uint32_t index, int64_t number)
+const char *question_value(struct frame_context *stage, uint32_t index, int64_t number)
 {
     const struct question *question = flow_question_at(stage->model, index);
     const char *unit = question->unit;
     char value[512] = "";
     if (question->form == QUESTION_NUMBER && (!unit[0] || unit[0] == '%' || strcmp(unit, "s") == 0))
-        return stage_print(stage, "%s%s", stage_count(stage, number), unit_suffix(stage, index));
+        return frame_context_print(stage, "%s%s", frame_context_count(stage, number),
+                                   unit_suffix(stage, index));
     flow_value_add(&TEXT(value), stage->model, index, number);
     return frame_prose(stage, value);
 }
@@ -73,7 +75,7 @@ const char *question_final_note(const struct model *model, uint32_t index, const
                : tr(model->language, "final value", "최종 값");
 }
 
-const char *question_tolerance(struct stage *stage, uint32_t index)
+const char *question_tolerance(struct frame_context *stage, uint32_t index)
 {
     const struct question *question = flow_question_at(stage->model, index);
     const char *within = question->within;
@@ -85,7 +87,8 @@ const char *question_tolerance(struct stage *stage, uint32_t index)
     if (strchr(within, '%') || !lesson_within(question, &answer, &amount) || amount == 0)
         return within;
     return question->unit[0] == '%'
-               ? stage_print(stage, tr(stage->model->language, "%s points", "%s%%p"), within)
+               ? frame_context_print(stage, tr(stage->model->language, "%s points", "%s%%p"),
+                                     within)
                : question_value(stage, index, amount);
 }
 
@@ -97,7 +100,7 @@ bool question_guess(const struct model *model, uint32_t index, uint32_t person, 
                              flow_guess_read(model, index, guess->field.text, number));
 }
 
-const char *question_echo(struct stage *stage, uint32_t index, const struct field *field)
+const char *question_echo(struct frame_context *stage, uint32_t index, const struct field *field)
 {
     const char *text = field->text;
     int64_t number;
@@ -105,7 +108,7 @@ const char *question_echo(struct stage *stage, uint32_t index, const struct fiel
     bool is_fraction = strchr(text, '.') && !text[strspn(text, "0123456789,.")];
     if (!field->used || is_fraction || !flow_guess_read(stage->model, index, text, &number))
         return text;
-    return stage_print(stage, "%s", GROUPED((uint64_t)number));
+    return frame_context_print(stage, "%s", GROUPED((uint64_t)number));
 }
 
 /* --- The bar ---------------------------------------------------------------------------------- */
@@ -115,7 +118,7 @@ static void add_marker(struct card *card, struct ui_marker marker)
     card->markers[card->bar.guess_count++] = marker;
 }
 
-void question_bar(struct stage *stage, uint32_t index, struct card *card)
+void question_bar(struct frame_context *stage, uint32_t index, struct card *card)
 {
     const struct model *model = stage->model;
     const struct flow *flow = flow_of(model);
@@ -132,17 +135,17 @@ void question_bar(struct stage *stage, uint32_t index, struct card *card)
         int64_t number;
         if (!question_guess(model, index, person, &number))
             continue;
-        const char *value = stage_count(stage, number);
+        const char *value = frame_context_count(stage, number);
         add_marker(card,
-                   (struct ui_marker){number, stage_print(stage, "%s %s", name, value),
+                   (struct ui_marker){number, frame_context_print(stage, "%s %s", name, value),
                                       flow->people > 1 ? name : value, STYLE_YOU | STYLE_BOLD});
         if (flow->second[index] && first->locked && first->number != number)
-            add_marker(
-                card,
-                (struct ui_marker){
-                    first->number,
-                    stage_print(stage, tr(model->language, "%s at first", "%s 처음 예측"), name),
-                    NULL, STYLE_MUTED});
+            add_marker(card,
+                       (struct ui_marker){
+                           first->number,
+                           frame_context_print(
+                               stage, tr(model->language, "%s at first", "%s 처음 예측"), name),
+                           NULL, STYLE_MUTED});
     }
     if (flow->people > 1)
         merge_close_guesses(&card->bar, card->markers);
@@ -175,7 +178,8 @@ static bool is_chosen_by(const struct model *model, uint32_t index, uint32_t per
 }
 
 /* Returns an item with its checkbox, whether it is the answer, and who chose it. */
-static const char *item_text(struct stage *stage, uint32_t index, unsigned item, const char *name)
+static const char *item_text(struct frame_context *stage, uint32_t index, unsigned item,
+                             const char *name)
 {
     const struct model *model = stage->model;
     const struct flow *flow = flow_of(model);
@@ -185,24 +189,25 @@ static const char *item_text(struct stage *stage, uint32_t index, unsigned item,
                      includes(question, flow->counted[index].number, item);
     const char *text = frame_prose(stage, name), *gap = "  ";
     if (is_answer)
-        text = stage_print(stage, UI_GOOD_BOLD("%s ✓"), text);
+        text = frame_context_print(stage, UI_GOOD_BOLD("%s ✓"), text);
     if (is_map && open)
-        text = stage_print(
+        text = frame_context_print(
             stage, "%s %s",
             is_chosen_by(model, index, flow->person, item) ? UI_YOU("[x]") : UI_MUTED("[ ]"), text);
     for (uint32_t person = 0; person < flow->people && (!open || flow->people > 1); person++) {
         if (!is_chosen_by(model, index, person, item))
             continue;
-        text = stage_print(stage, "%s" UI_YOU("%s%s"), text, gap,
-                           flow->people > 1 ? person_name(model, person)
-                                            : tr(model->language, "◀ your guess", "◀ 내 예측"));
+        text = frame_context_print(stage, "%s" UI_YOU("%s%s"), text, gap,
+                                   flow->people > 1
+                                       ? person_name(model, person)
+                                       : tr(model->language, "◀ your guess", "◀ 내 예측"));
         gap = ", ";
     }
     return text;
 }
 
 /* Draws the list if `canvas` is not NULL, and returns its rows. Many components form columns. */
-static int lay_out_list(struct stage *stage, struct canvas *canvas, struct rect area,
+static int lay_out_list(struct frame_context *stage, struct canvas *canvas, struct rect area,
                         uint32_t index)
 {
     const struct model *model = stage->model;
@@ -224,7 +229,7 @@ static int lay_out_list(struct stage *stage, struct canvas *canvas, struct rect 
             continue;
         bool selected =
             open && (is_map ? flow->mark == i : is_chosen_by(model, index, flow->person, i));
-        const char *digit = i < 9 ? stage_print(stage, "%u", i + 1) : "";
+        const char *digit = i < 9 ? frame_context_print(stage, "%u", i + 1) : "";
         if (padded)
             ui_slab(canvas, item, selected ? STYLE_SURFACE : STYLE_BAND, true);
         if (selected)
@@ -242,14 +247,14 @@ static int lay_out_list(struct stage *stage, struct canvas *canvas, struct rect 
     return rows;
 }
 
-static void draw_list(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_list(struct frame_context *stage, struct canvas *canvas, struct rect area,
                       const void *user)
 {
     const struct question *question = user;
     lay_out_list(stage, canvas, area, (uint32_t)(question - flow_question_at(stage->model, 0)));
 }
 
-void question_list(struct stage *stage, const struct canvas *canvas, uint32_t index,
+void question_list(struct frame_context *stage, const struct canvas *canvas, uint32_t index,
                    struct card *card)
 {
     card->control = CONTROL_LIST;
@@ -283,7 +288,7 @@ static uint32_t hint_count(const struct model *model)
     return count;
 }
 
-void question_card(struct stage *stage, const struct canvas *canvas, struct card *card)
+void question_card(struct frame_context *stage, const struct canvas *canvas, struct card *card)
 {
     const struct model *model = stage->model;
     const struct flow *flow = flow_of(model);
@@ -292,10 +297,10 @@ void question_card(struct stage *stage, const struct canvas *canvas, struct card
                           .buttons = {{.key = "Enter", .label = button_label(model)}}};
     card_add_text(card, question_text(stage, flow->question, frame_card_columns(canvas)));
     if (flow->hints_shown)
-        card_add_text(
-            card,
-            stage_print(stage, UI_YOU("%s") " %s", tr(language, "Hint:", "힌트:"),
-                        frame_prose(stage, flow_question_hint(model, flow->hints_shown - 1))));
+        card_add_text(card,
+                      frame_context_print(
+                          stage, UI_YOU("%s") " %s", tr(language, "Hint:", "힌트:"),
+                          frame_prose(stage, flow_question_hint(model, flow->hints_shown - 1))));
     if (flow->people > 1)
         question_bar(stage, flow->question, card);
     if (flow_question(model)->form != QUESTION_NUMBER)

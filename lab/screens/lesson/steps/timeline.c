@@ -46,75 +46,76 @@ static int add_authored_events(const struct model *model,
 
 /* If the compared cases have different faults at the same instant, the event is labelled with
  * the current question's fault. */
-static int list_events(struct stage *stage, struct labelled_event events[SCHEDULE_EVENTS])
+static int list_events(struct frame_context *frame, struct labelled_event events[SCHEDULE_EVENTS])
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct schedule *schedule = &flow_of(model)->schedule;
-    const struct question *question = stage->now.question;
+    const struct question *question = frame->now.question;
     enum lesson_step step = annotated_step(model);
-    bool has_fault = question && question->fault.count && stage->fault_ns &&
+    bool has_fault = question && question->fault.count && frame->fault_ns &&
                      (step != STEP_VARY || flow_of(model)->fault[0]);
     uint32_t total = schedule->count ? schedule->count : has_fault;
     int count = 0;
     for (uint32_t i = 0; i < total; i++) {
         struct scheduled_event event = schedule->events[i];
         char label[96];
-        if (has_fault && (!schedule->count || event.time_ns == stage->fault_ns))
-            event = event_of_command(&question->fault, stage->fault_ns);
+        if (has_fault && (!schedule->count || event.time_ns == frame->fault_ns))
+            event = event_of_command(&question->fault, frame->fault_ns);
         const char *authored =
             lesson_event_label(flow_text(model), step, flow_part(model, step), event.time_ns);
         event_label_add(&TEXT(label), &event, model->language);
         if (!authored || authored[0])
             events[count++] = (struct labelled_event){
-                event, authored ? authored : stage_print(stage, "%s", label), authored != NULL};
+                event, authored ? authored : frame_context_print(frame, "%s", label),
+                authored != NULL};
     }
     return add_authored_events(model, events, count);
 }
 
-static const char *format_time(struct stage *stage, uint64_t time_ns)
+static const char *format_time(struct frame_context *frame, uint64_t time_ns)
 {
     char time[32];
-    ui_format_time(time, sizeof time, time_ns, stage->model->language);
-    return stage_print(stage, "%s", time);
+    ui_format_time(time, sizeof time, time_ns, frame->model->language);
+    return frame_context_print(frame, "%s", time);
 }
 
-int timeline_markers(struct stage *stage, struct ui_marker markers[UI_MAX_MARKERS])
+int timeline_markers(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS])
 {
     struct labelled_event events[SCHEDULE_EVENTS];
-    int count = ui_min(list_events(stage, events), UI_MAX_MARKERS);
+    int count = ui_min(list_events(frame, events), UI_MAX_MARKERS);
     for (int i = 0; i < count; i++) {
         enum event_kind kind = event_kind(&events[i].event);
         enum style style = kind == EVENT_FAULT      ? STYLE_BAD | STYLE_BOLD
                            : kind == EVENT_RECOVERY ? STYLE_GOOD
                                                     : STYLE_WARN;
-        const char *time = format_time(stage, events[i].event.time_ns), *name = events[i].label;
+        const char *time = format_time(frame, events[i].event.time_ns), *name = events[i].label;
         markers[i] = (struct ui_marker){
             .at = (int64_t)events[i].event.time_ns,
-            .label = stage->model->language == LANGUAGE_KO
-                         ? stage_print(stage, UI_TEXT("%s ") "%s", time, name)
-                         : stage_print(stage, "%s" UI_TEXT(" at %s"), name, time),
+            .label = frame->model->language == LANGUAGE_KO
+                         ? frame_context_print(frame, UI_TEXT("%s ") "%s", time, name)
+                         : frame_context_print(frame, "%s" UI_TEXT(" at %s"), name, time),
             .short_label = name,
             .style = style};
     }
     return count;
 }
 
-static const char *clock_label(struct stage *stage)
+static const char *clock_label(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     uint64_t now_ns = model->look.now_ns;
     bool moving = drive_moving(&model->drive);
     bool precise = moving && drive_speed(&model->drive) < 200 && now_ns < 100 * SECOND_NS;
     char seconds[24];
     uint64_t step_ns = precise ? 10 * MS_NS : 100 * MS_NS;
     text_add_fixed(&TEXT(seconds), (int64_t)(now_ns / step_ns), precise ? 2 : 1);
-    return stage_print(stage, UI_MUTED("%s") " %s%s", moving ? "▶" : "■", seconds,
-                       tr(model->language, " s", "초"));
+    return frame_context_print(frame, UI_MUTED("%s") " %s%s", moving ? "▶" : "■", seconds,
+                               tr(model->language, " s", "초"));
 }
 
-static const char *speed_label(struct stage *stage)
+static const char *speed_label(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     char speed[24];
     if (flow_of(model)->step == STEP_PREDICT)
         return tr(model->language, "preview", "미리 보기");
@@ -126,25 +127,25 @@ static const char *speed_label(struct stage *stage)
     text_add_decimal(
         &TEXT(speed),
         (int64_t)(thousandths < 2000 ? thousandths : (thousandths + 500) / 1000 * 1000), 3);
-    return UI_FIT(9, stage_print(stage, tr(model->language, "%s× speed", "%s배속"), speed),
-                  stage_print(stage, "%s×", speed));
+    return UI_FIT(9, frame_context_print(frame, tr(model->language, "%s× speed", "%s배속"), speed),
+                  frame_context_print(frame, "%s×", speed));
 }
 
-void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     struct ui_marker markers[UI_MAX_MARKERS];
     struct ui_span spans[TIMELINE_SPANS];
-    const struct look *look = stage->looks[flow_side(stage, stage->now.question)];
+    const struct look *look = frame->looks[flow_side(frame, frame->now.question)];
     struct ui_timeline timeline = {
         .now_ns = model->look.now_ns,
         .end_ns = flow_timeline_end(model),
-        .clock = canvas->phone ? NULL : clock_label(stage),
-        .speed = speed_label(stage),
+        .clock = canvas->phone ? NULL : clock_label(frame),
+        .speed = speed_label(frame),
         .events = markers,
-        .event_count = timeline_markers(stage, markers),
+        .event_count = timeline_markers(frame, markers),
         .spans = spans,
-        .span_count = stage->open ? 0 : timeline_spans(&flow_of(model)->schedule, look, spans),
+        .span_count = frame->open ? 0 : timeline_spans(&flow_of(model)->schedule, look, spans),
         .language = model->language};
     ui_timeline(canvas, area, &timeline);
     /* Without a row for the ticks, the speed goes above the clock if no label is there. */
@@ -156,70 +157,70 @@ void timeline_draw(struct stage *stage, struct canvas *canvas, struct rect area)
         ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, timeline.speed);
 }
 
-void timeline_clock_draw(struct stage *stage, struct canvas *canvas, int row, int end)
+void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end)
 {
     const char *clock =
-        stage_print(stage, "%s  " UI_MUTED("%s"), clock_label(stage), speed_label(stage));
+        frame_context_print(frame, "%s  " UI_MUTED("%s"), clock_label(frame), speed_label(frame));
     if (canvas_is_blank(canvas, row, ui_max(0, end - ui_width(clock) - 3)))
         ui_right(canvas, row, end, STYLE_STRONG, clock);
 }
 
 /* --- Captions --------------------------------------------------------------------------------- */
 
-static const char *whole_seconds(struct stage *stage, uint64_t time_ns)
+static const char *whole_seconds(struct frame_context *frame, uint64_t time_ns)
 {
-    return stage_print(stage, tr(stage->model->language, "%u s", "%u초"),
-                       (unsigned)(time_ns / SECOND_NS));
+    return frame_context_print(frame, tr(frame->model->language, "%u s", "%u초"),
+                               (unsigned)(time_ns / SECOND_NS));
 }
 
-static const char *past_headline(struct stage *stage, const struct labelled_event *latest)
+static const char *past_headline(struct frame_context *frame, const struct labelled_event *latest)
 {
-    enum language language = stage->model->language;
-    uint64_t age_ns = stage->model->look.now_ns - latest->event.time_ns;
+    enum language language = frame->model->language;
+    uint64_t age_ns = frame->model->look.now_ns - latest->event.time_ns;
     char past[200];
     if (latest->authored)
         text_printf(&TEXT(past), tr(language, "%s:", "%s"), latest->label);
     else
         event_past_add(&TEXT(past), &latest->event, language);
-    const char *what = frame_prose(stage, past), *age = whole_seconds(stage, age_ns);
+    const char *what = frame_prose(frame, past), *age = whole_seconds(frame, age_ns);
     if (age_ns < SECOND_NS)
-        return stage_print(stage, tr(language, "%s just now.", "방금 %s."), what);
-    return language == LANGUAGE_KO ? stage_print(stage, "%s 전 %s.", age, what)
-                                   : stage_print(stage, "%s %s ago.", what, age);
+        return frame_context_print(frame, tr(language, "%s just now.", "방금 %s."), what);
+    return language == LANGUAGE_KO ? frame_context_print(frame, "%s 전 %s.", age, what)
+                                   : frame_context_print(frame, "%s %s ago.", what, age);
 }
 
 /* The headline announces the next event until the question's fault occurs, and then reports the
  * latest event. */
-static const char *default_headline(struct stage *stage)
+static const char *default_headline(struct frame_context *frame)
 {
     struct labelled_event events[SCHEDULE_EVENTS];
-    uint64_t now_ns = stage->model->look.now_ns;
-    int count = list_events(stage, events), next = 0;
+    uint64_t now_ns = frame->model->look.now_ns;
+    int count = list_events(frame, events), next = 0;
     while (next < count && events[next].event.time_ns <= now_ns)
         next++;
-    if (next > 0 && (next == count || now_ns >= stage->fault_ns))
-        return past_headline(stage, &events[next - 1]);
+    if (next > 0 && (next == count || now_ns >= frame->fault_ns))
+        return past_headline(frame, &events[next - 1]);
     if (next == count)
-        return flow_of(stage->model)->ended
-                   ? tr(stage->model->language, "The run has ended.", "실행이 끝났습니다.")
-                   : tr(stage->model->language, "The system is running.",
+        return flow_of(frame->model)->ended
+                   ? tr(frame->model->language, "The run has ended.", "실행이 끝났습니다.")
+                   : tr(frame->model->language, "The system is running.",
                         "시스템이 실행 중입니다.");
-    const char *wait = whole_seconds(stage, events[next].event.time_ns - now_ns + SECOND_NS - 1);
-    return stage->model->language == LANGUAGE_KO
-               ? stage_print(stage, "%s 뒤 %s.", wait, events[next].label)
-               : stage_print(stage, "%s in %s.", events[next].label, wait);
+    const char *wait = whole_seconds(frame, events[next].event.time_ns - now_ns + SECOND_NS - 1);
+    return frame->model->language == LANGUAGE_KO
+               ? frame_context_print(frame, "%s 뒤 %s.", wait, events[next].label)
+               : frame_context_print(frame, "%s in %s.", events[next].label, wait);
 }
 
-static const char *live_prose(struct stage *stage, const char *words)
+static const char *live_prose(struct frame_context *frame, const char *words)
 {
     char filled[PROSE_BYTES];
-    prose_format_live(&TEXT(filled), stage->model, words ? words : "");
-    return stage_print(stage, "%s", filled);
+    prose_format_live(&TEXT(filled), frame->model, words ? words : "");
+    return frame_context_print(frame, "%s", filled);
 }
 
-const char *timeline_caption(struct stage *stage)
+const char *timeline_caption(struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     enum lesson_step step = flow_run_step(model);
     uint32_t part = flow_part(model, step);
     const struct annotation *result =
@@ -229,17 +230,19 @@ const char *timeline_caption(struct stage *stage)
     const struct block *paragraph = flow_block(model, STEP_WATCH, BLOCK_PARAGRAPH, NULL);
     const char *headline, *detail = "";
     if (result) {
-        headline = frame_prose(stage, result->text);
-        detail = frame_prose(stage, result->detail ? result->detail : "");
+        headline = frame_prose(frame, result->text);
+        detail = frame_prose(frame, result->detail ? result->detail : "");
     } else if (caption) {
-        headline = live_prose(stage, caption->text);
-        detail = live_prose(stage, caption->detail);
+        headline = live_prose(frame, caption->text);
+        detail = live_prose(frame, caption->detail);
     } else {
-        headline = default_headline(stage);
+        headline = default_headline(frame);
         if (paragraph)
-            detail = live_prose(stage, stage_print(stage, "%.*s",
-                                                   (int)lesson_sentence_length(paragraph->words),
-                                                   paragraph->words));
+            detail =
+                live_prose(frame, frame_context_print(frame, "%.*s",
+                                                      (int)lesson_sentence_length(paragraph->words),
+                                                      paragraph->words));
     }
-    return stage_print(stage, UI_STRONG("%s") "%s%s", headline, detail[0] ? "\n" : "", detail);
+    return frame_context_print(frame, UI_STRONG("%s") "%s%s", headline, detail[0] ? "\n" : "",
+                               detail);
 }

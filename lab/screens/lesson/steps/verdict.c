@@ -6,129 +6,134 @@
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-static struct card_line verdict_line(struct stage *stage, enum verdict verdict, const char *text)
+static struct card_line verdict_line(struct frame_context *frame, enum verdict verdict,
+                                     const char *text)
 {
-    const char *name = flow_verdict_name(verdict, stage->model->language);
+    const char *name = flow_verdict_name(verdict, frame->model->language);
     bool right = verdict == VERDICT_RIGHT;
-    return (struct card_line){text, right ? stage_print(stage, "✓ %s", name) : name, right};
+    return (struct card_line){text, right ? frame_context_print(frame, "✓ %s", name) : name, right};
 }
 
-static const char *miss_sentence(struct stage *stage, uint32_t index, int64_t number)
+static const char *miss_sentence(struct frame_context *frame, uint32_t index, int64_t number)
 {
-    const char *miss = flow_miss(stage->model, index, number);
+    const char *miss = flow_miss(frame->model, index, number);
     char sentence[PROSE_BYTES];
     if (!miss || !miss[0])
         return NULL;
-    prose_add_miss(&TEXT(sentence), stage->model, miss);
-    return stage_print(stage, "%s", sentence);
+    prose_add_miss(&TEXT(sentence), frame->model, miss);
+    return frame_context_print(frame, "%s", sentence);
 }
 
 /* The unit of a question about throughput names only what is counted. */
-static const char *value_with_unit(struct stage *stage, uint32_t index, int64_t number)
+static const char *value_with_unit(struct frame_context *frame, uint32_t index, int64_t number)
 {
-    const char *value = question_value(stage, index, number);
-    return (flow_question_at(stage->model, index)->metric.flags & METRIC_THROUGHPUT) &&
+    const char *value = question_value(frame, index, number);
+    return (flow_question_at(frame->model, index)->metric.flags & METRIC_THROUGHPUT) &&
                    !strchr(value, '/')
-               ? stage_print(stage, tr(stage->model->language, "%s/s", "초당 %s"), value)
+               ? frame_context_print(frame, tr(frame->model->language, "%s/s", "초당 %s"), value)
                : value;
 }
 
-static const char *answer_text(struct stage *stage, uint32_t index)
+static const char *answer_text(struct frame_context *frame, uint32_t index)
 {
-    const struct model *model = stage->model;
-    const char *answer = value_with_unit(stage, index, flow_of(model)->counted[index].number);
+    const struct model *model = frame->model;
+    const char *answer = value_with_unit(frame, index, flow_of(model)->counted[index].number);
     return answer[0] ? answer : tr(model->language, "none of them", "없음");
 }
 
-static const char *answer_sentence(struct stage *stage, uint32_t index)
+static const char *answer_sentence(struct frame_context *frame, uint32_t index)
 {
-    const struct model *model = stage->model;
-    const char *answer = answer_text(stage, index);
+    const struct model *model = frame->model;
+    const char *answer = answer_text(frame, index);
     if (flow_question_at(model, index)->form == QUESTION_NUMBER)
-        return stage_print(stage, tr(model->language, "The answer is %s.", "실제는 %s입니다."),
-                           answer);
-    return stage_print(stage, tr(model->language, "The answer is \"%s\".", "정답 \"%s\""), answer);
+        return frame_context_print(
+            frame, tr(model->language, "The answer is %s.", "실제는 %s입니다."), answer);
+    return frame_context_print(frame, tr(model->language, "The answer is \"%s\".", "정답 \"%s\""),
+                               answer);
 }
 
 /* The sentence does not repeat what a list of choices shows or, in a narrow card, what the large
  * number shows. */
-static const char *own_sentence(struct stage *stage, uint32_t index, enum verdict verdict,
+static const char *own_sentence(struct frame_context *frame, uint32_t index, enum verdict verdict,
                                 const struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     enum language language = model->language;
     int64_t number = flow_of(model)->guesses[index][0].number;
     int64_t answer = flow_of(model)->counted[index].number;
-    const char *guess = value_with_unit(stage, index, number);
-    const char *tolerance = question_tolerance(stage, index);
+    const char *guess = value_with_unit(frame, index, number);
+    const char *tolerance = question_tolerance(frame, index);
     bool in_list = card->control == CONTROL_LIST && card->user == flow_question_at(model, index);
     bool is_number = flow_question_at(model, index)->form == QUESTION_NUMBER;
     /* The Korean badge before this sentence is already the word for "the answer". */
     if (!is_number && verdict == VERDICT_RIGHT && language == LANGUAGE_KO)
-        return answer_text(stage, index);
+        return answer_text(frame, index);
     if (!is_number && (in_list || verdict == VERDICT_RIGHT))
-        return answer_sentence(stage, index);
+        return answer_sentence(frame, index);
     if (!is_number) /* Two long choices in one sentence would read as one quotation. */
-        return stage_print(
-            stage,
+        return frame_context_print(
+            frame,
             tr(language, UI_MUTED("Your guess:") " " UI_TEXT("%s") "\n" UI_MUTED("Answer:") " %s",
                UI_MUTED("내 예측:") " " UI_TEXT("%s") "\n" UI_MUTED("정답:") " %s"),
-            guess, answer_text(stage, index));
+            guess, answer_text(frame, index));
     if (verdict != VERDICT_RIGHT && model->columns < CANVAS_PHONE_COLUMNS &&
         flow_at_result(model) && index == flow_first_question(model))
-        return stage_print(stage, tr(language, "You guessed %s.", "예측은 %s입니다."), guess);
+        return frame_context_print(frame, tr(language, "You guessed %s.", "예측은 %s입니다."),
+                                   guess);
     if (verdict != VERDICT_RIGHT)
-        return stage_print(
-            stage,
+        return frame_context_print(
+            frame,
             tr(language, "You guessed %s, but the answer is %s.", "예측은 %s, 실제는 %s입니다."),
-            guess, value_with_unit(stage, index, answer));
+            guess, value_with_unit(frame, index, answer));
     if (number == answer || !tolerance)
-        return stage_print(
-            stage,
+        return frame_context_print(
+            frame,
             tr(language, "You guessed %s, which is exactly right.", "예측한 %s 그대로입니다."),
             guess);
-    return stage_print(
-        stage,
+    return frame_context_print(
+        frame,
         tr(language, "You guessed %s, which is within %s.", "예측은 %s, 오차 %s 이내입니다."),
         guess, tolerance);
 }
 
 /* `prefix` distinguishes two questions of the same act. */
-static void judge_one_person(struct stage *stage, uint32_t index, const char *prefix,
+static void judge_one_person(struct frame_context *frame, uint32_t index, const char *prefix,
                              struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct guess *guess = &flow_of(model)->guesses[index][0];
     enum verdict verdict = flow_judge(model, index, guess->number);
-    const char *miss = miss_sentence(stage, index, guess->number);
-    const char *sentence = own_sentence(stage, index, verdict, card);
-    card_add_line(card, verdict_line(stage, verdict,
-                                     stage_print(stage, "%s" UI_STRONG("%s"), prefix, sentence)));
+    const char *miss = miss_sentence(frame, index, guess->number);
+    const char *sentence = own_sentence(frame, index, verdict, card);
+    card_add_line(card,
+                  verdict_line(frame, verdict,
+                               frame_context_print(frame, "%s" UI_STRONG("%s"), prefix, sentence)));
     card_add_text(card, miss);
 }
 
 /* Returns "A", or "A, B and C", for the people in a bit set. */
-static const char *names_of(struct stage *stage, unsigned people)
+static const char *names_of(struct frame_context *frame, unsigned people)
 {
     const char *names = "";
     for (uint32_t person = 0; people >> person; person++) {
         bool last = people >> person == 1;
         if (people >> person & 1)
-            names = stage_print(stage, "%s%s%s", names,
-                                !names[0] ? ""
-                                : last    ? tr(stage->model->language, " and ", ", ")
-                                          : ", ",
-                                person_name(stage->model, person));
+            names = frame_context_print(frame, "%s%s%s", names,
+                                        !names[0] ? ""
+                                        : last    ? tr(frame->model->language, " and ", ", ")
+                                                  : ", ",
+                                        person_name(frame->model, person));
     }
     return names;
 }
 
-static const char *right_sentence(struct stage *stage, uint32_t index, unsigned people)
+static const char *right_sentence(struct frame_context *frame, uint32_t index, unsigned people)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
-    const char *sentence = stage_print(stage, UI_STRONG("%s") "%s", names_of(stage, people),
-                                       tr(model->language, " got it right.", " 님이 맞혔습니다."));
+    const char *sentence =
+        frame_context_print(frame, UI_STRONG("%s") "%s", names_of(frame, people),
+                            tr(model->language, " got it right.", " 님이 맞혔습니다."));
     unsigned convinced = 0;
     for (uint32_t person = 0; flow->second[index] && person < flow->people; person++) {
         const struct guess *first = &flow->first[index][person];
@@ -138,17 +143,19 @@ static const char *right_sentence(struct stage *stage, uint32_t index, unsigned 
     }
     if (!convinced)
         return sentence;
-    return stage_print(stage,
-                       tr(model->language, "%s %s switched to this answer after the discussion.",
-                          "%s %s 님은 토론 뒤에 예측을 바꿨습니다."),
-                       sentence, names_of(stage, convinced));
+    return frame_context_print(frame,
+                               tr(model->language,
+                                  "%s %s switched to this answer after the discussion.",
+                                  "%s %s 님은 토론 뒤에 예측을 바꿨습니다."),
+                               sentence, names_of(frame, convinced));
 }
 
 /* People with the same verdict and the same misconception share a line. The correct guesses come
  * first. */
-static void judge_group(struct stage *stage, uint32_t index, const char *prefix, struct card *card)
+static void judge_group(struct frame_context *frame, uint32_t index, const char *prefix,
+                        struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
     const struct guess *guesses = flow->guesses[index];
     unsigned left = 0, right = 0;
@@ -157,51 +164,51 @@ static void judge_group(struct stage *stage, uint32_t index, const char *prefix,
         *(is_right ? &right : &left) |= (unsigned)guesses[person].locked << person;
     }
     if (right)
-        card_add_line(card, verdict_line(stage, VERDICT_RIGHT,
-                                         stage_print(stage, "%s%s", prefix,
-                                                     right_sentence(stage, index, right))));
+        card_add_line(card, verdict_line(frame, VERDICT_RIGHT,
+                                         frame_context_print(frame, "%s%s", prefix,
+                                                             right_sentence(frame, index, right))));
     if (prefix[0] || !right)
-        card_add_text(
-            card, stage_print(stage, "%s" UI_STRONG("%s"), prefix, answer_sentence(stage, index)));
+        card_add_text(card, frame_context_print(frame, "%s" UI_STRONG("%s"), prefix,
+                                                answer_sentence(frame, index)));
     while (left) {
         int64_t number = guesses[__builtin_ctz(left)].number;
         enum verdict verdict = flow_judge(model, index, number);
-        const char *miss = miss_sentence(stage, index, number);
+        const char *miss = miss_sentence(frame, index, number);
         unsigned same = 0;
         for (uint32_t person = 0; person < flow->people; person++)
             if (flow_judge(model, index, guesses[person].number) == verdict &&
                 flow_miss(model, index, guesses[person].number) == flow_miss(model, index, number))
                 same |= left & 1u << person;
         left &= ~same;
-        const char *text = stage_print(stage, UI_STRONG("%s") "%s%s", names_of(stage, same),
-                                       miss ? ": " : "", miss ? miss : "");
-        card_add_line(card, verdict_line(stage, verdict, text));
+        const char *text = frame_context_print(frame, UI_STRONG("%s") "%s%s", names_of(frame, same),
+                                               miss ? ": " : "", miss ? miss : "");
+        card_add_line(card, verdict_line(frame, verdict, text));
     }
 }
 
 /* The result does not repeat the questions, so a question about one case is labelled with that
  * case's name. */
-static const char *question_prefix(struct stage *stage, uint32_t index)
+static const char *question_prefix(struct frame_context *frame, uint32_t index)
 {
-    for (unsigned side = 0; stage->sides > 1 && side < stage->sides; side++)
-        if (stage->asks[side].question == flow_question_at(stage->model, index) &&
-            stage->model->columns >= CANVAS_PHONE_COLUMNS)
-            return stage_print(stage, UI_MUTED("%s:") " ", stage->cases[side]);
-    return stage_print(stage, UI_MUTED("%s%u") "  ", tr(stage->model->language, "Q", "질문 "),
-                       index + 1);
+    for (unsigned side = 0; frame->sides > 1 && side < frame->sides; side++)
+        if (frame->asks[side].question == flow_question_at(frame->model, index) &&
+            frame->model->columns >= CANVAS_PHONE_COLUMNS)
+            return frame_context_print(frame, UI_MUTED("%s:") " ", frame->cases[side]);
+    return frame_context_print(frame, UI_MUTED("%s%u") "  ",
+                               tr(frame->model->language, "Q", "질문 "), index + 1);
 }
 
-const char *verdict_tolerance(struct stage *stage, uint32_t index)
+const char *verdict_tolerance(struct frame_context *frame, uint32_t index)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct guess *guess = &flow_of(model)->guesses[index][0];
-    const char *tolerance = flow_question_count(model) ? question_tolerance(stage, index) : NULL;
+    const char *tolerance = flow_question_count(model) ? question_tolerance(frame, index) : NULL;
     if (!tolerance ||
         (flow_of(model)->people == 1 &&
          (!guess->locked || flow_judge(model, index, guess->number) == VERDICT_RIGHT)))
         return NULL;
-    return stage_print(
-        stage, tr(model->language, "within %s counts as right", "오차 %s 이내면 정답"), tolerance);
+    return frame_context_print(
+        frame, tr(model->language, "within %s counts as right", "오차 %s 이내면 정답"), tolerance);
 }
 
 uint32_t verdict_count(const struct model *model)
@@ -212,49 +219,49 @@ uint32_t verdict_count(const struct model *model)
     return count;
 }
 
-void verdict_other_guesses(struct stage *stage, uint32_t shown, struct card *card)
+void verdict_other_guesses(struct frame_context *frame, uint32_t shown, struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     for (uint32_t i = 0; flow_of(model)->people == 1 && i < flow_question_count(model); i++) {
         const struct guess *guess = &flow_of(model)->guesses[i][0];
         const char *quote = flow_question_at(model, i)->form == QUESTION_NUMBER ? "" : "\"";
         if (i != shown && flow_asks(model, i) && guess->locked)
-            card_add_text(
-                card,
-                stage_print(
-                    stage,
-                    tr(model->language,
-                       UI_MUTED("Your guess for question %u%s:") " " UI_YOU("%s%s%s"),
-                       UI_MUTED("질문 %u%s의 내 예측:") " " UI_YOU("%s%s%s")),
-                    i + 1,
-                    stage->sides > 1
-                        ? stage_print(stage, tr(model->language, " (%s)", "(%s)"),
-                                      stage->cases[flow_side(stage, flow_question_at(model, i))])
-                        : "",
-                    quote, value_with_unit(stage, i, guess->number), quote));
+            card_add_text(card,
+                          frame_context_print(
+                              frame,
+                              tr(model->language,
+                                 UI_MUTED("Your guess for question %u%s:") " " UI_YOU("%s%s%s"),
+                                 UI_MUTED("질문 %u%s의 내 예측:") " " UI_YOU("%s%s%s")),
+                              i + 1,
+                              frame->sides > 1
+                                  ? frame_context_print(
+                                        frame, tr(model->language, " (%s)", "(%s)"),
+                                        frame->cases[flow_side(frame, flow_question_at(model, i))])
+                                  : "",
+                              quote, value_with_unit(frame, i, guess->number), quote));
     }
 }
 
-void verdict_lines(struct stage *stage, int columns, struct card *card)
+void verdict_lines(struct frame_context *frame, int columns, struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
     uint32_t asked = verdict_count(model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        const char *prefix = asked > 1 ? question_prefix(stage, i) : "";
+        const char *prefix = asked > 1 ? question_prefix(frame, i) : "";
         if (card->line_count > 0 && flow->people == 1 && model->columns >= CANVAS_PHONE_COLUMNS)
             card_add_text(card, " "); /* A blank row separates two verdicts. */
         if (!flow->counted_known[i]) {
-            card_add_text(card, question_text(stage, i, columns));
+            card_add_text(card, question_text(frame, i, columns));
         } else if (flow->people > 1) {
-            judge_group(stage, i, prefix, card);
+            judge_group(frame, i, prefix, card);
         } else if (flow->guesses[i][0].locked) {
-            judge_one_person(stage, i, prefix, card);
+            judge_one_person(frame, i, prefix, card);
         } else {
-            card_add_text(
-                card, stage_print(stage, "%s" UI_STRONG("%s"), prefix, answer_sentence(stage, i)));
+            card_add_text(card, frame_context_print(frame, "%s" UI_STRONG("%s"), prefix,
+                                                    answer_sentence(frame, i)));
         }
     }
 }

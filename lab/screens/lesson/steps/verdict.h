@@ -5,13 +5,13 @@
 #include "lab/screens/lesson/steps/card.h"
 
 /* Adds the verdicts on every question of the current act, whose run has ended. */
-void verdict_lines(struct stage *stage, int columns, struct card *card);
+void verdict_lines(struct frame_context *frame, int columns, struct card *card);
 /* Returns "within 10% counts as right", or NULL if the verdict already states the tolerance or
  * nobody has guessed. */
-const char *verdict_tolerance(struct stage *stage, uint32_t index);
+const char *verdict_tolerance(struct frame_context *frame, uint32_t index);
 /* Returns the number of questions that the current run answers. */
 uint32_t verdict_count(const struct model *model);
 /* While questions share a run, adds the guesses for those other than `shown`. */
-void verdict_other_guesses(struct stage *stage, uint32_t shown, struct card *card);
+void verdict_other_guesses(struct frame_context *frame, uint32_t shown, struct card *card);
 
 #endif

@@ -41,7 +41,7 @@ static const char *unit_label(const struct model *model, uint32_t index, int64_t
     return word_counted(model->language, unit, number);
 }
 
-static const char *result_note(struct stage *stage, uint32_t index, const struct tally *now,
+static const char *result_note(struct frame_context *stage, uint32_t index, const struct tally *now,
                                int64_t answer)
 {
     const struct model *model = stage->model;
@@ -55,7 +55,7 @@ static const char *result_note(struct stage *stage, uint32_t index, const struct
 }
 
 /* A question whose choices are the cases is not about one of them. */
-static const char *counted_case(const struct stage *stage, const struct question *question)
+static const char *counted_case(const struct frame_context *stage, const struct question *question)
 {
     const char *name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL;
     for (unsigned i = 0; name && i < LESSON_CHOICES && question->choices[i]; i++)
@@ -65,7 +65,7 @@ static const char *counted_case(const struct stage *stage, const struct question
 }
 
 /* Returns false if the question has nothing to count. */
-static bool fill_watch_counter(struct stage *stage, uint32_t index, struct counter *counter,
+static bool fill_watch_counter(struct frame_context *stage, uint32_t index, struct counter *counter,
                                struct card *card)
 {
     const struct model *model = stage->model;
@@ -79,7 +79,7 @@ static bool fill_watch_counter(struct stage *stage, uint32_t index, struct count
     if (!is_number && !question->counter[0] && !(now.known && (now.words[0] || question->label)))
         return false;
     const char *words = now.known && !(is_final && now.provisional) ? now.words : "";
-    *counter = (struct counter){.digits = known ? stage_count(stage, number) : "",
+    *counter = (struct counter){.digits = known ? frame_context_count(stage, number) : "",
                                 .style = is_final && (now.provisional || !now.known)
                                              ? flow_tally_style(stage, index, number)
                                              : now.style,
@@ -113,7 +113,7 @@ static int digits_width(const struct canvas *canvas, const struct counter *count
 
 /* The label has priority, because it contains the unit. The note and the case name use the
  * remaining rows. */
-static void draw_counter(struct stage *stage, struct canvas *canvas, struct rect area,
+static void draw_counter(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const void *user)
 {
     const struct counter *counter = user;
@@ -158,18 +158,18 @@ static void add_counter(const struct model *model, const struct canvas *canvas,
 /* --- The card --------------------------------------------------------------------------------- */
 
 /* A review explains its answer in the paragraphs after its question. */
-static const char *review_caption(struct stage *stage)
+static const char *review_caption(struct frame_context *stage)
 {
     const struct model *model = stage->model;
     const struct block *block = flow_block(model, STEP_REVIEW, BLOCK_QUESTION, NULL);
     const char *caption = "";
     while ((block = flow_block(model, STEP_REVIEW, BLOCK_PARAGRAPH, block)) != NULL)
-        caption = stage_print(stage, "%s%s%s", caption, caption[0] ? " " : "",
-                              frame_prose(stage, block->words));
+        caption = frame_context_print(stage, "%s%s%s", caption, caption[0] ? " " : "",
+                                      frame_prose(stage, block->words));
     return caption;
 }
 
-static const char *next_review(struct stage *stage)
+static const char *next_review(struct frame_context *stage)
 {
     const struct model *model = stage->model;
     uint32_t days = flow_of(model)->review.days;
@@ -178,7 +178,7 @@ static const char *next_review(struct stage *stage)
     if (days == 0)
         return tr(model->language, "This was the last review of this lesson.",
                   "이 강의의 마지막 복습이었습니다.");
-    return stage_print(
+    return frame_context_print(
         stage,
         tr(model->language,
            days == 1 ? "The next review is in %u day." : "The next review is in %u days.",
@@ -186,7 +186,8 @@ static const char *next_review(struct stage *stage)
         days);
 }
 
-static void fill_result_card(struct stage *stage, const struct canvas *canvas, struct card *card)
+static void fill_result_card(struct frame_context *stage, const struct canvas *canvas,
+                             struct card *card)
 {
     enum language language = stage->model->language;
     card->frame.title = tr(language, "Result", "결과");
@@ -203,7 +204,7 @@ static void fill_result_card(struct stage *stage, const struct canvas *canvas, s
     if (!canvas->phone)
         card->frame.tag = tolerance;
     else if (tolerance) /* No row of a phone has room for it beside other text. */
-        card_add_text(card, stage_print(stage, UI_MUTED("%s"), tolerance));
+        card_add_text(card, frame_context_print(stage, UI_MUTED("%s"), tolerance));
     if (flow_of(stage->model)->mode != FLOW_REVIEW)
         return;
     card->frame.caption = review_caption(stage);
@@ -215,11 +216,11 @@ static void fill_result_card(struct stage *stage, const struct canvas *canvas, s
 }
 
 /* Returns as many sentences of the facts as fit in one row. */
-static const char *leading_facts(struct stage *stage, int columns)
+static const char *leading_facts(struct frame_context *stage, int columns)
 {
     const char *facts = frame_facts(stage), *fitting = NULL;
     for (const char *end = facts; *(end += lesson_sentence_length(end)); end++) {
-        const char *longer = stage_print(stage, "%.*s", (int)(end - facts), facts);
+        const char *longer = frame_context_print(stage, "%.*s", (int)(end - facts), facts);
         if (ui_width(longer) > columns)
             break;
         fitting = longer;
@@ -227,8 +228,8 @@ static const char *leading_facts(struct stage *stage, int columns)
     return fitting;
 }
 
-static void fill_running_card(struct stage *stage, const struct canvas *canvas, uint32_t index,
-                              struct card *card)
+static void fill_running_card(struct frame_context *stage, const struct canvas *canvas,
+                              uint32_t index, struct card *card)
 {
     const struct model *model = stage->model;
     enum language language = model->language;
@@ -247,22 +248,23 @@ static void fill_running_card(struct stage *stage, const struct canvas *canvas, 
     verdict_other_guesses(stage, index, card); /* The question stays next to its own number. */
     const char *prefix =
         card->line_count
-            ? stage_print(stage,
-                          tr(language, UI_MUTED("Question %u:") " ", UI_MUTED("질문 %u:") " "),
-                          index + 1)
+            ? frame_context_print(
+                  stage, tr(language, UI_MUTED("Question %u:") " ", UI_MUTED("질문 %u:") " "),
+                  index + 1)
             : "";
     /* Code does not show the load, and a large card has a spare row above its counter. */
     if (canvas->large && card->control == CONTROL_NUMBER && !card->line_count &&
         strcmp(stage->picture->name, "code") == 0)
         card_add_text(card, leading_facts(stage, frame_card_columns(canvas)));
-    card_add_text(card, stage_print(stage, "%s%s", prefix,
-                                    question_text(stage, index,
-                                                  frame_card_columns(canvas) - ui_width(prefix))));
+    card_add_text(card,
+                  frame_context_print(
+                      stage, "%s%s", prefix,
+                      question_text(stage, index, frame_card_columns(canvas) - ui_width(prefix))));
     if (card->control == CONTROL_NUMBER && !card->bar.max && flow_of(model)->people == 1 &&
         guess->locked)
-        card_add_text(card, stage_print(stage, UI_YOU("%s") " %s",
-                                        tr(language, "Your guess:", "내 예측:"),
-                                        question_value(stage, index, guess->number)));
+        card_add_text(card, frame_context_print(stage, UI_YOU("%s") " %s",
+                                                tr(language, "Your guess:", "내 예측:"),
+                                                question_value(stage, index, guess->number)));
 }
 
 /* Two verdicts already state their answers, so a small screen omits the counter. */
@@ -274,7 +276,7 @@ static bool verdicts_fill_card(const struct model *model, const struct canvas *c
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage; /* It is too large for the stack. */
+    static struct frame_context stage; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     struct card card = {.frame.optional_caption = flow->ended};
     struct counter counter;

@@ -21,14 +21,14 @@ struct why_buttons {
     struct ui_button next, more, example; /* A button that is not offered has no label. */
 };
 
-static struct why_buttons buttons_of(struct stage *stage, const struct canvas *canvas, int page,
-                                     int pages)
+static struct why_buttons buttons_of(struct frame_context *frame, const struct canvas *canvas,
+                                     int page, int pages)
 {
-    const enum language language = stage->model->language;
-    const struct collision_view *view = &ended_of(stage->model)->collisions;
+    const enum language language = frame->model->language;
+    const struct collision_view *view = &ended_of(frame->model)->collisions;
     const bool padded = canvas->large || canvas->phone, is_last = page + 1 == pages;
     struct why_buttons buttons = {
-        {"Enter", lesson_next_label(stage->model), .primary = true, .padded = padded},
+        {"Enter", lesson_next_label(frame->model), .primary = true, .padded = padded},
         {is_last ? "↑" : "↓", .padded = padded},
         {"→", .padded = padded}};
     if (pages > 1)
@@ -36,12 +36,13 @@ static struct why_buttons buttons_of(struct stage *stage, const struct canvas *c
                              : page > 0      ? tr(language, "More", "더 보기")
                              : canvas->phone ? tr(language, "More detail", "자세히 보기")
                                              : tr(language, "More detail", "자세히");
-    if (has_collisions(stage->model) && page == COLLISION_PAGE)
+    if (has_collisions(frame->model) && page == COLLISION_PAGE)
         buttons.example.label =
             canvas->phone
                 ? tr(language, "Example →", "다음 사례")
-                : stage_print(stage, tr(language, "Next example (%u of %u)", "다음 사례 (%u/%u)"),
-                              (view->index + 1) % view->count + 1, view->count);
+                : frame_context_print(frame,
+                                      tr(language, "Next example (%u of %u)", "다음 사례 (%u/%u)"),
+                                      (view->index + 1) % view->count + 1, view->count);
     return buttons;
 }
 
@@ -63,10 +64,10 @@ static int phone_button_columns(const struct ui_button *button)
 }
 
 /* With `stacked`, a phone's second button gets a row of its own above the main one. */
-static void draw_buttons(struct stage *stage, struct canvas *canvas, struct rect row, int page,
-                         int pages, bool stacked)
+static void draw_buttons(struct frame_context *frame, struct canvas *canvas, struct rect row,
+                         int page, int pages, bool stacked)
 {
-    struct why_buttons buttons = buttons_of(stage, canvas, page, pages);
+    struct why_buttons buttons = buttons_of(frame, canvas, page, pages);
     const char *more_key = page + 1 < pages ? "Down" : "Home";
     if (canvas->phone) {
         buttons.example.columns = phone_button_columns(&buttons.example);
@@ -97,13 +98,13 @@ struct rect why_header(const struct model *model, struct canvas *canvas)
 
 static void why_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     struct why_page page;
     struct rect area = why_header(model, canvas);
     if (area.rows < MIN_PAGE_ROWS)
         return;
-    why_page_plan(&page, &stage, model, canvas, area);
-    struct pager pager = {&stage, canvas, area, .shown = -1};
+    why_page_plan(&page, &frame, model, canvas, area);
+    struct pager pager = {&frame, canvas, area, .shown = -1};
     const int pages = 1 + why_detail_lay_out(pager, &page);
     const int shown = ui_min((int)model->scroll, pages - 1);
     const int end = area.row + area.rows;
@@ -115,7 +116,7 @@ static void why_draw(const struct model *model, struct canvas *canvas)
     /* The buttons follow the text, but a phone has its main button in the same place in all steps.
      */
     area.row = (canvas->phone ? end : used_end) + 1 + canvas->large;
-    draw_buttons(&stage, canvas, area, shown, pages, canvas->phone && end - used_end >= TAP_ROWS);
+    draw_buttons(&frame, canvas, area, shown, pages, canvas->phone && end - used_end >= TAP_ROWS);
 }
 
 static void why_open(struct model *model, uint64_t unused)

@@ -43,22 +43,22 @@ static bool names_any_chart(const struct lesson_text *text)
     return false;
 }
 
-static const struct chart *chart_of(const struct stage *stage, const struct annotation *annotation,
-                                    unsigned side)
+static const struct chart *chart_of(const struct frame_context *frame,
+                                    const struct annotation *annotation, unsigned side)
 {
     const struct metric_name named = metric_name_of(annotation ? annotation->text : "");
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct chart *best = NULL;
     int best_score = 0;
-    if (!annotation && names_any_chart(flow_text(stage->model)))
+    if (!annotation && names_any_chart(flow_text(frame->model)))
         return NULL;
     for (const struct chart *chart = look->charts; chart < look->charts + look->chart_count;
          chart++) {
         int score = annotation            ? strcmp(named.path, chart->name) == 0
-                    : stage->now.question ? relevance(stage->now.question, chart)
+                    : frame->now.question ? relevance(frame->now.question, chart)
                                           : 0;
         if (score > best_score && chart->count >= MIN_SAMPLES &&
-            !session_hidden(stage->model->session, chart->name)) {
+            !session_hidden(frame->model->session, chart->name)) {
             best = chart;
             best_score = score;
         }
@@ -66,20 +66,21 @@ static const struct chart *chart_of(const struct stage *stage, const struct anno
     return best;
 }
 
-bool why_has_chart(const struct stage *stage, const struct annotation *line)
+bool why_has_chart(const struct frame_context *frame, const struct annotation *line)
 {
-    return chart_of(stage, line, 0) && chart_of(stage, line, stage->sides - 1);
+    return chart_of(frame, line, 0) && chart_of(frame, line, frame->sides - 1);
 }
 
-static const char *heading_of(struct stage *stage, const struct annotation *annotation,
+static const char *heading_of(struct frame_context *frame, const struct annotation *annotation,
                               const struct chart *chart)
 {
     if (annotation && annotation->detail)
         return annotation->detail;
     if (is_at_risk(chart))
-        return tr(stage->model->language, "Acknowledged writes at risk", "유실 위험이 있는 쓰기");
-    const char *words = metric_words_in(stage->model, stage->looks[0], chart->name);
-    return words[0] ? stage_print(stage, "%.*s", metric_words_short(words), words) : chart->name;
+        return tr(frame->model->language, "Acknowledged writes at risk", "유실 위험이 있는 쓰기");
+    const char *words = metric_words_in(frame->model, frame->looks[0], chart->name);
+    return words[0] ? frame_context_print(frame, "%.*s", metric_words_short(words), words)
+                    : chart->name;
 }
 
 struct gridline_format {
@@ -144,11 +145,12 @@ static bool is_low_worse(const struct chart *chart)
 
 /* Returns whether the fault itself, and not a later event, lost the writes that the chart shows
  * at risk. */
-static bool fault_caused_loss(const struct stage *stage, const struct chart *chart, unsigned side)
+static bool fault_caused_loss(const struct frame_context *frame, const struct chart *chart,
+                              unsigned side)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct status_history *history = &look->tracks.status;
-    uint32_t after = status_history_until(history, stage->fault_ns);
+    uint32_t after = status_history_until(history, frame->fault_ns);
     int64_t lost = look->status.values[STATUS_LOST];
     return is_at_risk(chart) && lost != 0 && after > 0 && after < history->count &&
            100 * history->samples[after].values[STATUS_LOST] >= 99 * lost;
@@ -156,19 +158,19 @@ static bool fault_caused_loss(const struct stage *stage, const struct chart *cha
 
 /* The data-loss window is the time before the fault in which the lost writes were acknowledged.
  * It is interpolated between samples, so a window under a second is omitted. */
-static const char *loss_window(struct stage *stage, const struct chart *chart, unsigned side,
-                               struct ui_span *window)
+static const char *loss_window(struct frame_context *frame, const struct chart *chart,
+                               unsigned side, struct ui_span *window)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *look = frame->looks[side];
     const struct status_history *history = &look->tracks.status;
-    uint32_t after = status_history_until(history, stage->fault_ns), i = after;
+    uint32_t after = status_history_until(history, frame->fault_ns), i = after;
     int64_t lost = look->status.values[STATUS_LOST];
-    if (!fault_caused_loss(stage, chart, side))
+    if (!fault_caused_loss(frame, chart, side))
         return NULL;
     int64_t kept = history->samples[after].acked - lost;
     while (i > 0 && history->samples[i - 1].acked > kept)
         i--;
-    *window = (struct ui_span){0, stage->fault_ns, STYLE_BAD};
+    *window = (struct ui_span){0, frame->fault_ns, STYLE_BAD};
     if (i > 0) {
         const struct system_status *from = &history->samples[i - 1], *to = from + 1;
         window->start_ns = from->now_ns + (to->now_ns - from->now_ns) *
@@ -179,9 +181,9 @@ static const char *loss_window(struct stage *stage, const struct chart *chart, u
         return NULL;
     char length[32];
     ui_format_time(length, sizeof length, window->end_ns - window->start_ns,
-                   stage->model->language);
-    return stage_print(stage, tr(stage->model->language, "data-loss window %s", "유실 구간 %s"),
-                       length);
+                   frame->model->language);
+    return frame_context_print(
+        frame, tr(frame->model->language, "data-loss window %s", "유실 구간 %s"), length);
 }
 
 /* The chart of one case, with the memory that it refers to. */
@@ -199,26 +201,26 @@ static int64_t plotted_value(const struct gridline_format *format, int64_t value
                                                         : value;
 }
 
-static void case_chart_init(struct case_chart *to, struct stage *stage, const struct chart *chart,
-                            unsigned side, int64_t max)
+static void case_chart_init(struct case_chart *to, struct frame_context *frame,
+                            const struct chart *chart, unsigned side, int64_t max)
 {
     const uint64_t end_ns = chart->count * chart->step_ns;
-    const int64_t lost = stage->looks[side]->status.values[STATUS_LOST];
-    int marker_count = timeline_markers(stage, to->markers);
+    const int64_t lost = frame->looks[side]->status.values[STATUS_LOST];
+    int marker_count = timeline_markers(frame, to->markers);
     to->recorded = chart;
-    to->format = (struct gridline_format){(enum unit)chart->unit, stage->model->language,
+    to->format = (struct gridline_format){(enum unit)chart->unit, frame->model->language,
                                           chart->metric.flags & METRIC_HEAP};
     while (marker_count > 0 && (uint64_t)to->markers[marker_count - 1].at > end_ns)
         marker_count--;
     copy_chart_samples(chart, max, to->values);
-    bool lost_at_fault = is_at_risk(chart) && clear_lost(chart, stage->fault_ns, lost, to->values);
+    bool lost_at_fault = is_at_risk(chart) && clear_lost(chart, frame->fault_ns, lost, to->values);
     if (lost_at_fault && marker_count > 1 && to->markers[marker_count - 1].style == STYLE_GOOD)
         marker_count--; /* The restart changes nothing here, and has no room for its label. */
     for (int i = 0; i < marker_count; i++)
         to->markers[i].label = to->markers[i].short_label; /* The axis already gives the time. */
     for (uint32_t i = 0; i < chart->count; i++)
         to->values[i] = plotted_value(&to->format, to->values[i]);
-    bool ends_at_loss = lost_at_fault || fault_caused_loss(stage, chart, side);
+    bool ends_at_loss = lost_at_fault || fault_caused_loss(frame, chart, side);
     to->chart = (struct ui_chart){.series = {.values = to->values,
                                              .count = (int)chart->count,
                                              .max = plotted_value(&to->format, max),
@@ -227,7 +229,7 @@ static void case_chart_init(struct case_chart *to, struct stage *stage, const st
                                   .end_ns = end_ns,
                                   .markers = to->markers,
                                   .marker_count = marker_count,
-                                  .exact = {ends_at_loss ? stage->fault_ns : 0, lost},
+                                  .exact = {ends_at_loss ? frame->fault_ns : 0, lost},
                                   .format = format_gridline,
                                   .user = &to->format,
                                   .language = to->format.language};
@@ -258,14 +260,14 @@ static void narrow_to_events(struct case_chart *to)
         to->markers[i].style = STYLE_TEXT; /* Only the bars have a color. */
 }
 
-static void draw_plain_chart(struct stage *stage, struct case_chart *taken, unsigned side,
+static void draw_plain_chart(struct frame_context *frame, struct case_chart *taken, unsigned side,
                              struct canvas *canvas, struct rect area)
 {
     struct ui_chart *chart = &taken->chart;
     /* The headroom keeps the bars out of the rows of the event labels and the bracket. */
     if (taken->recorded->unit != UNIT_PERCENT)
         chart->series.max += chart->series.max / (is_at_risk(taken->recorded) ? 3 : 6);
-    chart->bracket_label = loss_window(stage, taken->recorded, side, &chart->bracket);
+    chart->bracket_label = loss_window(frame, taken->recorded, side, &chart->bracket);
     ui_chart(canvas, area, chart);
 }
 
@@ -277,18 +279,18 @@ static struct rect case_area(const struct canvas *canvas, struct rect area, unsi
                          columns};
 }
 
-void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     const struct annotation *line, unsigned cases, bool names_cases)
 {
-    const struct chart *first = chart_of(stage, line, 0);
-    const char *heading = heading_of(stage, line, first);
-    const bool is_pair = stage->sides > 1 && cases == WHY_ALL_CASES;
+    const struct chart *first = chart_of(frame, line, 0);
+    const char *heading = heading_of(frame, line, first);
+    const bool is_pair = frame->sides > 1 && cases == WHY_ALL_CASES;
     int64_t max = 1, limit = 0;
     /* Half of a phone's width has no room for the labels inside a chart with a limit. */
     const bool has_limit = line && lesson_chart_limit(line, (enum unit)first->unit, &limit) &&
                            !(is_pair && canvas->phone) && area.rows > UI_LIMIT_CHART_MIN_ROWS;
-    for (unsigned side = 0; side < stage->sides; side++) {
-        int64_t own = cases >> side & 1 ? max_until(chart_of(stage, line, side), TIME_NEVER) : 0;
+    for (unsigned side = 0; side < frame->sides; side++) {
+        int64_t own = cases >> side & 1 ? max_until(chart_of(frame, line, side), TIME_NEVER) : 0;
         max = own > max ? own : max;
     }
     if (!has_limit) {
@@ -296,19 +298,19 @@ void why_chart_draw(struct stage *stage, struct canvas *canvas, struct rect area
                          heading);
         area.rows--;
     }
-    for (unsigned side = 0; side < stage->sides; side++) {
+    for (unsigned side = 0; side < frame->sides; side++) {
         struct rect own = is_pair ? case_area(canvas, area, side) : area;
         struct case_chart taken;
         if (!(cases >> side & 1))
             continue;
         if (is_pair && names_cases) {
             ui_text_ellipsis(canvas, own.row++, own.column, own.column + own.columns, STYLE_TEXT,
-                             stage->cases[side]);
+                             frame->cases[side]);
             own.rows--;
         }
-        case_chart_init(&taken, stage, chart_of(stage, line, side), side, max);
+        case_chart_init(&taken, frame, chart_of(frame, line, side), side, max);
         if (!has_limit) {
-            draw_plain_chart(stage, &taken, side, canvas, own);
+            draw_plain_chart(frame, &taken, side, canvas, own);
             continue;
         }
         const bool has_labels = !is_pair || side == 0;

@@ -15,17 +15,17 @@ static void place_prose(struct pager *pager, const char *words, struct paragraph
 
 static void place_collision(struct pager *pager)
 {
-    struct stage *stage = pager->stage;
-    const struct model *model = stage->model;
+    struct frame_context *frame = pager->stage;
+    const struct model *model = frame->model;
     struct collision_view *view = &ended_of(model)->collisions;
     if (view->count == 0)
         return;
-    const struct race_replay *collision = collision_view_read(view, model, stage->label);
+    const struct race_replay *collision = collision_view_read(view, model, frame->label);
     const char *variant = session_variant(model->session, view->pairs[view->index].variant)->name;
     pager_text(pager,
                session_variants(model->session) > 1
-                   ? stage_print(stage, UI_MUTED("%s:") " %s", flow_case(model, variant),
-                                 collision->headline)
+                   ? frame_context_print(frame, UI_MUTED("%s:") " %s", flow_case(model, variant),
+                                         collision->headline)
                    : collision->headline,
                (struct paragraph_style){.style = STYLE_STRONG});
     const int gap = pager->canvas->large;
@@ -33,7 +33,7 @@ static void place_collision(struct pager *pager)
         collision_rows(collision, pager->area.columns, pager->area.rows - pager->row - gap);
     struct rect area;
     if (pager_place(pager, gap, ui_min(rows, pager->area.rows), &area))
-        collision_draw(stage, pager->canvas, area, collision);
+        collision_draw(frame, pager->canvas, area, collision);
 }
 
 /* The cause is repeated, because the sentences after it may refer to it. */
@@ -67,8 +67,8 @@ static void place_chart(struct pager *pager, const struct annotation *line)
 
 int why_detail_lay_out(struct pager pager, const struct why_page *page)
 {
-    struct stage *stage = pager.stage;
-    const struct model *model = stage->model;
+    struct frame_context *frame = pager.stage;
+    const struct model *model = frame->model;
     const struct block *ask = flow_block(model, STEP_WATCH, BLOCK_ASK, NULL);
     const struct annotation *line;
     place_collision(&pager);
@@ -84,8 +84,9 @@ int why_detail_lay_out(struct pager pager, const struct why_page *page)
     place_chart(&pager, NULL);
     if (ask)
         place_prose(&pager,
-                    stage_print(stage, UI_MUTED("%s") " %s",
-                                tr(model->language, "Think about it:", "생각해 보기:"), ask->words),
+                    frame_context_print(frame, UI_MUTED("%s") " %s",
+                                        tr(model->language, "Think about it:", "생각해 보기:"),
+                                        ask->words),
                     (struct paragraph_style){0});
     return pager.page + (pager.row > 0);
 }

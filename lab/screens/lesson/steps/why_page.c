@@ -17,30 +17,30 @@ enum {
 
 /* --- Content ---------------------------------------------------------------------------------- */
 
-static const char *filled_sentence(struct stage *stage, struct sentence sentence)
+static const char *filled_sentence(struct frame_context *frame, struct sentence sentence)
 {
     char filled[PROSE_BYTES];
-    prose_format(&TEXT(filled), stage->model,
-                 stage_print(stage, "%.*s", (int)sentence.length, sentence.start));
-    return stage_print(stage, "%s", filled);
+    prose_format(&TEXT(filled), frame->model,
+                 frame_context_print(frame, "%.*s", (int)sentence.length, sentence.start));
+    return frame_context_print(frame, "%s", filled);
 }
 
 /* The stage holds the first two cases, so one of them may have to be replaced by the case that a
  * callout names. */
-static unsigned show_case(struct stage *stage, const char *name, unsigned taken)
+static unsigned show_case(struct frame_context *frame, const char *name, unsigned taken)
 {
-    struct session *session = stage->model->session;
-    for (unsigned side = 0; side < stage->sides; side++)
-        if (strcmp(session_variant(session, stage->variants[side])->name, name) == 0)
+    struct session *session = frame->model->session;
+    for (unsigned side = 0; side < frame->sides; side++)
+        if (strcmp(session_variant(session, frame->variants[side])->name, name) == 0)
             return 1U << side;
     const unsigned side = taken & 1;
-    for (uint32_t i = 0; i < session_variants(session) && !stage->picture->whole; i++) {
+    for (uint32_t i = 0; i < session_variants(session) && !frame->picture->whole; i++) {
         if (strcmp(session_variant(session, i)->name, name) != 0)
             continue;
-        stage->variants[side] = i;
-        stage->looks[side] = &stage->model->twins.looks[i];
-        stage->before[side] = NULL;
-        stage->cases[side] = flow_case(stage->model, name);
+        frame->variants[side] = i;
+        frame->looks[side] = &frame->model->twins.looks[i];
+        frame->before[side] = NULL;
+        frame->cases[side] = flow_case(frame->model, name);
         return 1U << side;
     }
     return 0;
@@ -48,24 +48,24 @@ static unsigned show_case(struct stage *stage, const char *name, unsigned taken)
 
 static void load_why_callouts(struct why_page *page)
 {
-    struct stage *stage = page->stage;
+    struct frame_context *frame = page->stage;
     for (uint32_t i = 0; i < LESSON_CALLOUTS &&
-                         lesson_callout(flow_text(stage->model), page->part, i, &page->lines[i]);
+                         lesson_callout(flow_text(frame->model), page->part, i, &page->lines[i]);
          i++) {
         const struct lesson_callout *line = &page->lines[i];
         page->callouts[page->callout_count++] = (struct picture_callout){
             line->variant, line->part,
-            filled_sentence(stage, (struct sentence){line->sentence, strlen(line->sentence)})};
-        if (line->variant[0] && stage->sides > 1)
-            page->cases |= show_case(stage, line->variant, page->cases);
+            filled_sentence(frame, (struct sentence){line->sentence, strlen(line->sentence)})};
+        if (line->variant[0] && frame->sides > 1)
+            page->cases |= show_case(frame, line->variant, page->cases);
     }
     page->cases = page->cases ? page->cases : WHY_ALL_CASES;
 }
 
 static void load_why_text(struct why_page *page)
 {
-    struct stage *stage = page->stage;
-    const struct lesson_text *text = flow_text(stage->model);
+    struct frame_context *frame = page->stage;
+    const struct lesson_text *text = flow_text(frame->model);
     const struct annotation *term = lesson_concept(text, page->part);
     const struct sentence second = lesson_explain_sentence(text, page->part, 1);
     const struct sentence concept = lesson_concept_sentence(text, page->part);
@@ -73,11 +73,11 @@ static void load_why_text(struct why_page *page)
     const bool shows_second = !page->callout_count && second.length &&
                               second.start != concept.start &&
                               second.start[second.length - 1] != ':';
-    page->cause = filled_sentence(stage, lesson_explain_sentence(text, page->part, 0));
-    page->sentence = shows_second ? filled_sentence(stage, second) : "";
-    page->concept =
-        term ? stage_print(stage, UI_STRONG("%s") "\n" UI_MUTED("%s"), term->text, term->detail)
-             : filled_sentence(stage, concept);
+    page->cause = filled_sentence(frame, lesson_explain_sentence(text, page->part, 0));
+    page->sentence = shows_second ? filled_sentence(frame, second) : "";
+    page->concept = term ? frame_context_print(frame, UI_STRONG("%s") "\n" UI_MUTED("%s"),
+                                               term->text, term->detail)
+                         : filled_sentence(frame, concept);
 }
 
 static const struct annotation *limited_chart(const struct why_page *page)
@@ -149,13 +149,13 @@ static bool is_code_cut(const struct why_page *page, const struct canvas *canvas
     return whole.rows > page->picture.rows;
 }
 
-void why_page_plan(struct why_page *page, struct stage *stage, const struct model *model,
+void why_page_plan(struct why_page *page, struct frame_context *frame, const struct model *model,
                    const struct canvas *canvas, struct rect area)
 {
     const int end = area.row + area.rows;
-    flow_stage(stage, model);
+    flow_stage(frame, model);
     *page =
-        (struct why_page){.stage = stage, .part = flow_part(model, STEP_EXPLAIN), .picture = area};
+        (struct why_page){.stage = frame, .part = flow_part(model, STEP_EXPLAIN), .picture = area};
     load_why_callouts(page);
     load_why_text(page);
     page->collision = page_collision(page);

@@ -16,9 +16,9 @@
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Scrolls so that the selected setting is visible. */
-static void settings_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void settings_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct values *values = values_of(stage->model);
+    const struct values *values = values_of(frame->model);
     int first = ui_max(0, (int)values->selected - area.rows + 1), label_columns = 0;
     int field_columns = canvas->phone ? 12 : FIELD_COLUMNS;
     /* A field shows only the end of a longer value, and needs two margins and the cursor. */
@@ -34,7 +34,7 @@ static void settings_draw(struct stage *stage, struct canvas *canvas, struct rec
         bool selected = i == (int)values->selected;
         int row = area.row + i - first, column = area.column + label_columns + 3;
         const char *label =
-            stage_print(stage, UI_MUTED("%s") " %s", setting->component, setting->name);
+            frame_context_print(frame, UI_MUTED("%s") " %s", setting->component, setting->name);
         ui_text(canvas, row, area.column, 0, STYLE_YOU, selected ? "▌" : "");
         ui_text_ellipsis(canvas, row, area.column + 2, column - 1, STYLE_CODE,
                          ui_width(label) <= label_columns ? label : setting->name);
@@ -48,8 +48,9 @@ static void settings_draw(struct stage *stage, struct canvas *canvas, struct rec
         if (strcmp(setting->field.text, setting->original) != 0)
             ui_text(canvas, row, column, 0, STYLE_MUTED,
                     UI_FIT(area.column + area.columns - column,
-                           stage_print(stage, tr(stage->model->language, "lesson: %s", "강의: %s"),
-                                       setting->original)));
+                           frame_context_print(frame,
+                                               tr(frame->model->language, "lesson: %s", "강의: %s"),
+                                               setting->original)));
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - (int)values->selected));
     }
 }
@@ -60,46 +61,46 @@ struct meters {
     int count;
 };
 
-static void meter_add(struct meters *meters, struct stage *stage, const char *label,
+static void meter_add(struct meters *meters, struct frame_context *frame, const char *label,
                       const struct value *result, enum style style)
 {
     char words[120];
-    values_result_add(&TEXT(words), stage->model, result);
-    meters->rows[meters->count++] = (struct ui_meter){label, stage_print(stage, "%s", words),
-                                                      .used = result->number, .style = style};
+    values_result_add(&TEXT(words), frame->model, result);
+    meters->rows[meters->count++] = (struct ui_meter){
+        label, frame_context_print(frame, "%s", words), .used = result->number, .style = style};
 }
 
-static void collect_result_meters(struct meters *meters, struct stage *stage)
+static void collect_result_meters(struct meters *meters, struct frame_context *frame)
 {
-    const struct model *model = stage->model;
+    const struct model *model = frame->model;
     const struct values *values = values_of(model);
     struct value guess;
     if (values->original_known)
-        meter_add(meters, stage, tr(model->language, "lesson", "강의"), &values->original.result,
+        meter_add(meters, frame, tr(model->language, "lesson", "강의"), &values->original.result,
                   STYLE_MUTED);
     for (uint32_t i = 0; i < flow_of(model)->people; i++)
         if (values_guess(model, i, &guess))
-            meter_add(meters, stage,
+            meter_add(meters, frame,
                       flow_of(model)->people > 1 ? person_name(model, i)
                                                  : tr(model->language, "your guess", "내 예측"),
                       &guess, STYLE_YOU);
     for (uint32_t i = 0; i < values->count; i++) {
         char words[LINE_BYTES];
         values_changes_add(&TEXT(words), model, values->runs[i].line);
-        meters->changes[meters->count] = stage_print(stage, "%s", words);
-        meter_add(meters, stage,
-                  stage_print(stage, tr(model->language, "run %u", "실행 %u"),
-                              values->total - values->count + i + 1),
+        meters->changes[meters->count] = frame_context_print(frame, "%s", words);
+        meter_add(meters, frame,
+                  frame_context_print(frame, tr(model->language, "run %u", "실행 %u"),
+                                      values->total - values->count + i + 1),
                   &values->runs[i].result, STYLE_FLOW);
     }
 }
 
 /* If there are too few rows, only the lesson's result and the newest runs are shown. */
-static void results_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+static void results_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
     struct meters meters = {0};
     struct ui_meter shared = {.total = 1};
-    collect_result_meters(&meters, stage);
+    collect_result_meters(&meters, frame);
     for (int i = 0; i < meters.count; i++) {
         shared.total = meters.rows[i].used > shared.total ? meters.rows[i].used : shared.total;
         shared.label_columns =
@@ -123,21 +124,21 @@ static void results_draw(struct stage *stage, struct canvas *canvas, struct rect
 
 static void values_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     char subject[PROSE_BYTES];
     struct rect area = lesson_header(model, canvas);
     int bottom = area.row + area.rows, padded = canvas->large || canvas->phone;
-    stage_init(&stage, model);
+    frame_context_init(&frame, model);
     prose_format(&TEXT(subject), model, values_subject(model));
     const char *intro =
-        stage_print(&stage, UI_STRONG("%s") "\n%s",
-                    tr(model->language, "Run the same scenario with your own values.",
-                       "같은 시나리오를 원하는 값으로 실행해 보세요."),
-                    subject);
+        frame_context_print(&frame, UI_STRONG("%s") "\n%s",
+                            tr(model->language, "Run the same scenario with your own values.",
+                               "같은 시나리오를 원하는 값으로 실행해 보세요."),
+                            subject);
     area.row += ui_paragraph(canvas, area, 0, STYLE_TEXT, intro) + 1;
     area.rows =
         ui_max(1, ui_min((int)values_of(model)->setting_count, bottom - area.row - 7 - 2 * padded));
-    settings_draw(&stage, canvas, area);
+    settings_draw(&frame, canvas, area);
     int row = area.row + area.rows + 1 + padded;
     int column = ui_button(canvas, row, area.column,
                            &(struct ui_button){"Enter", tr(model->language, "Run", "실행"),
@@ -149,7 +150,7 @@ static void values_draw(const struct model *model, struct canvas *canvas)
     if (values_of(model)->original_known)
         ui_heading(canvas, row, area.column, area.columns, tr(model->language, "Results", "결과"),
                    NULL);
-    results_draw(&stage, canvas,
+    results_draw(&frame, canvas,
                  (struct rect){row + 1, area.column, bottom - row - 1, area.columns});
 }
 

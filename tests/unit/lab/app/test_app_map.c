@@ -36,16 +36,16 @@ static char screen[16384]; /* The caption, the suggested command and the diagram
 
 static void redraw(void)
 {
-    static struct stage stage;
-    stage_init(&stage, &lab->model);
-    struct system_caption caption = caption_of_system(&stage, 0, 114, true);
-    const char *command = finding_most_urgent(&stage, 0).suggestion.command;
+    static struct frame_context frame;
+    frame_context_init(&frame, &lab->model);
+    struct system_caption caption = caption_of_system(&frame, 0, 114, true);
+    const char *command = finding_most_urgent(&frame, 0).suggestion.command;
     ui_unstyled(screen, sizeof screen,
-                stage_print(&stage, "%s\n%s\n%s\n", caption.headline, caption.detail,
-                            command ? command : ""));
+                frame_context_print(&frame, "%s\n%s\n%s\n", caption.headline, caption.detail,
+                                    command ? command : ""));
     assert_true(canvas_resize(&lab->canvas, 14, 160));
     canvas_clear(&lab->canvas);
-    map_show(&stage, &lab->canvas, ui_whole(&lab->canvas), &options);
+    map_show(&frame, &lab->canvas, ui_whole(&lab->canvas), &options);
     for (int row = 0; row < lab->canvas.rows; row++) {
         canvas_row(&lab->canvas, row, screen + strlen(screen), 1024);
         strcat(screen, "\n");

@@ -205,7 +205,7 @@ static void the_budget_divides_the_memory_of_the_run(void **unused)
     expect_text("Tomcat, 2 cores");
     expect_number("%s × 73 KB", read_metric("crowd.connections"));
     double free_gibibytes = 1.5 - (double)read_metric("chat.heap_live") / (1 << 30);
-    expect_text(stage_print(&shown.stage, "%.2f GiB free", free_gibibytes));
+    expect_text(frame_context_print(&shown.stage, "%.2f GiB free", free_gibibytes));
     assert_text_count(0, "maxConnections");
     run_until(4000);
     draw_picture_at_all_sizes();

@@ -7,7 +7,7 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/caption.h"
 
-#define PARTS_MOST 30
+#define PARTS_MAX 30
 
 /* --- Generating a system ---------------------------------------------------------------------- */
 
@@ -31,7 +31,7 @@ static void append_script_line(struct shop *shop, const char *format, ...)
 /* Adds a component on its own machine. */
 static void add(struct shop *shop, const char *kind, const char *name, const char *settings)
 {
-    if (shop->parts == PARTS_MOST)
+    if (shop->parts == PARTS_MAX)
         return;
     shop->parts++;
     append_script_line(shop, "machine m%d zone=%c\nadd %s %s on m%d %s\n", shop->parts,
@@ -62,7 +62,7 @@ static void add_pages(struct shop *shop, struct dice *dice, int number)
     snprintf(settings, sizeof settings, "watch=%s", store.words);
     for (int i = 1; i <= 3 && copies; i++)
         add(shop, "sentinel", name_of("s", number * 10 + i).words, settings);
-    for (int i = 1; i <= count && shop->parts < PARTS_MOST - 2; i++) {
+    for (int i = 1; i <= count && shop->parts < PARTS_MAX - 2; i++) {
         const struct name server = name_of("web", number * 10 + i);
         snprintf(settings, sizeof settings, "service=1ms calls=%s calls_op=set", store.words);
         add(shop, "server", server.words, settings);
@@ -94,7 +94,7 @@ static void shop_draw(struct shop *shop, struct dice *dice)
 {
     memset(shop, 0, sizeof *shop);
     append_script_line(shop, "seed %u\n", 1 + draw(dice, 1000));
-    int most = 3 + (int)draw(dice, PARTS_MOST - 3);
+    int most = 3 + (int)draw(dice, PARTS_MAX - 3);
     for (int number = 1; shop->parts < most; number++)
         if (draw(dice, 3))
             add_pages(shop, dice, number);
@@ -130,15 +130,15 @@ static void break_some(struct lab *lab, struct dice *dice)
 
 static void check_size(struct lab *lab, int rows, int columns, const char *selected)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     static char screen[65536];
     const struct map_options options = {.selected = selected, .hosts = rows % 2};
     struct canvas canvas;
-    stage_init(&stage, &lab->model);
+    frame_context_init(&frame, &lab->model);
     assert_true(canvas_init(&canvas, rows, columns));
     canvas.large = columns >= 114;
-    assert_in_range(map_height(&stage, columns, rows, &options), 1, rows);
-    map_show(&stage, &canvas, ui_whole(&canvas), &options);
+    assert_in_range(map_height(&frame, columns, rows, &options), 1, rows);
+    map_show(&frame, &canvas, ui_whole(&canvas), &options);
     bool cut = false, clickable = false;
     screen[0] = 0;
     for (int row = 0; row < rows; row++) {
@@ -152,7 +152,7 @@ static void check_size(struct lab *lab, int rows, int columns, const char *selec
     }
     if (cut || (columns >= 24 && (!clickable || !strstr(screen, selected))))
         fail_msg("%s at %dx%d:\n%s", cut ? "cut" : selected, columns, rows, screen);
-    struct system_caption caption = caption_of_system(&stage, 0, columns, true);
+    struct system_caption caption = caption_of_system(&frame, 0, columns, true);
     assert_true(ui_width(caption.headline) <= columns && ui_width(caption.detail) <= columns);
     assert_true(columns < 78 || caption.headline[0]);
     canvas_release(&canvas);

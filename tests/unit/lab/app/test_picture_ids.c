@@ -8,7 +8,7 @@
 #define BUYERS "add server shop on b; add client users on a to=shop route=order arrival=constant "
 
 static struct model model;
-static struct stage stage;
+static struct frame_context frame;
 static struct sampled run;
 static char screen[16384];
 
@@ -16,7 +16,7 @@ static const struct look_ids *ids_at(uint64_t ms)
 {
     sampled_until(&run, ms);
     look_take(&model.look, run.world, NULL, NULL);
-    stage = (struct stage){.model = &model, .looks = {&model.look}, .sides = 1};
+    frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
     return &model.look.ids;
 }
 
@@ -43,8 +43,8 @@ static void draw(int columns, int rows)
     struct canvas canvas;
     struct text text = TEXT(screen);
     assert_true(canvas_init(&canvas, rows, columns));
-    stage_rewind(&stage, 0);
-    picture_ids.draw(&stage, 0, &canvas);
+    frame_context_rewind(&frame, 0);
+    picture_ids.draw(&frame, 0, &canvas);
     for (int row = 0; row < rows; row++) {
         char line[1024];
         canvas_row(&canvas, row, line, sizeof line);
@@ -81,7 +81,7 @@ static void a_counter_that_goes_back_shows_its_duplicates(void **state)
     assert_non_null(strstr(screen, "× duplicates 12"));
     assert_non_null(strstr(screen, "××"));
     assert_non_null(strstr(screen, "╌╌"));
-    stage.open = true;
+    frame.open = true;
     draw(80, 9);
     assert_null(strstr(screen, "duplicates"));
 }

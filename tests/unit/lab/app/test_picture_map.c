@@ -9,7 +9,7 @@
     "add balancer lb on b to=chat-1,chat-2; add client users on a to=lb op=http rate=30/s"
 
 static struct model model;
-static struct stage stage;
+static struct frame_context frame;
 static struct sampled run;
 static char screen[65536];
 static const char *const names[] = {"lb", "chat-1", "chat-2", "cache", "cache-2"};
@@ -18,7 +18,7 @@ static void stage_until(uint64_t ms, look_hidden *hidden)
 {
     sampled_until(&run, ms);
     look_take(&model.look, run.world, hidden, NULL);
-    stage = (struct stage){.model = &model, .looks = {&model.look}, .sides = 1};
+    frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
 }
 
 static int close_world(void **state)
@@ -36,8 +36,8 @@ static void draw(int columns, int rows, const struct map_marks *marks)
 {
     struct canvas canvas;
     assert_true(canvas_init(&canvas, rows, columns));
-    stage_rewind(&stage, 0);
-    map_show(&stage, &canvas, ui_whole(&canvas), &(struct map_options){.marks = marks});
+    frame_context_rewind(&frame, 0);
+    map_show(&frame, &canvas, ui_whole(&canvas), &(struct map_options){.marks = marks});
     screen[0] = 0;
     for (int row = 0; row < rows; row++) {
         char line[2048];
@@ -68,7 +68,7 @@ static void a_dead_server_and_a_late_balancer_are_visible(void **state)
     stage_until(3500, NULL);
     draw(114, 9, NULL);
     assert_shows("reports 2");
-    assert_shows(stage_state(&stage, 0, look_part(&model.look, "chat-1")));
+    assert_shows(frame_context_state(&frame, 0, look_part(&model.look, "chat-1")));
     draw(38, 4, NULL);
     assert_shows("chat-1 ×");
 }
@@ -103,7 +103,7 @@ static void every_candidate_has_its_checkbox_from_a_phone_on(void **state)
         for (int rows = 4; rows <= 10; rows++) {
             draw(columns, rows, &marks);
             for (unsigned i = 0; i < marks.count; i++)
-                assert_shows(stage_print(&stage, "%s %s", i == 3 ? "■" : "○", names[i]));
+                assert_shows(frame_context_print(&frame, "%s %s", i == 3 ? "■" : "○", names[i]));
         }
 }
 
@@ -159,7 +159,7 @@ static void components_beyond_the_snapshot_are_not_undercounted(void **state)
     int shown = 0;
     for (const char *at = screen; (at = strchr(at, 's')) != NULL; at++)
         shown += at[1] >= '1' && at[1] <= '9';
-    assert_shows(stage_print(&stage, "+%d", 300 - shown));
+    assert_shows(frame_context_print(&frame, "+%d", 300 - shown));
 }
 
 static void a_subscription_is_shown(void **state)

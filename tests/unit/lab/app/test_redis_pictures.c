@@ -5,7 +5,7 @@
 #include "lab/app/pictures/picture.h"
 
 static struct lab *lab;
-static struct stage stage;
+static struct frame_context frame;
 static char text[32768];
 static const struct picture *override; /* Drawn in place of the lesson's own picture. */
 
@@ -24,9 +24,9 @@ static void draw(int columns, int rows)
     bool cut = false;
     assert_true(canvas_init(&canvas, rows, columns));
     canvas.large = columns >= 114;
-    flow_stage(&stage, &lab->model);
-    stage.picture = override ? override : stage.picture;
-    picture_draw_stage(&stage, &canvas);
+    flow_stage(&frame, &lab->model);
+    frame.picture = override ? override : frame.picture;
+    picture_draw_stage(&frame, &canvas);
     struct text all = TEXT(text);
     text_clear(&all);
     for (int row = 0; row < rows; row++) {
@@ -111,7 +111,7 @@ static void memory_fills_until_the_power_cut(void **state)
     run_to(43000);
     expect(0, "OK/s");
     expect(1, "no response");
-    expect(1, stage_state(&stage, 0, stage_store(&stage, 0)));
+    expect(1, frame_context_state(&frame, 0, frame_context_store(&frame, 0)));
     expect(1, "0 orders left");
     expect(85 + 1, "○"); /* 42,274 orders at 500 a dot, and the legend. */
     run_to(44200);

@@ -13,7 +13,7 @@
 #define USERS "; add client users on a to=lb people=1000 rate=1000/s arrival=constant"
 
 static struct model model;
-static struct stage stage;
+static struct frame_context frame;
 static struct sampled run;
 static char screen[16384];
 
@@ -24,7 +24,7 @@ static void run_until(uint64_t ms)
         metric_history_sample(&model.look.tracks, run.world);
     }
     look_take(&model.look, run.world, NULL, NULL);
-    stage = (struct stage){.model = &model, .looks = {&model.look}, .sides = 1};
+    frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
 }
 
 static int close_world(void **state)
@@ -43,8 +43,8 @@ static void draw(int columns, int rows)
     struct canvas canvas;
     struct text text = TEXT(screen);
     assert_true(canvas_init(&canvas, rows, columns));
-    stage_rewind(&stage, 0);
-    picture_ring.draw(&stage, 0, &canvas);
+    frame_context_rewind(&frame, 0);
+    picture_ring.draw(&frame, 0, &canvas);
     for (int row = 0; row < rows; row++) {
         char line[1024];
         canvas_row(&canvas, row, line, sizeof line);
@@ -129,7 +129,7 @@ static void a_ring_moves_users_only_to_the_new_server(void **state)
     assert_non_null(strstr(screen, "hash ring"));
     draw(76, 5);
     assert_non_null(strstr(screen, "hash ring"));
-    stage.open = true;
+    frame.open = true;
     draw(114, 9);
     assert_null(strstr(screen, "virtual node"));
 }
@@ -176,7 +176,7 @@ static void explore_follows_one_hash_to_its_server(void **state)
     run_until(2000);
     draw(114, 9);
     assert_null(strstr(screen, "one user's hash"));
-    stage.exploring = true;
+    frame.exploring = true;
     draw_every_size();
     assert_non_null(strstr(screen, "▼ one user's hash"));
     const char *row = strstr(screen, "■");

@@ -284,14 +284,14 @@ static void the_first_edit_of_shorthand_writes_a_route(void **state)
 /* Draws the picture alone, and returns whether one of its rows has both texts. */
 static bool picture_has(struct lab *lab, const char *first, const char *second)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     char row[1024];
     bool found = false;
-    stage_init(&stage, &lab->model);
-    stage_init_comparison(&stage);
-    canvas_resize(&lab->canvas, picture_code.rows(&stage, 114), 114);
+    frame_context_init(&frame, &lab->model);
+    frame_context_init_comparison(&frame);
+    canvas_resize(&lab->canvas, picture_code.rows(&frame, 114), 114);
     canvas_clear(&lab->canvas);
-    picture_code.draw(&stage, 0, &lab->canvas);
+    picture_code.draw(&frame, 0, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
         found |= strstr(row, first) && strstr(strstr(row, first), second);

@@ -63,7 +63,7 @@ static void every_key_works_at_every_size(void **state)
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}, {10, 30}};
     static struct rig rig;
     struct lab *lab = open_proxy_lab(&rig, LANGUAGE_KO);
-    struct ends all[THROUGH_ROWS + 5];
+    struct ends all[FAULT_PROXY_ROWS + 5];
     (void)state;
     for (size_t i = 0; i < sizeof all / sizeof *all; i++)
         all[i] = ends_open(&rig);

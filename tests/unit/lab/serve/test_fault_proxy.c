@@ -66,17 +66,17 @@ static void a_partition_holds_data_and_closes_until_tcp_would_retransmit(void **
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
-    through_set(rig->through, 0, LINE_CUT);
+    fault_proxy_set(rig->through, 0, LINE_CUT);
     put(rig, ends.app, "ask");
     int late = app_open(rig);
     time_goes(rig, 4000);
     assert_false(is_ready(late, POLLOUT));
     close(late);
-    assert_int_equal(look_at(rig)->longest_ns, 4 * THROUGH_SECOND);
+    assert_int_equal(look_at(rig)->longest_ns, 4 * FAULT_PROXY_SECOND);
     close(ends.app);
     TURN_UNTIL(rig, look_at(rig)->counts.gave_up == 1);
     assert_quiet(rig, ends.server);
-    through_set(rig->through, 0, LINE_HEALTHY);
+    fault_proxy_set(rig->through, 0, LINE_HEALTHY);
     time_goes(rig, 2199); /* Retransmissions are at 0.2, 0.6, 1.4, 3.0 and 6.2 s. */
     assert_quiet(rig, ends.server);
     assert_int_equal(look_at(rig)->links, 1);
@@ -91,18 +91,18 @@ static void a_partition_holds_data_and_closes_until_tcp_would_retransmit(void **
 static void a_frozen_server_accepts_and_answers_later(void **state)
 {
     struct rig *rig = *state;
-    through_set(rig->through, 0, LINE_FROZEN);
+    fault_proxy_set(rig->through, 0, LINE_FROZEN);
     int app = app_open(rig);
     TURN_UNTIL(rig, is_ready(app, POLLOUT));
     put(rig, app, "ask");
     time_goes(rig, 60000);
     assert_quiet(rig, rig->server);
-    through_set(rig->through, 0, LINE_HEALTHY);
+    fault_proxy_set(rig->through, 0, LINE_HEALTHY);
     int server = server_accept(rig);
     assert_gets(rig, server, "ask");
     put(rig, server, "answer");
     assert_gets(rig, app, "answer");
-    assert_int_equal(look_at(rig)->counts.answer_ns, 60 * THROUGH_SECOND);
+    assert_int_equal(look_at(rig)->counts.answer_ns, 60 * FAULT_PROXY_SECOND);
     ends_close((struct ends){app, server});
 }
 
@@ -110,8 +110,8 @@ static void slow_responses_keep_their_order(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
-    through_set_delay(rig->through, 0, 300 * THROUGH_MS);
-    through_set(rig->through, 0, LINE_SLOW);
+    fault_proxy_set_delay(rig->through, 0, 300 * FAULT_PROXY_MS);
+    fault_proxy_set(rig->through, 0, LINE_SLOW);
     put(rig, ends.server, "one");
     time_goes(rig, 100);
     put(rig, ends.server, "two");
@@ -120,7 +120,7 @@ static void slow_responses_keep_their_order(void **state)
     time_goes(rig, 1);
     assert_gets(rig, ends.app, "one");
     assert_quiet(rig, ends.app);
-    through_set(rig->through, 0, LINE_HEALTHY);
+    fault_proxy_set(rig->through, 0, LINE_HEALTHY);
     put(rig, ends.server, "three");
     assert_gets(rig, ends.app, "twothree");
     ends_close(ends);
@@ -130,13 +130,13 @@ static void a_dropped_response_ends_in_a_reset_but_spares_idle_connections(void 
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig), idle = ends_open(rig);
-    through_set(rig->through, 0, LINE_DROPS_RESPONSES);
+    fault_proxy_set(rig->through, 0, LINE_DROPS_RESPONSES);
     put(rig, ends.app, "COMMIT");
     assert_gets(rig, ends.server, "COMMIT");
     put(rig, ends.server, "done");
     TURN_UNTIL(rig, look_at(rig)->counts.lost == 1);
     assert_quiet(rig, ends.app);
-    through_set(rig->through, 0, LINE_HEALTHY);
+    fault_proxy_set(rig->through, 0, LINE_HEALTHY);
     assert_fails(rig, ends.app, ECONNRESET);
     put(rig, idle.app, "ask");
     assert_gets(rig, idle.server, "ask");
@@ -148,12 +148,12 @@ static void a_kill_resets_and_refuses(void **state)
 {
     struct rig *rig = *state;
     struct ends ends = ends_open(rig);
-    through_set(rig->through, 0, LINE_KILLED);
+    fault_proxy_set(rig->through, 0, LINE_KILLED);
     assert_fails(rig, ends.app, ECONNRESET);
     assert_fails(rig, ends.server, ECONNRESET);
     int late = app_open(rig);
     assert_fails(rig, late, ECONNREFUSED);
-    assert_true(through_set(rig->through, 0, LINE_HEALTHY));
+    assert_true(fault_proxy_set(rig->through, 0, LINE_HEALTHY));
     ends_close(ends_open(rig));
     ends_close(ends);
     close(late);
@@ -174,14 +174,14 @@ static void a_flood_is_held_back_and_comes_back_unchanged(void **state)
     size_t sent = 0, got = 0;
     for (size_t i = 0; i < sizeof out; i++)
         out[i] = pattern(i);
-    through_set(rig->through, 0, LINE_FROZEN);
+    fault_proxy_set(rig->through, 0, LINE_FROZEN);
     for (ssize_t bytes; (bytes = send(ends.app, out + sent % 251, PART, 0)) > 0; time_goes(rig, 0))
         sent += (size_t)bytes;
-    assert_in_range(look_at(rig)->held, 1, THROUGH_FLOW_BYTES);
-    assert_true(sent > THROUGH_FLOW_BYTES);
-    through_set(rig->through, 0, LINE_HEALTHY);
+    assert_in_range(look_at(rig)->held, 1, FAULT_PROXY_FLOW_BYTES);
+    assert_true(sent > FAULT_PROXY_FLOW_BYTES);
+    fault_proxy_set(rig->through, 0, LINE_HEALTHY);
     while (got < sent) {
-        through_turn(rig->through);
+        fault_proxy_turn(rig->through);
         ssize_t bytes = recv(ends.server, in, PART, MSG_PEEK);
         if (bytes > 0 && (bytes = send(ends.server, in, (size_t)bytes, 0)) > 0)
             assert_int_equal(recv(ends.server, in, (size_t)bytes, 0), bytes);
@@ -200,8 +200,8 @@ static void thousands_of_waiting_connections_are_sorted_by_wait_time(void **stat
     struct rlimit limit;
     getrlimit(RLIMIT_NOFILE, &limit);
     uint32_t count = limit.rlim_cur > 8100 ? 2000 : (uint32_t)limit.rlim_cur / 5;
-    through_set_delay(rig->through, 0, 10 * THROUGH_SECOND);
-    through_set(rig->through, 0, LINE_SLOW);
+    fault_proxy_set_delay(rig->through, 0, 10 * FAULT_PROXY_SECOND);
+    fault_proxy_set(rig->through, 0, LINE_SLOW);
     for (uint32_t i = 0; i < count; i++) {
         all[i] = ends_open(rig);
         put(rig, all[i].app, "ask");
@@ -209,8 +209,8 @@ static void thousands_of_waiting_connections_are_sorted_by_wait_time(void **stat
         time_goes(rig, 1);
     }
     assert_int_equal(look_at(rig)->in_state[LINK_WAITS], count);
-    for (uint32_t i = 0; i < THROUGH_ROWS; i++)
-        assert_int_equal(rig->look.rows[i].for_ns, (count - i) * THROUGH_MS);
+    for (uint32_t i = 0; i < FAULT_PROXY_ROWS; i++)
+        assert_int_equal(rig->look.rows[i].for_ns, (count - i) * FAULT_PROXY_MS);
     time_goes(rig, 10000 - count + 99);
     assert_int_equal(look_at(rig)->in_state[LINK_IDLE], 100);
     time_goes(rig, count);
@@ -260,17 +260,17 @@ static void a_server_that_is_down_is_reported_once(void **state)
 static void a_port_in_use_is_reported_or_skipped(void **state)
 {
     struct rig *rig = *state;
-    struct targets targets = {{*through_target(rig->through, 0)}, 1};
-    struct through_options options = {.port = rig->port, .wall_ns = test_clock};
+    struct targets targets = {{*fault_proxy_target(rig->through, 0)}, 1};
+    struct fault_proxy_options options = {.port = rig->port, .wall_ns = test_clock};
     uint16_t failed;
-    assert_null(through_open(&targets, &options, &failed));
+    assert_null(fault_proxy_open(&targets, &options, &failed));
     assert_int_equal(errno, EADDRINUSE);
     assert_int_equal(failed, rig->port);
     options.port = 0;
-    struct through *second = through_open(&targets, &options, &failed);
-    through_snapshot(second, 0, &rig->look);
+    struct through *second = fault_proxy_open(&targets, &options, &failed);
+    fault_proxy_snapshot(second, 0, &rig->look);
     assert_true(rig->look.port > rig->port);
-    through_close(second);
+    fault_proxy_close(second);
 }
 
 static void assert_answers(struct rig *rig, const char *typed, const char *part)
@@ -293,7 +293,7 @@ static void commands_set_faults_and_invalid_ones_change_nothing(void **state)
     assert_answers(rig, "cut cache", "Invalid argument");
     assert_answers(rig, "explode", "Unknown command");
     assert_int_equal(look_at(rig)->state, LINE_SLOW);
-    assert_int_equal(rig->look.delay_ns, 250 * THROUGH_MS);
+    assert_int_equal(rig->look.delay_ns, 250 * FAULT_PROXY_MS);
     assert_answers(rig, " cut\r", "db: PARTITIONED");
     put(rig, ends.app, "secret");
     time_goes(rig, 2500);

@@ -174,7 +174,7 @@ static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32
         dropped[record->table] |= record->change == CHANGE_DROP && (record->flags & RECORD_SHOWN);
         has[record->write] |= !dropped[record->table] && !(record->flags & RECORD_BINLOG_ONLY);
     }
-    const struct relay *relay = &copies_of(world, id)->relay;
+    const struct relay *relay = &replication_state_of(world, id)->relay;
     for (uint32_t place = relay_received(world, id, NULL); place > relay_committed(world, id);
          place--)
         has[relay_record(world, relay, place)->write] = true;

@@ -13,13 +13,13 @@ enum { LAST_PICTURE = 18 };
 
 static void describe_result(struct text *to, struct lab *lab)
 {
-    static struct stage stage;
+    static struct frame_context frame;
     const struct model *model = &lab->model;
-    flow_stage(&stage, model);
+    flow_stage(&frame, model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        struct tally tally = flow_tally(&stage, i);
+        struct tally tally = flow_tally(&frame, i);
         text_printf(to, "question %u: verdict %d, known %d, style %d, total %d\n", i,
                     (int)flow_judge(model, i, flow_of(model)->guesses[i][0].number), tally.known,
                     (int)tally.style, flow_counts_total(flow_question_at(model, i)));

@@ -6,12 +6,12 @@ enum { TAXI = 10, SECOND_SERVER = 11 };
 static struct canvas canvas;
 
 /* Returns the style of the last cell that starts this ASCII text. */
-static enum style find_style(struct stage *stage, const char *text)
+static enum style find_style(struct frame_context *frame, const char *text)
 {
     int style = -1;
     assert_true(canvas_resize(&canvas, 9, 114));
     canvas_clear(&canvas);
-    picture_draw_stage(stage, &canvas);
+    picture_draw_stage(frame, &canvas);
     for (int cell = 0; cell + (int)strlen(text) <= canvas.rows * canvas.columns; cell++) {
         int length = 0;
         while (text[length] && canvas.cells[cell + length].bytes[0] == text[length])
@@ -59,10 +59,10 @@ static void only_a_websocket_has_an_upgrade(void **state)
     struct lab *lab = open_at(LANGUAGE_EN, TAXI);
     skip_to_question(lab, 2);
     watch_until(lab, 3500);
-    struct stage *stage = current_stage(lab);
-    stage->detail = "upgrade";
-    assert_int_equal(find_style(stage, "101 Switching Protocols"), STYLE_TEXT);
-    assert_int_equal(find_style(stage, "TAXI"), STYLE_FLOW);
+    struct frame_context *frame = current_stage(lab);
+    frame->detail = "upgrade";
+    assert_int_equal(find_style(frame, "101 Switching Protocols"), STYLE_TEXT);
+    assert_int_equal(find_style(frame, "TAXI"), STYLE_FLOW);
     close_lab(lab);
 }
 

@@ -168,15 +168,16 @@ static void an_alert_resolves_while_redis_is_down(void **state)
     close_lab(lab);
 }
 
-static bool draws_the_map(struct stage *stage, const struct picture *picture, int rows, int columns)
+static bool draws_the_map(struct frame_context *frame, const struct picture *picture, int rows,
+                          int columns)
 {
     struct canvas own, map;
     char own_row[1024], map_row[1024];
     bool same = true;
     assert_true(canvas_init(&own, rows, columns) && canvas_init(&map, rows, columns));
-    stage_rewind(stage, 0);
-    picture->draw(stage, 0, &own);
-    picture_map.draw(stage, 0, &map);
+    frame_context_rewind(frame, 0);
+    picture->draw(frame, 0, &own);
+    picture_map.draw(frame, 0, &map);
     for (int row = 0; row < rows; row++) {
         canvas_row(&own, row, own_row, sizeof own_row);
         canvas_row(&map, row, map_row, sizeof map_row);
@@ -194,7 +195,7 @@ static void a_picture_without_its_components_draws_the_map(void **state)
 {
     (void)state;
     enum { SERVERS = IN(ALARM) | IN(CACHE) | IN(POOL) | IN(STORM), SHOPS = IN(CACHE) | IN(POOL) };
-    static struct stage stage;
+    static struct frame_context frame;
     static const struct {
         const struct picture *picture;
         unsigned lessons; /* The lessons whose first system has the picture's components. */
@@ -209,12 +210,12 @@ static void a_picture_without_its_components_draws_the_map(void **state)
         struct lab *lab = open_at(LANGUAGE_KO, lesson);
         guess(lab, "1");
         run_to(lab, 3000);
-        flow_stage(&stage, &lab->model);
+        flow_stage(&frame, &lab->model);
         for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
             bool fits = rows[i].lessons & IN(lesson);
-            assert_int_equal(draws_the_map(&stage, rows[i].picture, 9, 114), !fits);
+            assert_int_equal(draws_the_map(&frame, rows[i].picture, 9, 114), !fits);
             for (int size = 1; size < 12; size++)
-                assert_true(draws_the_map(&stage, rows[i].picture, size, size * size) || fits);
+                assert_true(draws_the_map(&frame, rows[i].picture, size, size * size) || fits);
         }
         close_lab(lab);
     }

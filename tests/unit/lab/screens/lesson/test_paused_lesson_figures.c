@@ -24,9 +24,9 @@ static struct lab *watch(uint32_t lesson, uint32_t question)
 
 static int64_t large_number(struct lab *lab)
 {
-    static struct stage stage;
-    flow_stage(&stage, &lab->model);
-    struct tally tally = flow_tally(&stage, flow_first_question(&lab->model));
+    static struct frame_context frame;
+    flow_stage(&frame, &lab->model);
+    struct tally tally = flow_tally(&frame, flow_first_question(&lab->model));
     assert_true(tally.known);
     return tally.number;
 }

@@ -33,9 +33,9 @@ static struct lab *lab_at(uint32_t lesson, uint32_t question, enum lesson_moment
     return lab;
 }
 
-static const char *variant_of(const struct stage *stage, unsigned side)
+static const char *variant_of(const struct frame_context *frame, unsigned side)
 {
-    return session_variant(stage->model->session, stage->variants[side])->name;
+    return session_variant(frame->model->session, frame->variants[side])->name;
 }
 
 /* --- Callouts --------------------------------------------------------------------------------- */
@@ -45,14 +45,14 @@ static void callouts_appear_under_their_regions(void **state)
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
-    struct stage *stage = current_stage(lab);
+    struct frame_context *frame = current_stage(lab);
     const struct picture_callout callouts[] = {
-        {variant_of(stage, 0), "page-cache", "Waiting for a slow fsync."},
+        {variant_of(frame, 0), "page-cache", "Waiting for a slow fsync."},
         {NULL, "buffer", "Held during each fsync. Even a kill loses them."}};
     struct rect area = canvas_open(&large);
-    struct callout_layout layout = picture_draw_callouts(stage, &canvas, area, callouts, 2);
+    struct callout_layout layout = picture_draw_callouts(frame, &canvas, area, callouts, 2);
     assert_true(layout.all_found);
-    assert_int_equal(layout.rows, picture_callout_rows(stage, &canvas, area, callouts, 2).rows);
+    assert_int_equal(layout.rows, picture_callout_rows(frame, &canvas, area, callouts, 2).rows);
     assert_int_equal(layout.rows, row_of("Even a kill") + 1);
     assert_int_equal(row_of("AOF buffer"), 0); /* One case is drawn, without a heading. */
     assert_int_equal(column_of("▲"), column_of("AOF buffer"));
@@ -65,7 +65,7 @@ static void callouts_appear_under_their_regions(void **state)
     assert_int_equal(drawn("order app")->style, STYLE_MUTED);
 
     area = canvas_open(&phone);
-    assert_true(picture_draw_callouts(stage, &canvas, area, callouts, 2).all_found);
+    assert_true(picture_draw_callouts(frame, &canvas, area, callouts, 2).all_found);
     assert_int_equal(row_of("1,480 lost"), row_of("AOF buffer"));
     assert_int_equal(row_of("1  Held"), row_of("AOF buffer") + 2);
     assert_true(row_of("page cache") > row_of("1  Held"));
@@ -77,13 +77,13 @@ static void two_cases_are_drawn_only_if_both_are_named(void **state)
 {
     (void)state;
     struct lab *lab = lab_at(CACHE, 2, AT_RESULT);
-    struct stage *stage = current_stage(lab);
-    const struct picture_callout callouts[] = {{variant_of(stage, 1), "pool", "Second."},
-                                               {variant_of(stage, 0), "pool", "First."}};
-    assert_true(picture_draw_callouts(stage, &canvas, canvas_open(&large), callouts, 2).all_found);
+    struct frame_context *frame = current_stage(lab);
+    const struct picture_callout callouts[] = {{variant_of(frame, 1), "pool", "Second."},
+                                               {variant_of(frame, 0), "pool", "First."}};
+    assert_true(picture_draw_callouts(frame, &canvas, canvas_open(&large), callouts, 2).all_found);
     assert_true(column_of("1  First") < 57 && column_of("2  Second") > 57);
     assert_non_null(cell_of("of 10 in use"));
-    assert_true(picture_draw_callouts(stage, &canvas, canvas_open(&large), callouts, 1).all_found);
+    assert_true(picture_draw_callouts(frame, &canvas, canvas_open(&large), callouts, 1).all_found);
     assert_non_null(cell_of("of 100 in use"));
     assert_null(cell_of("of 10 in use"));
     close_lab(lab);
@@ -109,7 +109,7 @@ static void a_missing_region_is_reported_and_keeps_its_sentence(void **state)
 /* The two cases of the scenario stand in for "No change" and an option. */
 static void compare(struct lab *lab, unsigned before, const struct size *size)
 {
-    static struct stage stages[2];
+    static struct frame_context stages[2];
     for (unsigned i = 0; i < 2; i++) {
         unsigned side = i ? !before : before;
         flow_stage(&stages[i], &lab->model);
@@ -151,7 +151,7 @@ static void red_amounts_are_compared(void **state)
 static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
 {
     (void)state;
-    static struct stage baseline;
+    static struct frame_context baseline;
     struct lab *early = lab_at(CONNECTIONS, 2, AT_MID_RUN),
                *late = lab_at(CONNECTIONS, 2, AT_RESULT);
     char change[64];
@@ -174,7 +174,7 @@ static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
 static void an_option_is_drawn_on_the_picture_of_no_change(void **state)
 {
     (void)state;
-    static struct stage baseline;
+    static struct frame_context baseline;
     struct lab *plain = lab_at(PLUG, 0, AT_RESULT), *logged = lab_at(LOG, SLOW_DISK, AT_RESULT);
     flow_stage(&baseline, &plain->model);
     picture_draw_compared(current_stage(logged), &baseline, 0, &canvas, canvas_open(&large));
@@ -191,11 +191,11 @@ static void cases_that_look_alike_are_drawn_once(void **state)
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_GUESS);
-    struct stage *stage = current_stage(lab);
-    stage_init_comparison(stage);
-    assert_int_equal(stage->sides, 2);
-    assert_true(picture_cases_look_alike(stage));
-    assert_int_equal(picture_draw_guess(stage, &canvas, canvas_open(&large)), 5);
+    struct frame_context *frame = current_stage(lab);
+    frame_context_init_comparison(frame);
+    assert_int_equal(frame->sides, 2);
+    assert_true(picture_cases_look_alike(frame));
+    assert_int_equal(picture_draw_guess(frame, &canvas, canvas_open(&large)), 5);
     assert_int_equal(row_of("order app"), 0);
     assert_null(cell_of("acknowledged"));
     reach(lab, 1, 0, AT_RESULT);
@@ -215,7 +215,7 @@ static void a_master_that_restarted_empty_says_so(void **state)
     int resyncing = 0;
     for (uint64_t ms = flow_of(&lab->model)->fault_ns / MS_NS; ms < 28000; ms += 250) {
         run_to(lab, ms);
-        const struct part *master = stage_store(current_stage(lab), 0);
+        const struct part *master = frame_context_store(current_stage(lab), 0);
         if (!master->up || !master->stopped_ns)
             continue;
         assert_omits(lab, "initial sync");
