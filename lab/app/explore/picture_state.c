@@ -1,4 +1,4 @@
-/* Describes the live run's present frame to the picture. */
+/* Fills in the state from which Explore's picture is drawn, using the selected row's snapshot. */
 #include "lab/app/explore/live/charts.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"

@@ -38,8 +38,8 @@ void chat_read(struct chat *chat, const char *bytes, size_t count, const char *c
 bool chat_is_pasted(const char *bytes, size_t count);
 
 bool chat_is_small_talk(const char *text); /* For example, "ㅋㅋ", "ok" or a smiley. */
-/* Returns 2 if the names are equal apart from case and spaces, 1 if one contains the other (김민수,
- * 민수), and 0 otherwise. */
+/* Returns 2 if the names are not empty and are equal apart from ASCII case and spaces, 1 if both
+ * have at least 3 bytes and one contains the other (김민수, 민수), and 0 otherwise. */
 int chat_names_alike(const char *one, const char *other);
 
 /* chat_answer extracts the answer from a message: "한 4만?" gives "4만", and "about 2 s" gives "2

@@ -1,5 +1,5 @@
 /*
- * How many chat users a server can hold for good, fast enough for a table on the screen.
+ * How many chat users a server can sustain, quickly enough for an interactive table.
  *
  * A trial connects a number of users in silence, lets them chat, and judges the run by the goals of
  * `outage limit` (goals.h). It is shorter than a soak, so it also requires spare capacity in every

@@ -31,7 +31,7 @@ struct tradeoffs_report {
 
 /* --- The runs (cells.c) ----------------------------------------------------------------------- */
 
-/* Makes the cells the rows that Explore computes. */
+/* Queues the run of each cell for computation, in place of the rows of the live table. */
 void tradeoffs_request_rows(struct explore *explore);
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,
                            enum language language);

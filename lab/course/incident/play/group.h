@@ -25,7 +25,8 @@ const char *oncall_role_person(const struct oncall *oncall, enum oncall_role rol
 /* --- Chat lines (chat_commands.c) ------------------------------------------------------------- */
 
 enum oncall_line { ONCALL_LINE_TALK, ONCALL_LINE_NOTE, ONCALL_LINE_BET, ONCALL_LINE_COMMAND };
-/* Classifies a chat line. A line without an author is a command, as if it were typed. */
+/* Classifies a chat line. A line without an author is a command, as if it were typed,
+ * unless it starts with `#` or is a graph number. */
 enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *who,
                                       const char *text);
 /* Queues a chat line. Returns false if the queue is full. */

@@ -27,7 +27,7 @@ struct nights {
 
 struct nights *oncall_nights(struct oncall *oncall);
 uint64_t oncall_seed(const struct oncall *oncall);
-/* The following functions require the comparison to be complete. */
+/* Call the following functions only after the retrospective has finished its runs. */
 void night_line_add(struct oncall *oncall, struct text *to);
 /* Parses the first result line in the text. If it is rejected, returns false and writes the
  * reason to `why`. */
