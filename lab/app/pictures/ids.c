@@ -85,31 +85,31 @@ static void id_marks_draw(struct canvas *canvas, const struct id_plot *plot, enu
                      id_looks[id_class].part, NULL);
 }
 
-static void id_axes_draw(struct frame_context *frame, struct canvas *canvas,
+static void id_axes_draw(struct frame_context *stage, struct canvas *canvas,
                          const struct id_plot *plot)
 {
     const struct rect area = plot->area;
     const int bottom = area.row + area.rows;
     const bool numbered = plot->max <= ID_MAX_LABEL && plot->min >= -ID_MAX_LABEL / 10;
-    const char *top = numbered ? frame_context_count(frame, plot->max) : SAY("higher", "큰 값");
+    const char *top = numbered ? frame_context_count(stage, plot->max) : SAY("higher", "큰 값");
     for (int row = area.row; row < bottom; row++)
         ui_text(canvas, row, area.column - 1, 0, STYLE_LINE, "│");
     ui_right(canvas, area.row, area.column - 1, STYLE_MUTED, top);
     if (area.rows > 1 && plot->min < plot->max)
         ui_right(canvas, bottom - 1, area.column - 1, STYLE_MUTED,
-                 numbered ? frame_context_count(frame, plot->min) : SAY("lower", "작은 값"));
+                 numbered ? frame_context_count(stage, plot->min) : SAY("lower", "작은 값"));
     /* The run of Guess is a loop, so its times mean nothing. */
-    if (bottom == canvas->rows || frame->open)
+    if (bottom == canvas->rows || stage->open)
         return;
     char start[32];
     char end[32];
-    ui_format_time(start, sizeof start, plot->ids->start_ns, frame->model->language);
-    ui_format_time(end, sizeof end, plot->ids->end_ns, frame->model->language);
+    ui_format_time(start, sizeof start, plot->ids->start_ns, stage->model->language);
+    ui_format_time(end, sizeof end, plot->ids->end_ns, stage->model->language);
     if (ui_width(start) + ui_width(end) + 4 > area.columns)
         return;
     ui_printf(canvas, bottom, area.column, 0, STYLE_MUTED, " %s ", start);
     ui_right(canvas, bottom, area.column + area.columns, STYLE_MUTED,
-             frame_context_print(frame, " %s", end));
+             frame_context_print(stage, " %s", end));
 }
 
 /* A request that fails before its insert leaves no mark in the plot, so the axis shows it. */
@@ -149,7 +149,7 @@ static bool latest_ids_have_class(const struct look_ids *ids, int id_class)
 }
 
 /* The worst class comes first, because a narrow legend loses its end.  Returns the next column. */
-static int id_legend_draw(struct frame_context *frame, struct canvas *canvas,
+static int id_legend_draw(struct frame_context *stage, struct canvas *canvas,
                           const struct look_ids *ids, int column)
 {
     const char *const names[ID_CLASSES] = {
@@ -158,25 +158,25 @@ static int id_legend_draw(struct frame_context *frame, struct canvas *canvas,
     const bool has_marks = ids->source_count == 1 && ids_have_disorder(ids);
     for (int i = ID_CLASSES - 1; i >= (has_marks ? ID_IN_ORDER : ID_OUT_OF_ORDER); i--) {
         const bool has_scrolled_away =
-            frame->exploring && ids->source_count > 1 && !latest_ids_have_class(ids, i);
+            stage->exploring && ids->source_count > 1 && !latest_ids_have_class(ids, i);
         if (ids->counts[i] == 0 || has_scrolled_away)
             continue;
         /* A count of only some inserts would contradict the metrics or Explore's table. */
         const char *count =
-            ids->start_ns == 0 && i != ID_IN_ORDER && !frame->exploring
-                ? frame_context_print(frame, " %s",
-                                      styled_count(frame, ids->counts[i], id_looks[i].style))
+            ids->start_ns == 0 && i != ID_IN_ORDER && !stage->exploring
+                ? frame_context_print(stage, " %s",
+                                      styled_count(stage, ids->counts[i], id_looks[i].style))
                 : "";
         column = id_legend_add(
             canvas, column,
-            frame_context_print(frame, UI_STYLED("%s") " %s%s", UI_LETTER(id_looks[i].style),
+            frame_context_print(stage, UI_STYLED("%s") " %s%s", UI_LETTER(id_looks[i].style),
                                 ids->source_count > 1 ? id_looks[i].prefix : id_looks[i].mark,
                                 names[i], count));
     }
     return column;
 }
 
-static void id_plot_draw(struct frame_context *frame, struct canvas *canvas,
+static void id_plot_draw(struct frame_context *stage, struct canvas *canvas,
                          const struct look *look)
 {
     const struct look_ids *ids = &look->ids;
@@ -189,11 +189,11 @@ static void id_plot_draw(struct frame_context *frame, struct canvas *canvas,
     if (failed > 0)
         column = id_legend_add(canvas, column,
                                PRINT(UI_BAD("━") " failed %s", UI_BAD("━") " 실패 %s",
-                                     styled_count(frame, failed, STYLE_BAD)));
-    column = id_legend_draw(frame, canvas, ids, column);
+                                     styled_count(stage, failed, STYLE_BAD)));
+    column = id_legend_draw(stage, canvas, ids, column);
     if (has_disorder)
         column = id_legend_add(canvas, column, SAY("╌ highest so far", "╌ 지금까지의 최댓값"));
-    const char *label = frame->label ? frame->label(frame->model, ids->table) : NULL;
+    const char *label = stage->label ? stage->label(stage->model, ids->table) : NULL;
     ui_right(canvas, 0, canvas->columns, STYLE_MUTED,
              UI_FIT(canvas->columns - column,
                     PRINT("%s over time", "시간에 따른 %s", label ? label : SAY("IDs", "ID"))));
@@ -208,7 +208,7 @@ static void id_plot_draw(struct frame_context *frame, struct canvas *canvas,
     ui_repeat(canvas, bottom, plot.area.column, plot.area.columns, STYLE_LINE, "─");
     if (failed > 0)
         id_failures_draw(canvas, &plot, look);
-    id_axes_draw(frame, canvas, &plot);
+    id_axes_draw(stage, canvas, &plot);
     if (has_disorder)
         id_highest_draw(canvas, &plot, look->now_ns);
     for (int i = 0; i < ID_CLASSES; i++)
@@ -224,19 +224,19 @@ static bool ids_are_requested(const struct look *look)
     return false;
 }
 
-static void ids_draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void ids_draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *look = stage->looks[side];
     const struct look_ids *ids = &look->ids;
     /* Before a guess, only IDs that simply rise are shown, because they reveal nothing. */
     const bool is_plain =
         (ids->counts[ID_IN_ORDER] != 0 || ids_are_requested(look)) && !ids_have_disorder(ids);
-    if (ids->source_count == 0 || (frame->open && !is_plain)) {
-        picture_map.draw(frame, side, canvas);
+    if (ids->source_count == 0 || (stage->open && !is_plain)) {
+        picture_map.draw(stage, side, canvas);
     } else if (ids->source_count == 1) {
-        id_plot_draw(frame, canvas, look);
+        id_plot_draw(stage, canvas, look);
     } else {
-        draw_latest_generated_ids(frame, side, canvas, id_legend_draw(frame, canvas, ids, 0));
+        draw_latest_generated_ids(stage, side, canvas, id_legend_draw(stage, canvas, ids, 0));
     }
 }
 

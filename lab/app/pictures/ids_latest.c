@@ -27,66 +27,66 @@ struct id_lanes {
     int start, end;  /* The IDs are drawn between these columns. */
 };
 
-const char *format_generated_id(struct frame_context *frame, const struct look_ids *ids,
+const char *format_generated_id(struct frame_context *stage, const struct look_ids *ids,
                                 int64_t key)
 {
     if (!ids->is_snowflake || key < 0)
-        return frame_context_print(frame, "%" PRId64, key);
-    return frame_context_print(frame, "%" PRId64 "-%" PRId64 "-%" PRId64, key / SNOWFLAKE_TIME_UNIT,
+        return frame_context_print(stage, "%" PRId64, key);
+    return frame_context_print(stage, "%" PRId64 "-%" PRId64 "-%" PRId64, key / SNOWFLAKE_TIME_UNIT,
                                key % SNOWFLAKE_TIME_UNIT / SNOWFLAKE_WORKER_UNIT,
                                key % SNOWFLAKE_WORKER_UNIT);
 }
 
-static const char *get_id_counter_state(const struct frame_context *frame, unsigned side)
+static const char *get_id_counter_state(const struct frame_context *stage, unsigned side)
 {
-    const struct look *look = frame->looks[side];
-    return frame_context_state(frame, side, look_part_id(look, look->ids.counter));
+    const struct look *look = stage->looks[side];
+    return frame_context_state(stage, side, look_part_id(look, look->ids.counter));
 }
 
 /* The Why step would turn boxes into rows without their IDs, so it gets no boxes. */
-static bool should_draw_boxes_around_id_generators(const struct frame_context *frame, unsigned side,
+static bool should_draw_boxes_around_id_generators(const struct frame_context *stage, unsigned side,
                                                    const struct canvas *canvas)
 {
-    return (!frame->bare || frame->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
+    return (!stage->bare || stage->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
            canvas->rows >
-               (int)frame->looks[side]->ids.source_count * ID_LANE_ROWS + frame->exploring;
+               (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS + stage->exploring;
 }
 
 /* Without boxes, Explore has a row for the legend, the counter, each database and the failures. */
-static bool has_id_counter_row(const struct frame_context *frame, unsigned side,
+static bool has_id_counter_row(const struct frame_context *stage, unsigned side,
                                const struct canvas *canvas)
 {
-    const struct look *look = frame->looks[side];
-    return frame->exploring && look_part_id(look, look->ids.counter) &&
+    const struct look *look = stage->looks[side];
+    return stage->exploring && look_part_id(look, look->ids.counter) &&
            canvas->rows >= (int)look->ids.source_count + 3;
 }
 
 /* Returns NULL unless Explore knows the counter's value. */
-static const char *format_id_counter_value(struct frame_context *frame, unsigned side)
+static const char *format_id_counter_value(struct frame_context *stage, unsigned side)
 {
-    const struct look *look = frame->looks[side];
-    if (!frame->exploring || get_id_counter_state(frame, side))
+    const struct look *look = stage->looks[side];
+    if (!stage->exploring || get_id_counter_state(stage, side))
         return NULL;
     for (const struct code_fact *fact = look->code.facts;
          fact < look->code.facts + look->code.fact_count; fact++)
         if (fact->kind == FACT_KEY && fact->keeper == look->ids.counter && fact->known)
-            return frame_context_amount(frame, STYLE_STRONG, fact->value, "now at %s",
+            return frame_context_amount(stage, STYLE_STRONG, fact->value, "now at %s",
                                         "현재 값 %s");
     return NULL;
 }
 
-static const char *format_id_list_caption(struct frame_context *frame, unsigned side,
+static const char *format_id_list_caption(struct frame_context *stage, unsigned side,
                                           const struct canvas *canvas, int columns)
 {
-    const struct look *look = frame->looks[side];
-    const char *state = get_id_counter_state(frame, side);
+    const struct look *look = stage->looks[side];
+    const char *state = get_id_counter_state(stage, side);
     /* Without boxes, nothing else shows that the counter is down. */
-    if (state && !should_draw_boxes_around_id_generators(frame, side, canvas) &&
-        !has_id_counter_row(frame, side, canvas))
+    if (state && !should_draw_boxes_around_id_generators(stage, side, canvas) &&
+        !has_id_counter_row(stage, side, canvas))
         return UI_FIT(columns,
-                      frame_context_print(frame, UI_BAD_BOLD("%s %s"),
+                      frame_context_print(stage, UI_BAD_BOLD("%s %s"),
                                           look_part_id(look, look->ids.counter)->name, state));
-    if (frame->open)
+    if (stage->open)
         return "";
     if (look->ids.is_snowflake)
         return UI_FIT(
@@ -98,12 +98,12 @@ static const char *format_id_list_caption(struct frame_context *frame, unsigned 
 }
 
 /* Draws the shared counter left of the lanes, with a wire to each of them. */
-static void draw_shared_id_counter(struct frame_context *frame, unsigned side,
+static void draw_shared_id_counter(struct frame_context *stage, unsigned side,
                                    struct canvas *canvas, const struct id_lanes *lanes)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *look = stage->looks[side];
     const struct part *counter = look_part_id(look, look->ids.counter);
-    const char *state = get_id_counter_state(frame, side);
+    const char *state = get_id_counter_state(stage, side);
     const int top = lanes->rows[0] - 1;
     const int bottom = lanes->rows[look->ids.source_count - 1] + 2;
     ui_box(canvas, (struct rect){top, 0, bottom - top, ID_COUNTER_COLUMNS},
@@ -112,9 +112,9 @@ static void draw_shared_id_counter(struct frame_context *frame, unsigned side,
                             .state = state,
                             .border = state ? STYLE_BAD : STYLE_TEXT,
                             .lines = {SAY("shared counter", "공용 카운터"),
-                                      format_id_counter_value(frame, side)}});
+                                      format_id_counter_value(stage, side)}});
     struct ui_wire wire = {.state = look->ids.counts_rarely ? WIRE_STILL : WIRE_FLOWING,
-                           .beat = frame->beat};
+                           .beat = stage->beat};
     if (state)
         wire.state = look->status.failing ? WIRE_FAILING : WIRE_UNUSED;
     for (uint32_t i = 0; i < look->ids.source_count; i++)
@@ -122,29 +122,29 @@ static void draw_shared_id_counter(struct frame_context *frame, unsigned side,
 }
 
 /* The sources were found from the route's last line upwards, so the last one is drawn first. */
-static struct id_lanes draw_database_lanes(struct frame_context *frame, unsigned side,
+static struct id_lanes draw_database_lanes(struct frame_context *stage, unsigned side,
                                            struct canvas *canvas)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *look = stage->looks[side];
     const int count = (int)look->ids.source_count;
-    const bool boxed = should_draw_boxes_around_id_generators(frame, side, canvas);
+    const bool boxed = should_draw_boxes_around_id_generators(stage, side, canvas);
     const bool has_counter = boxed && look_part_id(look, look->ids.counter);
     const int left = has_counter ? ID_COUNTER_COLUMNS + ID_COUNTER_WIRE_COLUMNS : 0;
     const int pitch = boxed ? ID_LANE_ROWS : 1;
-    const int top = 1 + (canvas->rows > 1 + count * pitch + frame->exploring);
+    const int top = 1 + (canvas->rows > 1 + count * pitch + stage->exploring);
     struct id_lanes lanes = {.start = boxed ? left + 2 : 0, .end = canvas->columns - 2 * boxed};
     for (int i = 0; i < count; i++) {
         const struct part *database = look_part_id(look, look->ids.databases[count - 1 - i]);
         const char *name = database ? database->name : "";
-        const char *state = frame_context_state(frame, side, database);
+        const char *state = frame_context_state(stage, side, database);
         const struct rect area = {top + (i * pitch), left, pitch, canvas->columns - left};
         lanes.rows[i] = area.row + boxed;
-        if (frame->exploring)
+        if (stage->exploring)
             ui_parts_add(canvas, area, NULL, name);
         if (boxed)
             ui_box(canvas, area,
                    &(struct ui_box){.title = name,
-                                    .tag = frame->open ? NULL : SAY("database", "DB"),
+                                    .tag = stage->open ? NULL : SAY("database", "DB"),
                                     .state = state,
                                     .border = state ? STYLE_BAD : STYLE_TEXT});
         else
@@ -153,15 +153,15 @@ static struct id_lanes draw_database_lanes(struct frame_context *frame, unsigned
                                                          state ? STYLE_BAD : STYLE_STRONG, name));
     }
     if (has_counter)
-        draw_shared_id_counter(frame, side, canvas, &lanes);
-    if (!boxed && has_id_counter_row(frame, side, canvas)) {
+        draw_shared_id_counter(stage, side, canvas, &lanes);
+    if (!boxed && has_id_counter_row(stage, side, canvas)) {
         const struct part *counter = look_part_id(look, look->ids.counter);
         const int column = shape_draw_component_label(
-            frame, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
+            stage, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
         ui_text(canvas, 1, column, 0, STYLE_MUTED,
-                UI_FIT(canvas->columns - column, format_id_counter_value(frame, side)));
+                UI_FIT(canvas->columns - column, format_id_counter_value(stage, side)));
     }
-    if (frame->exploring && top + count * pitch < canvas->rows)
+    if (stage->exploring && top + count * pitch < canvas->rows)
         lanes.failure_row = top + count * pitch;
     return lanes;
 }
@@ -181,7 +181,7 @@ static int64_t count_failures_before(const struct look *look, uint64_t time_ns)
 }
 
 /* Draws a mark for each failed request leftwards from `end`, and returns the new end. */
-static int draw_failed_orders(struct frame_context *frame, struct canvas *canvas,
+static int draw_failed_orders(struct frame_context *stage, struct canvas *canvas,
                               const struct id_lanes *lanes, int end, int64_t count)
 {
     const char *label = SAY("failed", "실패");
@@ -195,29 +195,29 @@ static int draw_failed_orders(struct frame_context *frame, struct canvas *canvas
     return end;
 }
 
-void draw_latest_generated_ids(struct frame_context *frame, unsigned side, struct canvas *canvas,
+void draw_latest_generated_ids(struct frame_context *stage, unsigned side, struct canvas *canvas,
                                int legend_end)
 {
-    const struct look_ids *ids = &frame->looks[side]->ids;
+    const struct look_ids *ids = &stage->looks[side]->ids;
     assert(ids->source_count > 1 && ids->source_count <= IDS_MAX_SOURCES);
-    const struct id_lanes lanes = draw_database_lanes(frame, side, canvas);
+    const struct id_lanes lanes = draw_database_lanes(stage, side, canvas);
     const int last = (int)ids->source_count - 1;
     int starts[ID_CLASSES] = {0};
     int end = lanes.end;
-    int64_t failures = frame->looks[side]->status.values[STATUS_FAILURES];
+    int64_t failures = stage->looks[side]->status.values[STATUS_FAILURES];
     int lane_ends[IDS_MAX_SOURCES] = {end, end, end};
     /* Long IDs in different lanes overlap, so that a narrow list still has several of them. */
     const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_WANTED_COUNT);
     ui_right(canvas, 0, canvas->columns, STYLE_MUTED,
-             format_id_list_caption(frame, side, canvas, canvas->columns - legend_end));
+             format_id_list_caption(stage, side, canvas, canvas->columns - legend_end));
     for (int i = IDS_LATEST - 1; i >= 0 && ids->latest[i].present; i--) {
         const struct id_sample *id = &ids->latest[i];
         const struct id_look *look = &id_looks[id->id_class];
-        const char *text = frame_context_print(frame, "%s%s", look->prefix,
-                                               format_generated_id(frame, ids, id->key));
+        const char *text = frame_context_print(stage, "%s%s", look->prefix,
+                                               format_generated_id(stage, ids, id->key));
         if (lanes.failure_row) {
-            const int64_t earlier = count_failures_before(frame->looks[side], id->time_ns);
-            end = draw_failed_orders(frame, canvas, &lanes, end, failures - earlier);
+            const int64_t earlier = count_failures_before(stage->looks[side], id->time_ns);
+            end = draw_failed_orders(stage, canvas, &lanes, end, failures - earlier);
             failures = earlier;
         }
         end = ui_min(end, lane_ends[id->source]);

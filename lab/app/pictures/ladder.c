@@ -162,24 +162,24 @@ static void packet_draw(struct canvas *canvas, struct rect line, const struct pa
     }
 }
 
-static const char *clock_text(struct frame_context *frame, uint64_t time_ns)
+static const char *clock_text(struct frame_context *stage, uint64_t time_ns)
 {
     return PRINT("%.2f s", "%.2f초", (double)time_ns / SECOND_NS);
 }
 
 /* On a reused connection, the times on the clock show which packet came first. */
-static const char *reuse_note(struct frame_context *frame, const struct ladder_segment *segment,
+static const char *reuse_note(struct frame_context *stage, const struct ladder_segment *segment,
                               int columns)
 {
     bool sent = segment->wire.opener;
-    const char *time = clock_text(frame, sent ? segment->wire.time_ns : segment->settled_ns);
+    const char *time = clock_text(stage, sent ? segment->wire.time_ns : segment->settled_ns);
     return sent ? UI_FIT(columns, PRINT("sent at %s", "%s 전송", time), time)
                 : UI_FIT(columns, PRINT("FIN arrives at %s", "%s FIN 수신", time),
                          PRINT("got FIN %s", "%s 수신", time), time);
 }
 
 /* Returns the note beside a packet on the app's side: when the app sent or received it. */
-static const char *app_note(struct frame_context *frame, const struct exchange *exchange,
+static const char *app_note(struct frame_context *stage, const struct exchange *exchange,
                             const struct packet *packet, int columns)
 {
     const struct ladder_segment *segment = packet->segment;
@@ -187,46 +187,46 @@ static const char *app_note(struct frame_context *frame, const struct exchange *
         return "";
     if (exchange->request && !exchange->response && (segment->wire.flags & WIRE_FIN))
         return !segment->wire.opener
-                   ? exchange->connects ? "" : reuse_note(frame, segment, columns)
+                   ? exchange->connects ? "" : reuse_note(stage, segment, columns)
                    : UI_FIT(columns,
                             SAY(UI_BAD("closes, GET fails"), UI_BAD("연결 종료, 요청 실패")),
                             SAY(UI_BAD("request fails"), UI_BAD("요청 실패")),
                             SAY(UI_BAD("fails"), UI_BAD("실패")));
     if (!exchange->connects && segment != exchange->response)
-        return segment == exchange->request ? reuse_note(frame, segment, columns) : "";
+        return segment == exchange->request ? reuse_note(stage, segment, columns) : "";
     uint64_t at_ns = segment->wire.opener ? segment->wire.time_ns : segment->settled_ns;
     const char *time = frame_context_print(
-        frame, "%s ms",
-        frame_context_count(frame, (int64_t)((at_ns - exchange->start_ns) / MS_NS)));
+        stage, "%s ms",
+        frame_context_count(stage, (int64_t)((at_ns - exchange->start_ns) / MS_NS)));
     if (segment == exchange->response && !exchange->connects) /* The other notes are clock times. */
         return UI_FIT(columns, PRINT(UI_GOOD("%s later"), UI_GOOD("%s 뒤 응답"), time),
-                      frame_context_print(frame, UI_GOOD("+%s"), time));
+                      frame_context_print(stage, UI_GOOD("+%s"), time));
     if (segment == exchange->response)
         return UI_FIT(columns, PRINT(UI_GOOD("response at %s"), UI_GOOD("응답 도착 %s"), time),
-                      frame_context_print(frame, UI_GOOD("%s"), time));
+                      frame_context_print(stage, UI_GOOD("%s"), time));
     if ((segment->wire.flags & WIRE_SYN) && !segment->wire.opener)
         return UI_FIT(columns, PRINT("connected at %s", "연결 완료 %s", time), time);
     return UI_FIT(columns, time);
 }
 
-static const char *server_note(struct frame_context *frame, const struct exchange *exchange,
+static const char *server_note(struct frame_context *stage, const struct exchange *exchange,
                                const struct packet *packet, int columns)
 {
     const struct wire_segment *wire = &packet->segment->wire;
     if (packet->segment == exchange->request && is_too_late(exchange))
         return UI_FIT(columns,
                       PRINT(UI_BAD("too late at %s"), UI_BAD("%s 도착, 이미 닫힘"),
-                            clock_text(frame, packet->segment->settled_ns)),
+                            clock_text(stage, packet->segment->settled_ns)),
                       SAY(UI_BAD("already closed"), UI_BAD("이미 닫힌 소켓")),
                       SAY(UI_BAD("closed"), UI_BAD("닫힘")));
     if (!wire->opener && (wire->flags & WIRE_FIN) && !exchange->response)
         return UI_FIT(
             columns,
             PRINT(UI_WARN("idle timeout at %s"), UI_WARN("%s 유휴 타임아웃"),
-                  clock_text(frame, wire->time_ns)),
-            PRINT(UI_WARN("closes at %s"), UI_WARN("%s 종료"), clock_text(frame, wire->time_ns)),
+                  clock_text(stage, wire->time_ns)),
+            PRINT(UI_WARN("closes at %s"), UI_WARN("%s 종료"), clock_text(stage, wire->time_ns)),
             SAY(UI_WARN("idle timeout"), UI_WARN("유휴 타임아웃")),
-            PRINT(UI_WARN("FIN %s"), UI_WARN("%s FIN"), clock_text(frame, wire->time_ns)));
+            PRINT(UI_WARN("FIN %s"), UI_WARN("%s FIN"), clock_text(stage, wire->time_ns)));
     if (is_lost(packet->segment))
         return UI_FIT(columns, SAY(UI_BAD("lost"), UI_BAD("손실")));
     if (wire->opener && (wire->flags & WIRE_SYN))
@@ -238,7 +238,7 @@ static const char *server_note(struct frame_context *frame, const struct exchang
     return "";
 }
 
-static void idle_timer_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void idle_timer_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                             const char *label, int64_t idle_ns, int64_t limit_ns)
 {
     idle_ns = idle_ns < 0 ? 0 : idle_ns < limit_ns ? idle_ns : limit_ns;
@@ -251,35 +251,35 @@ static void idle_timer_draw(struct frame_context *frame, struct canvas *canvas, 
 }
 
 /* The server's timer starts when the response leaves, and the app's when it arrives. */
-static void idle_timers_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
+static void idle_timers_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                              const struct endpoints *ends, const struct ladder_segment *response)
 {
     uint64_t now_ns = ends->look->now_ns;
     int half = (canvas->columns - (canvas->columns < 60 ? 2 : 6)) / 2, row = canvas->rows - 1;
     bool wide = half >= 34;
-    idle_timer_draw(frame, canvas, (struct rect){row, 0, 1, half},
+    idle_timer_draw(stage, canvas, (struct rect){row, 0, 1, half},
                     wide ? SAY("app waits", "앱 대기") : SAY("app", "앱"),
                     has_arrived(response) ? (int64_t)(now_ns - response->settled_ns) : 0,
-                    frame_context_setting(frame, side, ends->client, "think"));
+                    frame_context_setting(stage, side, ends->client, "think"));
     if (look_setting(ends->look, ends->server, "keepalive_timeout") == UINT64_MAX)
         return;
-    idle_timer_draw(frame, canvas, (struct rect){row, canvas->columns - half, 1, half},
+    idle_timer_draw(stage, canvas, (struct rect){row, canvas->columns - half, 1, half},
                     wide ? SAY("server idle", "서버 유휴") : SAY("server", "서버"),
                     (int64_t)(now_ns - response->wire.time_ns),
-                    frame_context_setting(frame, side, ends->server, "keepalive_timeout"));
+                    frame_context_setting(stage, side, ends->server, "keepalive_timeout"));
 }
 
 /* With few rows the two names move from above the lifelines to the canvas's edges. */
-static void lifelines_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
+static void lifelines_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                            const struct endpoints *ends, struct rect area)
 {
     int left = area.column - 1, right = area.column + area.columns;
-    const char *app = SAY("app", "앱"), *state = frame_context_state(frame, side, ends->server);
+    const char *app = SAY("app", "앱"), *state = frame_context_state(stage, side, ends->server);
     const char *server = SAY("server", "서버");
     server =
         UI_FIT(canvas->columns - right - 1,
-               state ? frame_context_print(frame, "%s " UI_BAD_BOLD("%s"), server, state) : server,
-               frame_context_print(frame, UI_BAD_BOLD("%s"), server));
+               state ? frame_context_print(stage, "%s " UI_BAD_BOLD("%s"), server, state) : server,
+               frame_context_print(stage, UI_BAD_BOLD("%s"), server));
     for (int row = area.row; row < area.row + area.rows; row++) {
         ui_text(canvas, row, left, 0, STYLE_LINE, "│");
         ui_text(canvas, row, right, 0, state ? STYLE_BAD : STYLE_LINE, "│");
@@ -304,34 +304,34 @@ static const char *packet_part(const struct exchange *exchange, const struct pac
     return segment->wire.flags & WIRE_SYN ? "handshake" : NULL;
 }
 
-static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
-    if (frame->exploring && packet_ladder_draw_first_request(frame, canvas))
+    if (stage->exploring && packet_ladder_draw_first_request(stage, canvas))
         return;
     struct endpoints ends;
-    if (!endpoints_or_default(frame, side, canvas, &ends))
+    if (!endpoints_or_default(stage, side, canvas, &ends))
         return;
-    if (frame->open) {
+    if (stage->open) {
         endpoints_draw_question(
-            frame, side, canvas, &ends,
-            frame->now.question && !look_setting(ends.look, ends.client, "think")
+            stage, side, canvas, &ends,
+            stage->now.question && !look_setting(ends.look, ends.client, "think")
                 ? SAY("response after " UI_HIDDEN " ms", "응답까지 " UI_HIDDEN " ms")
                 : SAY("next request: " UI_HIDDEN, "다음 요청: " UI_HIDDEN));
         return;
     }
-    struct exchange exchange = exchange_read(endpoints_capture(frame, side));
+    struct exchange exchange = exchange_read(endpoints_capture(stage, side));
     bool idles = exchange.response && look_setting(ends.look, ends.client, "think") > 0;
     int margin = ui_max(canvas->columns / 4 + 2, 9), top = canvas->rows >= 5;
     struct rect area = {top, margin, canvas->rows - top - (idles ? 1 + (canvas->rows >= 6) : 0),
                         canvas->columns - 2 * margin};
-    if (frame->bare && !idles) /* The callouts need the rows that no packet uses. */
+    if (stage->bare && !idles) /* The callouts need the rows that no packet uses. */
         area.rows = ui_min(area.rows, ui_max(1, exchange.count));
     if (area.columns < 8 || area.rows < 1) {
         area = (struct rect){0, 0, canvas->rows, canvas->columns};
     } else {
-        lifelines_draw(frame, side, canvas, &ends, area);
+        lifelines_draw(stage, side, canvas, &ends, area);
         if (idles)
-            idle_timers_draw(frame, side, canvas, &ends, exchange.response);
+            idle_timers_draw(stage, side, canvas, &ends, exchange.response);
     }
     struct exchange shown = exchange;
     exchange_fit(&shown, area.rows);
@@ -340,7 +340,7 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
         struct packet *packet = &shown.packets[i];
         /* The handshake's last ACK leaves with the first data, so they can share a row. */
         if (i && (packet[-1].segment->wire.flags & WIRE_SYN) && packet->segment->wire.length)
-            packet->name = frame_context_print(frame, "ACK, %s", packet->name);
+            packet->name = frame_context_print(stage, "ACK, %s", packet->name);
         /* A request and a FIN that cross share two rows, so time runs down on both sides. */
         bool crosses = crossing >= 0 && (i == crossing || i == crossing + 1);
         if (crosses && !strcmp(packet->name, "GET /"))
@@ -359,19 +359,19 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
         ui_parts_add(canvas, (struct rect){row, area.column, 1 + crosses, area.columns},
                      packet_part(&exchange, packet), NULL);
         ui_right(canvas, app_row, area.column - 2, STYLE_MUTED,
-                 app_note(frame, &exchange, packet, app_row ? room : room - 4));
+                 app_note(stage, &exchange, packet, app_row ? room : room - 4));
         ui_text(canvas, server_row, area.column + area.columns + 2, 0, STYLE_MUTED,
-                server_note(frame, &exchange, packet, server_row ? room : room - 9));
+                server_note(stage, &exchange, packet, server_row ? room : room - 9));
     }
 }
 
 /* A latency counts up while the first request waits.  A choice is about requests that fail. */
-static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
 {
     struct endpoints ends;
-    if (!endpoints_find(frame->looks[side], &ends))
+    if (!endpoints_find(stage->looks[side], &ends))
         return false;
-    if (frame->now.question->form == QUESTION_CHOICE) {
+    if (stage->now.question->form == QUESTION_CHOICE) {
         int64_t failed = look_number(ends.look, ends.client, "failed");
         *tally = (struct tally){
             .known = true,
@@ -380,12 +380,12 @@ static bool count(struct frame_context *frame, unsigned side, struct tally *tall
             .style = failed ? STYLE_BAD : STYLE_FLOW};
         return true;
     }
-    if (!stage_asks_for(frame, "latency_mean", METRIC_NOW) ||
+    if (!stage_asks_for(stage, "latency_mean", METRIC_NOW) ||
         look_number(ends.look, ends.client, "acked"))
         return false;
     *tally =
         (struct tally){.known = true,
-                       .number = question_time(frame, look_number(ends.look, ends.client, "waits")),
+                       .number = question_time(stage, look_number(ends.look, ends.client, "waits")),
                        .words = SAY("ms waiting", "ms째 대기"),
                        .style = STYLE_WARN,
                        .provisional = true};

@@ -22,7 +22,7 @@ struct road {
     bool on_server;   /* The legend describes the phone, so the marks on the server are neutral. */
 };
 
-static void road_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void road_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                       const struct road *road)
 {
     const struct taxi_shape *taxi = area.rows >= 3 ? &large_taxi : &small_taxi;
@@ -65,32 +65,32 @@ static bool has_given_up(const struct endpoints *ends)
            look_number(ends->look, ends->client, "connecting") == 0;
 }
 
-static const char *delay_text(struct frame_context *frame, const struct phone_snapshot *phone)
+static const char *delay_text(struct frame_context *stage, const struct phone_snapshot *phone)
 {
     uint64_t behind = phone->moves - phone->shows;
     if (!phone->answered)
         return SAY("no position yet", "아직 위치 없음");
     if (behind > 1)
         return PRINT("phone: stale for " UI_WARN("%s s"), "휴대폰: " UI_WARN("%s초") "째 갱신 지연",
-                     frame_context_seconds(frame, (int64_t)phone->behind_ns));
+                     frame_context_seconds(stage, (int64_t)phone->behind_ns));
     if (behind)
         return PRINT("phone: stale for %s ms", "휴대폰: %s ms 갱신 지연",
-                     styled_count(frame, (int64_t)(phone->behind_ns / MS_NS), STYLE_WARN));
+                     styled_count(stage, (int64_t)(phone->behind_ns / MS_NS), STYLE_WARN));
     return SAY("phone: up to date", "휴대폰: 최신 위치");
 }
 
-static const char *poll_text(struct frame_context *frame, unsigned side,
+static const char *poll_text(struct frame_context *stage, unsigned side,
                              const struct endpoints *ends)
 {
     const struct phone_snapshot *phone = &ends->look->crowd.phone;
-    const char *state = frame_context_state(frame, side, ends->server);
+    const char *state = frame_context_state(stage, side, ends->server);
     if (state)
         return PRINT("server " UI_BAD_BOLD("%s"), "서버 " UI_BAD_BOLD("%s"), state);
     if (has_given_up(ends))
         return SAY(UI_BAD("not reconnecting"), UI_BAD("재접속하지 않음"));
     if (phone->polls && phone->asks_in_ns && !phone->waits)
         return PRINT("next poll in %s s", "폴링까지 %s초",
-                     frame_context_seconds(frame, (int64_t)phone->asks_in_ns));
+                     frame_context_seconds(stage, (int64_t)phone->asks_in_ns));
     if (!phone->connected)
         return SAY("connecting", "연결 중");
     return phone->told    ? SAY("waiting for a push", "푸시 대기")
@@ -99,11 +99,11 @@ static const char *poll_text(struct frame_context *frame, unsigned side,
 }
 
 /* The last row describes this one phone, and explains the marks if there is room. */
-static void footer_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
+static void footer_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
                         const struct endpoints *ends, int column)
 {
-    const char *delay = delay_text(frame, &ends->look->crowd.phone);
-    const char *poll = poll_text(frame, side, ends);
+    const char *delay = delay_text(stage, &ends->look->crowd.phone);
+    const char *poll = poll_text(stage, side, ends);
     const char *legend =
         SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",
             UI_FLOW("●") " 표시됨  " UI_WARN("●") " 대기  " UI_BAD("○") " 건너뜀");
@@ -115,12 +115,12 @@ static void footer_draw(struct frame_context *frame, unsigned side, struct canva
             ui_text(canvas, row, column + 29, 0, STYLE_MUTED, UI_FIT(room - 29, poll));
         ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room >= 47 ? 27 : room, delay));
     }
-    if (room >= 78 && !frame->bare)
+    if (room >= 78 && !stage->bare)
         ui_right(canvas, row, canvas->columns, STYLE_MUTED, legend);
 }
 
 /* The two HTTP messages that open a WebSocket (RFC 6455), and the frames that follow them. */
-static void draw_upgrade(struct frame_context *frame, struct canvas *canvas)
+static void draw_upgrade(struct frame_context *stage, struct canvas *canvas)
 {
     const bool is_wide = canvas->columns >= 72;
     const struct {
@@ -132,7 +132,7 @@ static void draw_upgrade(struct frame_context *frame, struct canvas *canvas)
         {is_wide ? "HTTP/1.1 101 Switching Protocols" : "101 Switching Protocols",
          {WIRE_STILL, .leftward = true}},
         {is_wide ? SAY("one frame per position", "위치마다 프레임 하나") : SAY("frames", "프레임"),
-         {WIRE_FLOWING, .leftward = true, .beat = frame->beat}}};
+         {WIRE_FLOWING, .leftward = true, .beat = stage->beat}}};
     const int count = sizeof messages / sizeof *messages, step = canvas->rows > 2 * count ? 2 : 1;
     const int columns = ui_min(canvas->columns, 72), left = (canvas->columns - columns) / 2;
     ui_text(canvas, 0, left, 0, STYLE_STRONG, SAY("phone", "휴대폰"));
@@ -142,22 +142,22 @@ static void draw_upgrade(struct frame_context *frame, struct canvas *canvas)
         ui_text(canvas, row, left + columns - 3, 0, STYLE_LINE, "│");
         if (row % step)
             continue;
-        const char *label = frame_context_print(frame, " %s ", messages[row / step - 1].label);
+        const char *label = frame_context_print(stage, " %s ", messages[row / step - 1].label);
         ui_wire(canvas, row, left + 3, columns - 6, &messages[row / step - 1].wire);
         ui_center(canvas, row, left + 3, columns - 6, STYLE_TEXT, UI_FIT(columns - 8, label));
     }
 }
 
-static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct endpoints ends;
-    if (!frame->looks[side]->crowd.location || !endpoints_find(frame->looks[side], &ends)) {
-        picture_map.draw(frame, side, canvas);
+    if (!stage->looks[side]->crowd.location || !endpoints_find(stage->looks[side], &ends)) {
+        picture_map.draw(stage, side, canvas);
         return;
     }
     const struct phone_snapshot *phone = &ends.look->crowd.phone;
-    if (phone->told && frame->detail && strcmp(frame->detail, "upgrade") == 0) {
-        draw_upgrade(frame, canvas);
+    if (phone->told && stage->detail && strcmp(stage->detail, "upgrade") == 0) {
+        draw_upgrade(stage, canvas);
         return;
     }
     enum style style = has_given_up(&ends)               ? STYLE_BAD
@@ -181,22 +181,22 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
     for (int i = 0; i < 2; i++) {
         struct rect area = {i * (rows + gap), column, rows, canvas->columns - column};
         ui_text(canvas, area.row + rows / 2, 0, 0, STYLE_STRONG, labels[i]);
-        road_draw(frame, canvas, area, &roads[i]);
+        road_draw(stage, canvas, area, &roads[i]);
         ui_parts_add(canvas, (struct rect){area.row, 0, rows, canvas->columns},
                      i ? "phone" : "server", (i ? ends.client : ends.server)->name);
     }
-    if (canvas->rows > 2 * rows && !hidden && !(frame->bare && frame->sides > 1))
-        footer_draw(frame, side, canvas, &ends, wide ? column : 0);
+    if (canvas->rows > 2 * rows && !hidden && !(stage->bare && stage->sides > 1))
+        footer_draw(stage, side, canvas, &ends, wide ? column : 0);
 }
 
 /* With one case, a choice is about the share of the updates that the phones show. */
-static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
 {
     struct endpoints ends;
-    if (frame->now.question->form != QUESTION_CHOICE || !endpoints_find(frame->looks[side], &ends))
+    if (stage->now.question->form != QUESTION_CHOICE || !endpoints_find(stage->looks[side], &ends))
         return false;
-    if (frame->sides > 1)
-        return picture_traffic.count(frame, side, tally);
+    if (stage->sides > 1)
+        return picture_traffic.count(stage, side, tally);
     int64_t seen = look_number(ends.look, ends.client, "updates_seen");
     int64_t all = seen + look_number(ends.look, ends.client, "updates_missed");
     *tally = all ? (struct tally){.known = true,

@@ -88,17 +88,17 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
             UI_FIT(canvas->columns - column - total - 1, value));
 }
 
-static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct endpoints ends;
-    if (!endpoints_or_default(frame, side, canvas, &ends))
+    if (!endpoints_or_default(stage, side, canvas, &ends))
         return;
-    if (frame->open) {
-        endpoints_draw_question(frame, side, canvas, &ends,
+    if (stage->open) {
+        endpoints_draw_question(stage, side, canvas, &ends,
                                 SAY(UI_HIDDEN " ms per request", "요청당 " UI_HIDDEN " ms"));
         return;
     }
-    struct requests requests = requests_read(endpoints_capture(frame, side));
+    struct requests requests = requests_read(endpoints_capture(stage, side));
     int rows = ui_min(ui_min(requests.count, MAX_REQUESTS), canvas->rows - 1);
     const char *legend =
         PRINT(UI_WARN("%s") " handshake   " UI_FLOW("━━") " request",

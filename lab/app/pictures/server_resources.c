@@ -25,18 +25,18 @@ struct system {
 };
 
 /* Whether the question's command will make the users send messages. */
-static bool will_send(const struct frame_context *frame)
+static bool will_send(const struct frame_context *stage)
 {
-    const struct command *command = frame->now.question ? &frame->now.question->fault : NULL;
+    const struct command *command = stage->now.question ? &stage->now.question->fault : NULL;
     for (unsigned i = 0; command && i < command->count; i++)
         if (strncmp(command_word(command, i), "send=", strlen("send=")) == 0)
             return true;
     return false;
 }
 
-static bool system_find(const struct frame_context *frame, unsigned side, struct system *system)
+static bool system_find(const struct frame_context *stage, unsigned side, struct system *system)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *look = stage->looks[side];
     const struct part *users =
         look->crowd.client ? look_part_id(look, look->crowd.client) : look_user(look);
     const struct part *server = look->walls.server ? look_part_id(look, look->walls.server) : NULL;
@@ -44,7 +44,7 @@ static bool system_find(const struct frame_context *frame, unsigned side, struct
         return false;
     *system = (struct system){look, users, server,
                               !users->stays || look_setting(look, users, "send") ||
-                                  look_setting(look, server, "external") || will_send(frame)};
+                                  look_setting(look, server, "external") || will_send(stage)};
     return true;
 }
 
@@ -57,28 +57,28 @@ static bool is_out_of_memory(const struct system *system)
 /* --- The meters ------------------------------------------------------------------------------- */
 
 /* Memory is in the unit of its limit, as in -Xmx. */
-static const char *usage_text(struct frame_context *frame, const struct wall_use *use,
+static const char *usage_text(struct frame_context *stage, const struct wall_use *use,
                               bool with_limit)
 {
     if (use->unit == UNIT_PERCENT)
-        return frame_context_print(frame, "%d%%",
+        return frame_context_print(stage, "%d%%",
                                    (int)((use->used + PERCENT_ONE / 2) / PERCENT_ONE));
-    const char *used = frame_context_count(frame, (int64_t)use->used), *unit = "";
-    const char *limit = frame_context_count(frame, (int64_t)use->limit);
+    const char *used = frame_context_count(stage, (int64_t)use->used), *unit = "";
+    const char *limit = frame_context_count(stage, (int64_t)use->limit);
     if (use->unit == UNIT_SIZE) {
         bool gibibytes = use->limit >> 30;
         double size = gibibytes ? 1 << 30 : 1 << 20;
         int decimals = !gibibytes ? 0 : (double)use->used < size / 20 ? 2 : 1;
-        used = frame_context_print(frame, "%.*f", decimals, (double)use->used / size);
-        limit = frame_context_print(frame, "%.4g", (double)use->limit / size);
+        used = frame_context_print(stage, "%.*f", decimals, (double)use->used / size);
+        limit = frame_context_print(stage, "%.4g", (double)use->limit / size);
         unit = gibibytes ? " GiB" : " MiB";
     }
     return with_limit ? PRINT("%s of %s%s", "%s / %s%s", used, limit, unit)
-                      : frame_context_print(frame, "%s%s", used, unit);
+                      : frame_context_print(stage, "%s%s", used, unit);
 }
 
 /* Hidden resources have the highest priority, and nearly exhausted ones come next. */
-static int meters_collect(struct frame_context *frame, const struct system *system, int columns,
+static int meters_collect(struct frame_context *stage, const struct system *system, int columns,
                           struct ui_meter *meters, int *priorities)
 {
     const struct look *look = system->look;
@@ -114,12 +114,12 @@ static int meters_collect(struct frame_context *frame, const struct system *syst
         if (loops && !look_setting(look, system->server, "external_blocks"))
             use.used = 0;
         /* The limit would reveal how few event loops there are. */
-        hidden = hidden || (loops && frame->open);
+        hidden = hidden || (loops && stage->open);
         bool exhausted = (double)use.used >= 0.95 * (double)use.limit;
         if (resource->wall == WALL_THREADS && !system->has_requests && !exhausted && !hidden)
             continue;
-        const char *long_value = usage_text(frame, &use, wide),
-                   *short_value = usage_text(frame, &use, false);
+        const char *long_value = usage_text(stage, &use, wide),
+                   *short_value = usage_text(stage, &use, false);
         if (loops) {
             long_value = PRINT("%s blocked", "%s 블로킹", long_value);
             short_value = PRINT("%s blocked", "%s개 블로킹", short_value);
@@ -127,8 +127,8 @@ static int meters_collect(struct frame_context *frame, const struct system *syst
         priorities[count] =
             hidden ? 20 : resource->priority[system->has_requests] + (exhausted ? 10 : 0);
         meters[count++] = (struct ui_meter){
-            .label = loops && !frame->open ? SAY("loops", "루프")
-                                           : frame_context_translate(frame, &resource->label),
+            .label = loops && !stage->open ? SAY("loops", "루프")
+                                           : frame_context_translate(stage, &resource->label),
             .value = hidden ? UI_HIDDEN : UI_FIT(value_columns, long_value, short_value),
             .used = hidden ? 0 : (int64_t)use.used,
             .total = (int64_t)use.limit,
@@ -155,12 +155,12 @@ static void hidden_list_draw(struct canvas *canvas, struct rect area, const stru
 }
 
 /* The meters keep their order, and those with the lowest priority go if not all of them fit. */
-static void meters_draw(struct frame_context *frame, const struct system *system,
+static void meters_draw(struct frame_context *stage, const struct system *system,
                         struct canvas *canvas, struct rect area)
 {
     struct ui_meter meters[WALLS];
     int priorities[WALLS];
-    int count = meters_collect(frame, system, area.columns, meters, priorities), labels = 0,
+    int count = meters_collect(stage, system, area.columns, meters, priorities), labels = 0,
         values = 0;
     int hidden = 0;
     for (int i = 0; i < count; i++)
@@ -189,16 +189,16 @@ static void meters_draw(struct frame_context *frame, const struct system *system
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
-static struct ui_node server_node(struct frame_context *frame, unsigned side,
+static struct ui_node server_node(struct frame_context *stage, unsigned side,
                                   const struct system *system)
 {
     const struct look *look = system->look;
     const struct wall_use *use = look->walls.of;
     struct ui_node node = {
-        .box = endpoint_box(frame, side, system->server, "server", SAY("server", "서버")),
+        .box = endpoint_box(stage, side, system->server, "server", SAY("server", "서버")),
         .columns = 46,
         .extra_rows = 4};
-    if (!node.box.state && !frame->open)
+    if (!node.box.state && !stage->open)
         node.box.state = is_out_of_memory(system)     ? "OutOfMemoryError"
                          : use[WALL_CONNECTIONS].full ? SAY("NOT ACCEPTING", "수락 중단")
                          : use[WALL_THREADS].full     ? SAY("SATURATED", "포화")
@@ -215,37 +215,37 @@ static int64_t users_waiting(const struct system *system)
 }
 
 /* The users of a server that gets no requests: connected, still trying, or timed out. */
-static struct ui_node connecting_users(struct frame_context *frame, const struct system *system,
+static struct ui_node connecting_users(struct frame_context *stage, const struct system *system,
                                        bool tall)
 {
     const struct look *look = system->look;
     const struct part *users = system->users;
-    const char *connected = metric_text(frame, look, users, "connections", STYLE_STRONG);
-    const char *failed = metric_text(frame, look, users, "gave_up", STYLE_BAD);
+    const char *connected = metric_text(stage, look, users, "connections", STYLE_STRONG);
+    const char *failed = metric_text(stage, look, users, "gave_up", STYLE_BAD);
     bool stuck = users_waiting(system) > 0;
     struct ui_node node = {
         .box = {.title = SAY("users", "사용자"), .name = "users", .component = users->name},
         .columns = 25,
         .drop_order = 1};
     node.box.lines[0] = PRINT("%s connected", "접속 %s명", connected);
-    node.box.lines[1] = stuck ? metric_amount(frame, look, users, "connecting", STYLE_WARN,
+    node.box.lines[1] = stuck ? metric_amount(stage, look, users, "connecting", STYLE_WARN,
                                               "%s waiting", "대기 %s명")
                               : "";
     if (look_number(look, users, "gave_up")) {
         bool were_dropped =
             look_number(look, users, "gave_up") > look_number(look, users, "connect_failures");
         node.box.lines[1 + stuck] = were_dropped
-                                        ? metric_amount(frame, look, users, "gave_up", STYLE_BAD,
+                                        ? metric_amount(stage, look, users, "gave_up", STYLE_BAD,
                                                         "%s offline", "접속 불가 %s명")
-                                        : metric_amount(frame, look, users, "gave_up", STYLE_BAD,
+                                        : metric_amount(stage, look, users, "gave_up", STYLE_BAD,
                                                         "%s timed out", "타임아웃 %s명");
         node.box.short_lines[1 + stuck] = PRINT("%s failed", "실패 %s명", failed);
     }
     /* A WebSocket client reports one user even before its users start to arrive. */
-    if (frame->open) {
+    if (stage->open) {
         int64_t came = look->crowd.came > 1 ? (int64_t)look->crowd.came : 0;
-        node.box.lines[1] = PRINT("%s arrived", "도착 %s명", frame_context_count(frame, came));
-    } else if (tall && !frame->bare) {
+        node.box.lines[1] = PRINT("%s arrived", "도착 %s명", frame_context_count(stage, came));
+    } else if (tall && !stage->bare) {
         node.box.lines[2] = node.box.lines[2] ? node.box.lines[2] : "";
         node.extra_rows = 4;
     }
@@ -253,7 +253,7 @@ static struct ui_node connecting_users(struct frame_context *frame, const struct
 }
 
 /* The kernel has completed these handshakes, but the server has not accepted the connections. */
-static struct ui_node backlog_node(struct frame_context *frame, const struct system *system,
+static struct ui_node backlog_node(struct frame_context *stage, const struct system *system,
                                    bool tall)
 {
     const struct look *look = system->look;
@@ -264,40 +264,40 @@ static struct ui_node backlog_node(struct frame_context *frame, const struct sys
         .box = {.title = SAY("accept backlog", "accept 백로그"), .name = "queue"},
         .columns = 21,
         .drop_order = 2};
-    node.hidden = frame->open || !look->walls.of[WALL_CONNECTIONS].full;
+    node.hidden = stage->open || !look->walls.of[WALL_CONNECTIONS].full;
     queued = node.hidden ? 0 : queued;
-    node.box.lines[0] = frame_context_amount(frame, STYLE_WARN, queued, "%s queued", "%s개 대기");
+    node.box.lines[0] = frame_context_amount(stage, STYLE_WARN, queued, "%s queued", "%s개 대기");
     node.box.border = queued > 0 ? STYLE_WARN : STYLE_TEXT;
     node.extra_rows = tall ? UI_MAX_DOT_ROWS : 0;
     node.box.dots.groups[0] = (struct ui_dot_group){queued, STYLE_WARN};
     return node;
 }
 
-static int connections_chain(struct frame_context *frame, unsigned side,
+static int connections_chain(struct frame_context *stage, unsigned side,
                              const struct system *system, bool tall, struct ui_node *nodes)
 {
     const struct look *look = system->look;
     bool arriving = look->crowd.came < look_setting(look, system->users, "connections");
     bool waiting = look_number(look, system->users, "connecting") > 0;
-    struct ui_node server = server_node(frame, side, system);
+    struct ui_node server = server_node(stage, side, system);
     server.wire = (struct ui_wire){server.box.state ? waiting ? WIRE_WAITING : WIRE_FAILING
                                    : arriving       ? WIRE_FLOWING
                                                     : WIRE_STILL,
-                                   .beat = frame->beat};
+                                   .beat = stage->beat};
     /* An idle connection takes no CPU time, so a busy CPU needs explaining. */
-    if (arriving && !server.box.state && !frame->open &&
+    if (arriving && !server.box.state && !stage->open &&
         look->walls.of[WALL_CPU].used > look->walls.of[WALL_CPU].limit / 10)
         server.box.legend = SAY("CPU: new connections", "CPU: 새 연결 처리");
-    nodes[0] = connecting_users(frame, system, tall);
+    nodes[0] = connecting_users(stage, system, tall);
     if (frame_context_is_split(
-            frame)) { /* Half of the screen has no room for dots or the backlog. */
+            stage)) { /* Half of the screen has no room for dots or the backlog. */
         nodes[0].columns = 20;
-        if (!frame->open && !tall && !server.box.legend) /* The users' box may not fit. */
+        if (!stage->open && !tall && !server.box.legend) /* The users' box may not fit. */
             server.box.legend = nodes[0].box.lines[0];
         nodes[1] = server;
         return 2;
     }
-    nodes[1] = backlog_node(frame, system, tall);
+    nodes[1] = backlog_node(stage, system, tall);
     nodes[1].wire = server.wire;
     if (!nodes[1].hidden)
         server.wire.state = WIRE_UNUSED;
@@ -305,7 +305,7 @@ static int connections_chain(struct frame_context *frame, unsigned side,
     return 3;
 }
 
-static int requests_chain(struct frame_context *frame, unsigned side, const struct system *system,
+static int requests_chain(struct frame_context *stage, unsigned side, const struct system *system,
                           bool tall, struct ui_node *nodes)
 {
     const struct look *look = system->look;
@@ -315,25 +315,25 @@ static int requests_chain(struct frame_context *frame, unsigned side, const stru
                              (int64_t)(RATE_ONE / 1000)
                        : frame_context_offered_load(look, system->users);
     int64_t queued = look_number(look, system->server, "queued");
-    int64_t query_ns = frame_context_setting(frame, side, system->server, "external");
-    struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = frame->beat};
+    int64_t query_ns = frame_context_setting(stage, side, system->server, "external");
+    struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
     nodes[0] = (struct ui_node){
         .box = {.title = SAY("users", "사용자"), .name = "users", .component = system->users->name},
         .columns = 21,
         .drop_order = 3};
     nodes[0].box.lines[0] =
-        PRINT("%s connected", "접속 %s명", styled_count(frame, users, STYLE_STRONG));
+        PRINT("%s connected", "접속 %s명", styled_count(stage, users, STYLE_STRONG));
     nodes[0].box.short_lines[0] =
-        PRINT("%s online", "%s명", styled_count(frame, users, STYLE_STRONG));
+        PRINT("%s online", "%s명", styled_count(stage, users, STYLE_STRONG));
     nodes[0].box.lines[1] =
-        frame_context_print(frame, "%s/s", styled_count(frame, rate, STYLE_STRONG));
+        frame_context_print(stage, "%s/s", styled_count(stage, rate, STYLE_STRONG));
     nodes[1] = (struct ui_node){
         flow, {.title = SAY("queue", "큐"), .name = "queue"}, .columns = 21, .drop_order = 1};
-    const char *count = metric_text(frame, look, system->server, "queued", STYLE_WARN);
+    const char *count = metric_text(stage, look, system->server, "queued", STYLE_WARN);
     nodes[1].box.lines[0] =
-        metric_amount(frame, look, system->server, "queued", STYLE_WARN, "%s waiting", "대기 %s건");
+        metric_amount(stage, look, system->server, "queued", STYLE_WARN, "%s waiting", "대기 %s건");
     /* Showing that requests wait in a queue would reveal the answer. */
-    nodes[1].hidden = frame->open;
+    nodes[1].hidden = stage->open;
     bool hidden = metric_is_hidden(look, system->server, "queued");
     nodes[1].box.short_lines[0] = PRINT("%s", "%s건", count);
     /* The queue holds one message per WebSocket, so it stops growing before the backlog does. */
@@ -341,52 +341,52 @@ static int requests_chain(struct frame_context *frame, unsigned side, const stru
         queued + look_number(look, system->server, "threads_busy") >= users)
         nodes[1].box.lines[1] = SAY("more in sockets", "+ 소켓 버퍼");
     /* The grid holds a second's requests, and half of the screen has no room for its legend. */
-    if (!hidden && tall && !frame_context_is_split(frame))
+    if (!hidden && tall && !frame_context_is_split(stage))
         nodes[1].box.dots = (struct ui_dots){{{queued, STYLE_WARN}},
                                              queued > rate ? queued
                                              : rate > 1000 ? rate
                                                            : 1000,
                                              SAY(" waiting", "건"),
                                              false};
-    nodes[2] = server_node(frame, side, system);
+    nodes[2] = server_node(stage, side, system);
     nodes[2].columns = 36;
     /* The handshakes keep the server busy before the first message, which needs explaining. */
     if (system->users->stays && !rate &&
         users < (int64_t)look_setting(look, system->users, "connections")) {
         nodes[0].box.lines[1] = SAY("more connecting", "추가 접속 중");
-        nodes[2].box.tag = frame->open ? NULL : SAY("users connecting", "접속 처리 중");
+        nodes[2].box.tag = stage->open ? NULL : SAY("users connecting", "접속 처리 중");
     }
     nodes[2].wire = queued ? (struct ui_wire){.state = WIRE_WAITING} : flow;
     nodes[3] =
         (struct ui_node){flow, {.title = "DB", .name = "database"}, .columns = 15, .drop_order = 4};
     nodes[3].box.lines[0] = frame_context_print(
-        frame, UI_STRONG("%s"), frame_context_value(frame, UNIT_DURATION, query_ns));
+        stage, UI_STRONG("%s"), frame_context_value(stage, UNIT_DURATION, query_ns));
     nodes[3].box.lines[1] = SAY("per query", "쿼리 시간");
     nodes[3].hidden = !query_ns; /* Its columns stay free, because the queries may start later. */
-    return query_ns || (!rate && will_send(frame)) ? 4 : 3;
+    return query_ns || (!rate && will_send(stage)) ? 4 : 3;
 }
 
-static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct system system;
     struct ui_node nodes[4];
-    if (!system_find(frame, side, &system)) {
-        picture_map.draw(frame, side, canvas);
+    if (!system_find(stage, side, &system)) {
+        picture_map.draw(stage, side, canvas);
         return;
     }
     if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
-        meters_draw(frame, &system, canvas, ui_whole(canvas));
+        meters_draw(stage, &system, canvas, ui_whole(canvas));
         return;
     }
     int count = system.has_requests
-                    ? requests_chain(frame, side, &system, canvas->rows >= 5, nodes)
-                    : connections_chain(frame, side, &system, canvas->rows >= 7, nodes);
+                    ? requests_chain(stage, side, &system, canvas->rows >= 5, nodes)
+                    : connections_chain(stage, side, &system, canvas->rows >= 7, nodes);
     struct ui_node *server = &nodes[system.has_requests ? 2 : count - 1];
     /* A blank line reserves the width of the meters, which are drawn over it. */
     server->box.lines[0] = "                            ";
     server->extra_rows--;
     /* Half of the screen cannot explain why a queue of WebSocket messages stops growing. */
-    if (system.has_requests && system.users->stays && frame_context_is_split(frame)) {
+    if (system.has_requests && system.users->stays && frame_context_is_split(stage)) {
         nodes[1] = nodes[2];
         server = &nodes[1];
         count = 2;
@@ -394,18 +394,18 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
     ui_chain(canvas, ui_whole(canvas), nodes, count);
     struct rect inside = {server->area.row + 1, server->free.column, server->area.rows - 2,
                           server->free.columns};
-    if (!frame_context_is_dead(frame, side, system.server))
-        meters_draw(frame, &system, canvas, inside);
+    if (!frame_context_is_dead(stage, side, system.server))
+        meters_draw(stage, &system, canvas, inside);
     if (!system.has_requests && count == 3) /* The kernel queues one more than the backlog. */
         limit_dots_draw(
-            frame, canvas, &nodes[1],
+            stage, canvas, &nodes[1],
             (struct ui_dots){{nodes[1].box.dots.groups[0]},
                              (int64_t)look_setting(system.look, system.server, "acceptCount") + 1,
                              NULL,
                              true});
     if (!system.has_requests && nodes[0].extra_rows)
         limit_dots_draw(
-            frame, canvas, &nodes[0],
+            stage, canvas, &nodes[0],
             (struct ui_dots){{{look_number(system.look, system.users, "connections"), STYLE_FLOW},
                               {look_number(system.look, system.users, "gave_up"), STYLE_BAD},
                               {users_waiting(&system), STYLE_WARN}},
@@ -415,19 +415,19 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
 }
 
 /* A choice is about the users who are connected, or about the threads that their requests hold. */
-static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
 {
     struct system system;
-    if (!system_find(frame, side, &system))
+    if (!system_find(stage, side, &system))
         return false;
-    if (frame->now.question->form != QUESTION_CHOICE) {
+    if (stage->now.question->form != QUESTION_CHOICE) {
         *tally = (struct tally){.known = true,
                                 .number = look_number(system.look, system.users, "connections"),
                                 .words = "",
                                 .style = STYLE_BAD};
-        return !frame_context_is_split(frame) && is_out_of_memory(&system) &&
-               stage_asks_for(frame, "connections", METRIC_NOW) &&
-               strcmp(frame->now.question->metric.owner, system.users->name) == 0;
+        return !frame_context_is_split(stage) && is_out_of_memory(&system) &&
+               stage_asks_for(stage, "connections", METRIC_NOW) &&
+               strcmp(stage->now.question->metric.owner, system.users->name) == 0;
     }
     const struct wall_use *use =
         &system.look->walls.of[system.has_requests ? WALL_THREADS : WALL_CONNECTIONS];

@@ -8,11 +8,11 @@
 #include "lab/app/view/status_bar.h"
 #include "sim/net/sql.h"
 
-#define TR(en, ko)       tr(frame->model->language, en, ko)
-#define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
+#define TR(en, ko)       tr(stage->model->language, en, ko)
+#define SAY(en, ko, ...) frame_context_print(stage, TR(en, ko), __VA_ARGS__)
 
 /* The latest component that stopped, or else a partition; NULL if there is neither. */
-static const char *fault_words(struct frame_context *frame, const struct look *look)
+static const char *fault_words(struct frame_context *stage, const struct look *look)
 {
     const struct part *latest = NULL;
     int stopped = 0;
@@ -34,7 +34,7 @@ static const char *fault_words(struct frame_context *frame, const struct look *l
     }
     if (!latest)
         return NULL;
-    const char *age = frame_context_age(frame, look->now_ns - latest->stopped_ns);
+    const char *age = frame_context_age(stage, look->now_ns - latest->stopped_ns);
     enum health health = health_of(look, latest);
     const char *name = latest->name;
     if (stopped > 1 && health == HEALTH_POWER && one_host)
@@ -68,7 +68,7 @@ static const struct system_status *second_ago(const struct look *look)
 }
 
 /* What is going wrong for the clients now; NULL if nothing is, or if that is hidden. */
-static const char *harm_words(struct frame_context *frame, const struct look *look)
+static const char *harm_words(struct frame_context *stage, const struct look *look)
 {
     const struct system_status *status = &look->status;
     if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
@@ -94,7 +94,7 @@ static const char *harm_words(struct frame_context *frame, const struct look *lo
         return TR("Some requests are failing.", "일부 요청이 실패하고 있습니다.");
     if (status->response != STATUS_RESPONDING)
         return NULL;
-    const struct status_bar bar = status_bar_of(frame);
+    const struct status_bar bar = status_bar_of(stage);
     if (status_style(&bar, status, STATUS_THROUGHPUT) != STYLE_STRONG)
         return status->lost_unit == STATUS_DELIVERIES
                    ? TR("Some messages are late or missing.",
@@ -120,13 +120,13 @@ static const char *busiest_name(const struct look *look)
 
 /* Sets `saturated` if the busiest resource has been saturated for a second, which excludes short
  * bursts. */
-static const char *capacity_words(struct frame_context *frame, const struct look *look,
+static const char *capacity_words(struct frame_context *stage, const struct look *look,
                                   bool *saturated)
 {
     const struct system_status *status = &look->status;
     const char *name = status->hidden[STATUS_CAPACITY] ? NULL : busiest_name(look);
     const char *resource =
-        resource_label(status->resource, status->peer_kind, frame->model->language);
+        resource_label(status->resource, status->peer_kind, stage->model->language);
     int percent = (int)status->values[STATUS_CAPACITY];
     *saturated = name && percent >= 98 && second_ago(look)->values[STATUS_CAPACITY] >= 90;
     if (!name || percent == 0)
@@ -162,7 +162,7 @@ static const struct part *uncached_database(const struct look *look)
 }
 
 /* Clients may not notice that a cache is down, but the database does. */
-static const char *uncached_words(struct frame_context *frame, const struct look *look)
+static const char *uncached_words(struct frame_context *stage, const struct look *look)
 {
     const struct part *database = uncached_database(look);
     if (!database || look->status.hidden[STATUS_CAPACITY])
@@ -171,15 +171,15 @@ static const char *uncached_words(struct frame_context *frame, const struct look
                database->name);
 }
 
-static const char *loss_words(struct frame_context *frame, const struct system_status *status)
+static const char *loss_words(struct frame_context *stage, const struct system_status *status)
 {
     if (status->hidden[STATUS_LOST] || !status->values[STATUS_LOST])
         return NULL;
-    const char *count = frame_context_count(frame, status->values[STATUS_LOST]);
+    const char *count = frame_context_count(stage, status->values[STATUS_LOST]);
     if (status_is_wrong(status))
         return SAY("Wrong data so far: %s%s.", "지금까지의 정합성 오류: %s%s.", count,
                    status_wrong_words(status->lost_unit, status->values[STATUS_LOST], false,
-                                      frame->model->language));
+                                      stage->model->language));
     return status->lost_unit == STATUS_WRITES
                ? SAY("Acknowledged writes lost so far: %s.",
                      "성공 응답을 받은 쓰기 %s건이 유실되었습니다.", count)
@@ -189,7 +189,7 @@ static const char *loss_words(struct frame_context *frame, const struct system_s
                : SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
 }
 
-static const char *calm_words(struct frame_context *frame, const struct look *look)
+static const char *calm_words(struct frame_context *stage, const struct look *look)
 {
     const struct system_status *status = &look->status;
     bool has_client = false;
@@ -216,14 +216,14 @@ static const char *calm_words(struct frame_context *frame, const struct look *lo
 }
 
 /* Lists the sentences by importance, and fills two lines with as many as fit. */
-struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
+struct system_caption caption_of_system(struct frame_context *stage, unsigned side, int columns,
                                         bool with_loss)
 {
-    const struct look *look = frame->looks[side];
-    struct finding finding = finding_most_urgent(frame, side);
+    const struct look *look = stage->looks[side];
+    struct finding finding = finding_most_urgent(stage, side);
     bool saturated;
-    const char *fault = fault_words(frame, look), *harm = harm_words(frame, look);
-    const char *capacity = capacity_words(frame, look, &saturated);
+    const char *fault = fault_words(stage, look), *harm = harm_words(stage, look);
+    const char *capacity = capacity_words(stage, look, &saturated);
     /* The last second's successes say nothing about a fault that is younger than that. */
     bool settled = true;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
@@ -244,9 +244,9 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
                                harm,
                                harm || finding.advice || finding.suggestion.action || !settled
                                    ? NULL
-                                   : calm_words(frame, look),
-                               harm || !settled ? NULL : uncached_words(frame, look),
-                               with_loss ? loss_words(frame, &look->status) : NULL,
+                                   : calm_words(stage, look),
+                               harm || !settled ? NULL : uncached_words(stage, look),
+                               with_loss ? loss_words(stage, &look->status) : NULL,
                                saturated || fault || finding.fact ? NULL : capacity};
     const char *lines[2] = {"", ""};
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
@@ -255,7 +255,7 @@ struct system_caption caption_of_system(struct frame_context *frame, unsigned si
         const char **line = &lines[lines[0][0] && !joins_fault];
         if (sentences[i] && ui_width(*line) + !!(*line)[0] + ui_width(sentences[i]) <= columns)
             *line =
-                frame_context_print(frame, "%s%s%s", *line, (*line)[0] ? " " : "", sentences[i]);
+                frame_context_print(stage, "%s%s%s", *line, (*line)[0] ? " " : "", sentences[i]);
     }
     return (struct system_caption){lines[0], lines[1]};
 }

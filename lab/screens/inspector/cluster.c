@@ -25,7 +25,7 @@ static uint32_t troubled_node(const struct world *world)
     return found;
 }
 
-static const char *detection_text(struct frame_context *frame, const struct world *world)
+static const char *detection_text(struct frame_context *stage, const struct world *world)
 {
     uint32_t troubled = troubled_node(world);
     unsigned views[BELIEF_FAILED + 1] = {0}, failing = 0;
@@ -42,36 +42,36 @@ static const char *detection_text(struct frame_context *frame, const struct worl
                  "cluster_state:fail: %u.",
                  "%s에 대한 다른 노드의 판단은 정상 %u대, fail? %u대, fail %u대입니다. "
                  "cluster_state:fail인 노드는 %u대입니다.",
-                 component_label(frame, troubled), views[BELIEF_HEALTHY], views[BELIEF_SUSPECTED],
+                 component_label(stage, troubled), views[BELIEF_HEALTHY], views[BELIEF_SUSPECTED],
                  views[BELIEF_FAILED], failing);
 }
 
-static void describe_row(struct frame_context *frame, const struct cluster_master_info *seat,
+static void describe_row(struct frame_context *stage, const struct cluster_master_info *seat,
                          const char **cells)
 {
-    const struct world *world = model_world(frame->model);
-    const struct part *node = look_part_id(frame->looks[0], seat->node);
-    const char *state = frame_context_state(frame, 0, node);
+    const struct world *world = model_world(stage->model);
+    const struct part *node = look_part_id(stage->looks[0], seat->node);
+    const char *state = frame_context_state(stage, 0, node);
     uint32_t replica;
-    cells[0] = styled(frame, STYLE_STRONG, component_label(frame, seat->node));
-    cells[1] = frame_context_print(frame, "%u-%u", seat->first, seat->first + seat->slots - 1);
-    cells[2] = state           ? styled(frame, STYLE_BAD | STYLE_BOLD, state)
+    cells[0] = styled(stage, STYLE_STRONG, component_label(stage, seat->node));
+    cells[1] = frame_context_print(stage, "%u-%u", seat->first, seat->first + seat->slots - 1);
+    cells[2] = state           ? styled(stage, STYLE_BAD | STYLE_BOLD, state)
                : seat->answers ? SAY("serving", "정상 응답")
                                : UI_WARN_BOLD("CLUSTERDOWN");
-    cells[3] = node ? figure_text(frame, node, "keys") : NULL;
-    cells[4] = frame_context_print(frame, "%s/s", GROUPED(seat->per_second));
+    cells[3] = node ? figure_text(stage, node, "keys") : NULL;
+    cells[4] = frame_context_print(stage, "%s/s", GROUPED(seat->per_second));
     for (unsigned i = 0; (replica = cluster_replica(world, seat->node, i)) != 0; i++)
         cells[5] = joined(
-            frame, cells[5], " ",
-            frame_context_print(frame, component_at(world, replica)->up ? "%s" : UI_BAD("× %s"),
-                                component_label(frame, replica)));
+            stage, cells[5], " ",
+            frame_context_print(stage, component_at(world, replica)->up ? "%s" : UI_BAD("× %s"),
+                                component_label(stage, replica)));
     cells[5] = cells[5] ? cells[5] : SAY(UI_WARN("none"), UI_WARN("없음"));
 }
 
-bool cluster_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+bool cluster_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const struct part *part)
 {
-    const struct world *world = model_world(frame->model);
+    const struct world *world = model_world(stage->model);
     struct cluster_master_info seats[MAX_MASTERS];
     struct canvas picture;
     uint32_t served = 0;
@@ -83,10 +83,10 @@ bool cluster_draw(struct frame_context *frame, struct canvas *canvas, struct rec
     draw_caption(canvas, &area,
                  PRINT("The cluster serves %s of its 16,384 hash slots.",
                        "해시 슬롯 16,384개 중 %s개가 서비스 중입니다.", GROUPED(served)),
-                 detection_text(frame, world));
+                 detection_text(stage, world));
     struct rect top = {area.row, area.column, PICTURE_ROWS, area.columns};
     if (canvas->large && count <= MAX_MASTERS_IN_PICTURE && ui_part_begin(&picture, canvas, top)) {
-        picture_slots.draw(frame, 0, &picture);
+        picture_slots.draw(stage, 0, &picture);
         ui_part_end(&picture, canvas, top);
         live_take_rows(&area, PICTURE_ROWS + 1);
     }
@@ -94,11 +94,11 @@ bool cluster_draw(struct frame_context *frame, struct canvas *canvas, struct rec
                               SAY("KEYS", "키"), SAY("COMMANDS", "명령"),
                               SAY("REPLICAS", "레플리카")},
                              .right = 1 << 3 | 1 << 4,
-                             .language = frame->model->language};
-    ui_table_window(&table, canvas, area, count, (int)frame->model->scroll);
+                             .language = stage->model->language};
+    ui_table_window(&table, canvas, area, count, (int)stage->model->scroll);
     canvas_scrolls(canvas, table.total, table.count);
     for (int i = 0; i < table.count; i++)
-        describe_row(frame, &seats[table.first + i], table.cells[i]);
+        describe_row(stage, &seats[table.first + i], table.cells[i]);
     ui_table(canvas, &table);
     return true;
 }

@@ -14,14 +14,14 @@ struct delivery {
     uint64_t late_ns;
 };
 
-static const char *delay_text(struct frame_context *frame, const struct delivery *delivery,
+static const char *delay_text(struct frame_context *stage, const struct delivery *delivery,
                               uint64_t time_ns)
 {
     uint64_t delay_ns = time_ns - delivery->message->sent_ns;
     uint64_t unit_ns = delay_ns < 10 * MS_NS  ? MS_NS / 10
                        : delay_ns < SECOND_NS ? MS_NS
                                               : SECOND_NS / 10;
-    return frame_context_value(frame, UNIT_DURATION,
+    return frame_context_value(stage, UNIT_DURATION,
                                (int64_t)((delay_ns + unit_ns / 2) / unit_ns * unit_ns));
 }
 
@@ -30,26 +30,26 @@ static bool is_on_time(const struct delivery *delivery, uint32_t member)
     return room_is_plain(&delivery->readers[member], delivery->late_ns);
 }
 
-static const char *route_text(struct frame_context *frame, const struct delivery *delivery)
+static const char *route_text(struct frame_context *stage, const struct delivery *delivery)
 {
     const struct room_message *message = delivery->message;
     const char *text =
         PRINT("Route: user %u", "경로: %u번 사용자", delivery->room->seats.first + message->sender);
     if (message->by)
-        text = frame_context_print(frame, "%s → " UI_STRONG("%s"), text,
-                                   component_label(frame, message->by));
+        text = frame_context_print(stage, "%s → " UI_STRONG("%s"), text,
+                                   component_label(stage, message->by));
     for (const struct room_hop *hop = message->hops; hop < message->hops + message->hop_count;
          hop++)
-        text = frame_context_print(frame, "%s → " UI_STRONG("%s") " (%s)", text,
-                                   component_label(frame, hop->to),
-                                   delay_text(frame, delivery, hop->time_ns));
+        text = frame_context_print(stage, "%s → " UI_STRONG("%s") " (%s)", text,
+                                   component_label(stage, hop->to),
+                                   delay_text(stage, delivery, hop->time_ns));
     return !message->bus ? text
                          : PRINT(message->subscribers == 1 ? "%s → PUBLISH reached %u subscriber"
                                                            : "%s → PUBLISH reached %u subscribers",
                                  "%s → PUBLISH 수신 구독자 %u개", text, message->subscribers);
 }
 
-static const char *storage_text(struct frame_context *frame, const struct room_message *message)
+static const char *storage_text(struct frame_context *stage, const struct room_message *message)
 {
     if (!message->has_history)
         return NULL;
@@ -63,7 +63,7 @@ static const char *storage_text(struct frame_context *frame, const struct room_m
                        "%s %u회 재전송했습니다.", text, message->resends);
 }
 
-static const char *member_text(struct frame_context *frame, const struct delivery *delivery,
+static const char *member_text(struct frame_context *stage, const struct delivery *delivery,
                                uint32_t member)
 {
     const struct room_reader *reader = &delivery->readers[member];
@@ -73,19 +73,19 @@ static const char *member_text(struct frame_context *frame, const struct deliver
         : reader->duplicates
             ? PRINT(UI_WARN("■ %u times"), UI_WARN("■ %u번 표시"), reader->duplicates + 1)
         : reader->source != HISTORY_LIVE
-            ? frame_context_print(frame, UI_FLOW("↓ %s"),
-                                  delay_text(frame, delivery, reader->got_ns))
+            ? frame_context_print(stage, UI_FLOW("↓ %s"),
+                                  delay_text(stage, delivery, reader->got_ns))
         : state == ROOM_NOT_YET
             ? SAY(UI_WARN("pending"), UI_WARN("대기 중"))
-            : frame_context_print(frame,
+            : frame_context_print(stage,
                                   is_on_time(delivery, member) ? UI_GOOD("✓ %s") : UI_WARN("✓ %s"),
-                                  delay_text(frame, delivery, reader->got_ns));
+                                  delay_text(stage, delivery, reader->got_ns));
     return PRINT("user %-3u %s", "%4u번 %s", delivery->room->seats.first + member, text);
 }
 
 /* Draws the members on one server, starting with those who missed the message or received it
  * late. */
-static void draw_server(struct frame_context *frame, struct canvas *canvas, struct rect *area,
+static void draw_server(struct frame_context *stage, struct canvas *canvas, struct rect *area,
                         const struct delivery *delivery, uint32_t server, int max_rows)
 {
     int total = 0, received = 0, drawn = 0, across = area->columns / MEMBER_COLUMNS;
@@ -96,16 +96,16 @@ static void draw_server(struct frame_context *frame, struct canvas *canvas, stru
     int rows = ui_min((total + across - 1) / across, max_rows - 1);
     int shown = total > rows * across ? rows * across - 1 : total;
     ui_heading(canvas, live_take_rows(area, 1).row, area->column, area->columns,
-               server ? PRINT("Server %s", "서버 %s", component_label(frame, server))
+               server ? PRINT("Server %s", "서버 %s", component_label(stage, server))
                       : SAY("Not connected", "미접속"),
-               styled(frame, received < total ? STYLE_WARN : STYLE_GOOD,
+               styled(stage, received < total ? STYLE_WARN : STYLE_GOOD,
                       PRINT("%d of %d received it", "%d/%d명 수신", received, total)));
     for (int pass = 0; pass < 2; pass++)
         for (uint32_t i = 0; i < delivery->room->seats.count && drawn < shown; i++)
             if (delivery->readers[i].server == server && is_on_time(delivery, i) == pass) {
                 ui_text(canvas, area->row + drawn / across,
                         area->column + drawn % across * MEMBER_COLUMNS, 0, STYLE_MUTED,
-                        member_text(frame, delivery, i));
+                        member_text(stage, delivery, i));
                 drawn++;
             }
     if (rows > 0 && shown < total)
@@ -114,7 +114,7 @@ static void draw_server(struct frame_context *frame, struct canvas *canvas, stru
     live_take_rows(area, rows + (rows + 1 < max_rows));
 }
 
-static void draw_servers(struct frame_context *frame, struct canvas *canvas, struct rect *area,
+static void draw_servers(struct frame_context *stage, struct canvas *canvas, struct rect *area,
                          const struct delivery *delivery, int rows)
 {
     uint32_t servers[ROOM_SERVERS + 1];
@@ -128,29 +128,29 @@ static void draw_servers(struct frame_context *frame, struct canvas *canvas, str
     }
     int shown = count > rows ? rows - 1 : count;
     for (int i = 0; i < shown; i++)
-        draw_server(frame, canvas, area, delivery, servers[i], ui_max(1, rows / count));
+        draw_server(stage, canvas, area, delivery, servers[i], ui_max(1, rows / count));
     if (shown < count)
         ui_hidden_rows(canvas, live_take_rows(area, 1).row, area->column, 0, count - shown,
-                       frame->model->language);
+                       stage->model->language);
 }
 
-static const char *earlier_text(struct frame_context *frame, const struct room *room)
+static const char *earlier_text(struct frame_context *stage, const struct room *room)
 {
     const char *text = NULL;
     for (uint32_t i = room_chosen(room), count = 0; i-- > 0 && count++ < MAX_EARLIER;)
         text = joined(
-            frame, text, ", ",
-            frame_context_print(frame, "%u/%u", room_message_at(room, i)->got, room->seats.count));
+            stage, text, ", ",
+            frame_context_print(stage, "%u/%u", room_message_at(room, i)->got, room->seats.count));
     text = text ? PRINT("Earlier messages reached %s", "이전 메시지의 수신 인원: %s", text) : NULL;
-    return joined(frame, text, "\n",
+    return joined(stage, text, "\n",
                   SAY("Loss and throughput count one delivery per recipient.",
                       "유실과 처리량은 수신자 1명당 1건으로 집계합니다."));
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
-    const struct room *room = room_of(frame->model);
+    const struct room *room = room_of(stage->model);
     const char *room_text =
         PRINT("Room %u of %u.", "%u번 채팅방(전체 %u개).", room->number + 1, room->rooms);
     struct room_told explanations[ROOM_TOLD];
@@ -165,20 +165,20 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
     uint32_t at = room_chosen(room);
     struct delivery delivery = {room, room_message_at(room, at), .readers = room_readers(room, at)};
     delivery.late_ns = room_late_ns(delivery.message, delivery.readers, room->seats.count);
-    room_text = joined(frame, room_text, " ", storage_text(frame, delivery.message));
+    room_text = joined(stage, room_text, " ", storage_text(stage, delivery.message));
     draw_caption(canvas, &area,
                  PRINT("The message sent at %s s reached %u of %u members.",
                        "%s초에 보낸 메시지를 %u명이 받았습니다(전체 %u명).",
-                       frame_context_seconds(frame, (int64_t)delivery.message->sent_ns),
+                       frame_context_seconds(stage, (int64_t)delivery.message->sent_ns),
                        delivery.message->got, room->seats.count),
-                 joined(frame, room_text, " ", route_text(frame, &delivery)));
-    draw_footnote(canvas, &area, earlier_text(frame, room));
+                 joined(stage, room_text, " ", route_text(stage, &delivery)));
+    draw_footnote(canvas, &area, earlier_text(stage, room));
     const char *causes = NULL;
-    uint32_t count = room_tell(room, model_world(frame->model), at, frame->model->language,
+    uint32_t count = room_tell(room, model_world(stage->model), at, stage->model->language,
                                explanations, canvas->large ? ROOM_TOLD : 3);
     for (uint32_t i = 0; i < count; i++)
-        causes = joined(frame, causes, "\n", explanations[i].words);
-    draw_servers(frame, canvas, &area, &delivery,
+        causes = joined(stage, causes, "\n", explanations[i].words);
+    draw_servers(stage, canvas, &area, &delivery,
                  area.rows - ui_paragraph_rows(area.columns, causes));
     ui_paragraph(canvas, area, 0, STYLE_TEXT, causes);
 }

@@ -27,10 +27,10 @@ void draw_footnote(struct canvas *canvas, struct rect *area, const char *text)
     live_take_last_rows(area, rows && canvas->large);
 }
 
-void draw_history(struct frame_context *frame, struct canvas *canvas, struct rect area,
+void draw_history(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const char *title, struct ui_series series, uint64_t step_ns)
 {
-    uint64_t end_ns = frame->looks[0]->now_ns / step_ns * step_ns;
+    uint64_t end_ns = stage->looks[0]->now_ns / step_ns * step_ns;
     if (area.rows < 6 || series.count < 2)
         return;
     ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns, title, NULL);
@@ -38,33 +38,33 @@ void draw_history(struct frame_context *frame, struct canvas *canvas, struct rec
     series.span = 0;
     ui_chart(canvas, area,
              &(struct ui_chart){series, end_ns - (uint64_t)series.count * step_ns, end_ns,
-                                .language = frame->model->language});
+                                .language = stage->model->language});
 }
 
-const char *styled(struct frame_context *frame, enum style style, const char *text)
+const char *styled(struct frame_context *stage, enum style style, const char *text)
 {
-    return frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), text);
+    return frame_context_print(stage, UI_STYLED("%s"), UI_LETTER(style), text);
 }
 
-const char *joined(struct frame_context *frame, const char *first, const char *separator,
+const char *joined(struct frame_context *stage, const char *first, const char *separator,
                    const char *next)
 {
-    return first ? frame_context_print(frame, "%s%s%s", first, separator, next) : next;
+    return first ? frame_context_print(stage, "%s%s%s", first, separator, next) : next;
 }
 
-const char *component_label(const struct frame_context *frame, uint32_t component)
+const char *component_label(const struct frame_context *stage, uint32_t component)
 {
-    return component ? component_at(model_world(frame->model), component)->name : "-";
+    return component ? component_at(model_world(stage->model), component)->name : "-";
 }
 
-const char *figure_text(struct frame_context *frame, const struct part *part, const char *metric)
+const char *figure_text(struct frame_context *stage, const struct part *part, const char *metric)
 {
-    const struct figure *figure = look_figure_of(frame->looks[0], part, metric);
+    const struct figure *figure = look_figure_of(stage->looks[0], part, metric);
     char text[120];
     if (figure && figure->hidden)
         return UI_HIDDEN;
-    figures_add(&TEXT(text), frame->model, figure);
-    return frame_context_print(frame, "%s", text);
+    figures_add(&TEXT(text), stage->model, figure);
+    return frame_context_print(stage, "%s", text);
 }
 
 struct ui_series track_series(const struct look *look, const struct track *track,
@@ -132,17 +132,17 @@ static bool is_in_effect(const struct look *look, const struct part *part, const
     return loops || strcmp(parameter, "loops") != 0;
 }
 
-int limits_read(struct frame_context *frame, const struct part *part, bool all,
+int limits_read(struct frame_context *stage, const struct part *part, bool all,
                 struct ui_meter meters[MAX_LIMITS])
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct part *host = part->kind == KIND_MACHINE ? part : look_part_id(look, part->machine);
     int count = 0;
     for (const struct limit *limit = limits; limit < limits + sizeof limits / sizeof *limits;
          limit++) {
         const struct part *owner = limit->of_host ? host : part;
         const struct figure *used = owner ? look_figure_of(look, owner, limit->metric) : NULL;
-        const char *label = limit->label[frame->model->language];
+        const char *label = limit->label[stage->model->language];
         /* A server has several parameter names for its connection limit. */
         bool repeats = count && strcmp(meters[count - 1].label, label) == 0;
         /* The tab that shows all limits counts the threads itself, at a different instant from
@@ -159,10 +159,10 @@ int limits_read(struct frame_context *frame, const struct part *part, bool all,
             continue;
         const char *value =
             limit->parameter
-                ? PRINT("%s of %s", "%s / %s", figure_text(frame, owner, limit->metric),
-                        frame_context_value(frame, used->value.unit, (int64_t)max))
+                ? PRINT("%s of %s", "%s / %s", figure_text(stage, owner, limit->metric),
+                        frame_context_value(stage, used->value.unit, (int64_t)max))
                 : frame_context_print(
-                      frame, "%d%%",
+                      stage, "%d%%",
                       (int)(((uint64_t)used->value.number + PERCENT_ONE / 2) / PERCENT_ONE));
         /* Any value above zero fills a whole cell, which would overstate a share below 1%. */
         bool empty = used->hidden || used->value.number < (int64_t)(max / 100);

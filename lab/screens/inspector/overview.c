@@ -13,30 +13,30 @@ enum { MAX_SETTINGS = 256, MAX_METRICS = 256, METRICS_PER_PAGE = 5, LOG_LINES = 
 
 /* --- caption ---------------------------------------------------------------------------------- */
 
-static const char *headline(struct frame_context *frame, const struct part *part)
+static const char *headline(struct frame_context *stage, const struct part *part)
 {
     static const char *const products[KIND_COUNT] = {[KIND_STORE] = "Redis",
                                                      [KIND_MYSQL] = "MySQL",
                                                      [KIND_MARIADB] = "MariaDB",
                                                      [KIND_POSTGRES] = "PostgreSQL"};
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct kind *kind = catalog[part->kind];
     const char *state =
-        kind->process || part->kind == KIND_MACHINE ? frame_context_state(frame, 0, part) : NULL;
+        kind->process || part->kind == KIND_MACHINE ? frame_context_state(stage, 0, part) : NULL;
     const char *name =
-        state ? frame_context_print(frame, "%s (" UI_BAD_BOLD("%s") ")", part->name, state)
+        state ? frame_context_print(stage, "%s (" UI_BAD_BOLD("%s") ")", part->name, state)
               : part->name;
     const char *product = products[part->kind];
     int replicas = 0;
     if (part->kind == KIND_SENTINEL)
         return PRINT("%s is a Redis Sentinel.", "%s: Redis Sentinel입니다.", name);
     if (!product || state || part->hides)
-        return frame_context_print(frame, "%s: %s", name, SAY(kind->en, kind->ko));
+        return frame_context_print(stage, "%s: %s", name, SAY(kind->en, kind->ko));
     for (const struct look_call *call = look->calls; call < look->calls + look->call_count;
          call++) {
         if (call->copies && call->to == part->id)
             return PRINT("%s is a %s replica of %s.", "%s: %s 레플리카이며, 복제 원본은 %s입니다.",
-                         name, product, component_label(frame, call->from));
+                         name, product, component_label(stage, call->from));
         replicas += call->copies && call->from == part->id;
     }
     if (!replicas)
@@ -49,19 +49,19 @@ static const char *headline(struct frame_context *frame, const struct part *part
                  replicas);
 }
 
-static const char *host_sentence(struct frame_context *frame, const struct part *part)
+static const char *host_sentence(struct frame_context *stage, const struct part *part)
 {
     const struct part *host =
-        part->kind == KIND_MACHINE ? part : look_part_id(frame->looks[0], part->machine);
+        part->kind == KIND_MACHINE ? part : look_part_id(stage->looks[0], part->machine);
     char money[64];
     if (!host)
         return NULL;
-    struct machine_cost cost = cost_of_part(prices_used(), frame->looks[0], host);
-    int cores = (int)look_setting(frame->looks[0], host, "cores");
+    struct machine_cost cost = cost_of_part(prices_used(), stage->looks[0], host);
+    int cores = (int)look_setting(stage->looks[0], host, "cores");
     const char *size = PRINT(cores == 1 ? "%d core" : "%d cores", "%d코어", cores);
     if (!cost.price)
         return PRINT("Host %s has %s.", "호스트 %s의 CPU는 %s입니다.", host->name, size);
-    if (frame->model->language == LANGUAGE_KO)
+    if (stage->model->language == LANGUAGE_KO)
         money_add_won(&TEXT(money), cost.price->month.won, LANGUAGE_KO);
     else
         money_add_dollars(&TEXT(money), cost.price->month.cents);
@@ -90,7 +90,7 @@ static void settings_read(const struct model *model, const struct part *part, st
         }
 }
 
-static const char *default_text(struct frame_context *frame, const struct parameter *parameter,
+static const char *default_text(struct frame_context *stage, const struct parameter *parameter,
                                 int columns)
 {
     const char *value = parameter->initial && *parameter->initial ? parameter->initial : "\"\"";
@@ -99,10 +99,10 @@ static const char *default_text(struct frame_context *frame, const struct parame
                   PRINT("default %s", "기본값 %s", value), SAY("changed", "변경됨"));
 }
 
-static void draw_setting(struct frame_context *frame, struct canvas *canvas, struct rect line,
+static void draw_setting(struct frame_context *stage, struct canvas *canvas, struct rect line,
                          const struct part *part, const struct settings *all, int at)
 {
-    const struct world *world = model_world(frame->model);
+    const struct world *world = model_world(stage->model);
     const struct parameter *parameter = &catalog[part->kind]->parameters[all->order[at]];
     char value[200] = "";
     parameter_add(&TEXT(value), world, parameter, parameter_get(world, part->id, all->order[at]));
@@ -119,7 +119,7 @@ static void draw_setting(struct frame_context *frame, struct canvas *canvas, str
     canvas_spot(canvas, line.row, line.column, 1, line.columns, spot_row(at - all->selected));
 }
 
-static void draw_settings(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_settings(struct frame_context *stage, struct canvas *canvas, struct rect area,
                           const struct part *part, const struct settings *all)
 {
     ui_heading(canvas, live_take_rows(&area, 1 + canvas->large).row, area.column, area.columns,
@@ -127,51 +127,51 @@ static void draw_settings(struct frame_context *frame, struct canvas *canvas, st
     int visible = ui_max(0, all->count > area.rows ? area.rows - 1 : all->count);
     int first = ui_max(0, ui_min(all->selected - visible / 2, all->count - visible));
     for (int i = first; i < first + visible; i++)
-        draw_setting(frame, canvas, live_take_rows(&area, 1), part, all, i);
+        draw_setting(stage, canvas, live_take_rows(&area, 1), part, all, i);
     ui_hidden_rows(canvas, area.row, area.column + 2, first, all->count - first - visible,
-                   frame->model->language);
+                   stage->model->language);
 }
 
 /* The description of a boolean setting says what it does when it is on, regardless of its
  * current value. */
-static const char *description(struct frame_context *frame, const struct parameter *parameter)
+static const char *description(struct frame_context *stage, const struct parameter *parameter)
 {
     const char *text = SAY(parameter->en, parameter->ko);
     char on[32] = "";
     if (parameter->unit != UNIT_BOOLEAN)
         return text;
-    parameter_add(&TEXT(on), model_world(frame->model), parameter, 1);
+    parameter_add(&TEXT(on), model_world(stage->model), parameter, 1);
     return PRINT("When set to %s: %s", "%s로 설정하면 %s", on, text);
 }
 
-static void draw_card(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_card(struct frame_context *stage, struct canvas *canvas, struct rect area,
                       const struct parameter *parameter, bool changed)
 {
-    bool editable = inspector_can_change(frame->model);
+    bool editable = inspector_can_change(stage->model);
     const char *label = SAY("Change this setting", "이 설정 변경");
     struct rect inside =
         ui_frame(canvas, area, canvas->large ? 3 : 1,
                  &(struct ui_frame){parameter->name,
-                                    changed ? default_text(frame, parameter, area.columns - 10)
+                                    changed ? default_text(stage, parameter, area.columns - 10)
                                             : SAY("at its default", "기본값 사용 중"),
                                     .border = editable ? STYLE_YOU : STYLE_LINE});
     struct ui_button button = {"Enter", label, .primary = true, .padded = canvas->large};
     live_take_rows(&inside, canvas->large);
-    ui_paragraph(canvas, inside, 0, STYLE_TEXT, description(frame, parameter));
+    ui_paragraph(canvas, inside, 0, STYLE_TEXT, description(stage, parameter));
     if (editable) /* A small card has its button in the bottom border. */
         ui_button(canvas, area.row + area.rows - (canvas->large ? 3 : 1), inside.column, &button);
 }
 
 /* --- metrics and log -------------------------------------------------------------------------- */
 
-static void draw_track(struct frame_context *frame, struct canvas *canvas, struct rect line,
+static void draw_track(struct frame_context *stage, struct canvas *canvas, struct rect line,
                        const struct track *track, const struct ui_meter *columns)
 {
     int64_t values[HISTORY_SAMPLES];
     char value[60] = "-";
-    struct ui_series series = track_series(frame->looks[0], track, values);
+    struct ui_series series = track_series(stage->looks[0], track, values);
     if (track->known)
-        figures_add_track(&TEXT(value), frame->model, track, track->now);
+        figures_add_track(&TEXT(value), stage->model, track, track->now);
     int end = line.column + line.columns;
     int start = ui_right(canvas, line.row, end, STYLE_TEXT, value);
     int left =
@@ -203,18 +203,18 @@ static int ungraphed_metrics(const struct kind *kind, const struct ui_meter *met
 }
 
 /* The list has the limits, then the metrics with a history, and then every metric by its name. */
-static void draw_metrics(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_metrics(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const struct part *part)
 {
     const struct kind *kind = catalog[part->kind];
     struct ui_meter meters[2 * MAX_LIMITS];
     struct track tracks[2 * MAX_LIMITS];
-    int limits = limits_read(frame, part, false, meters), graphs = limits, label = 0, value = 9;
+    int limits = limits_read(stage, part, false, meters), graphs = limits, label = 0, value = 9;
     for (unsigned i = 0; kind->over_time && kind->over_time[i].metric && i < MAX_LIMITS; i++)
         if ((limits < 2 || strcmp(kind->over_time[i].metric, "connections") != 0) &&
-            track_of(frame->looks[0], part, i, &tracks[graphs]))
+            track_of(stage->looks[0], part, i, &tracks[graphs]))
             meters[graphs++] =
-                (struct ui_meter){.label = kind->over_time[i].words[frame->model->language]};
+                (struct ui_meter){.label = kind->over_time[i].words[stage->model->language]};
     for (int i = 0; i < graphs; i++) {
         label = ui_max(label, ui_min(ui_width(meters[i].label) + canvas->large, area.columns / 2));
         value = ui_max(value, ui_width(meters[i].value));
@@ -230,12 +230,12 @@ static void draw_metrics(struct frame_context *frame, struct canvas *canvas, str
     int total = graphs + ungraphed_metrics(kind, meters, graphs, names),
         end = area.column + area.columns;
     canvas_scrolls(canvas, total, area.rows - 1);
-    int first = ui_min((int)frame->model->scroll, (int)canvas->scroll_most), i = first;
+    int first = ui_min((int)stage->model->scroll, (int)canvas->scroll_most), i = first;
     for (; i < total && area.rows > 1; i++) {
         struct rect line = live_take_rows(&area, 1);
         if (i >= graphs) {
             const char *name = names[i - graphs];
-            const char *text = down ? "-" : figure_text(frame, part, name);
+            const char *text = down ? "-" : figure_text(stage, part, name);
             int start = end - ui_min(ui_width(text), area.columns / 2);
             ui_text_ellipsis(canvas, line.row, start, end, STYLE_TEXT, text);
             ui_text_ellipsis(canvas, line.row, line.column, start - 1, STYLE_CODE, name);
@@ -246,19 +246,19 @@ static void draw_metrics(struct frame_context *frame, struct canvas *canvas, str
         if (i < limits)
             ui_meter(canvas, line.row, line.column, line.columns, &meters[i]);
         else
-            draw_track(frame, canvas, line, &tracks[i], &meters[i]);
+            draw_track(stage, canvas, line, &tracks[i], &meters[i]);
         live_take_rows(&area, canvas->large && first == 0 && i + 1 >= limits && area.rows > 1);
     }
-    ui_hidden_rows(canvas, area.row, area.column, first, total - i, frame->model->language);
+    ui_hidden_rows(canvas, area.row, area.column, first, total - i, stage->model->language);
     if (first > 0 || i < total)
         chrome_key_hint(canvas, area.row, end - 5,
                         &(struct action){.label = i < total ? "PgDn" : "PgUp"}, "");
 }
 
-static void draw_log(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_log(struct frame_context *stage, struct canvas *canvas, struct rect area,
                      const struct part *part)
 {
-    const struct world *world = model_world(frame->model);
+    const struct world *world = model_world(stage->model);
     struct log_line line;
     uint32_t count = 0;
     while (!part->hides && component_log_line(world, part->id, count, &line))
@@ -276,50 +276,50 @@ static void draw_log(struct frame_context *frame, struct canvas *canvas, struct 
         component_log_line(world, part->id, i, &line);
         int row = live_take_rows(&area, 1).row;
         const char *time =
-            PRINT("%s s", "%s초", frame_context_seconds(frame, (int64_t)line.time_ns));
+            PRINT("%s s", "%s초", frame_context_seconds(stage, (int64_t)line.time_ns));
         int column = area.column + ui_max(7, ui_width(time));
         ui_right(canvas, row, column, STYLE_MUTED, time);
         ui_text_ellipsis(canvas, row, column + 2, end, STYLE_TEXT, line.words);
     }
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
     struct settings all;
-    settings_read(frame->model, part, &all);
-    const struct look *look = frame->looks[0];
+    settings_read(stage->model, part, &all);
+    const struct look *look = stage->looks[0];
     /* The detail also mentions other processes that have a fault. */
-    const char *detail = host_sentence(frame, part), *state;
+    const char *detail = host_sentence(stage, part), *state;
     for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
         if (detail && !part->up && other->machine != part->machine && !other->hides &&
-            catalog[other->kind]->process && (state = frame_context_state(frame, 0, other)))
+            catalog[other->kind]->process && (state = frame_context_state(stage, 0, other)))
             detail = PRINT("Another node, %s, is " UI_BAD("%s") ". %s",
                            "%s 노드도 장애 상태(" UI_BAD("%s") ")입니다. %s", other->name, state,
                            detail);
-    draw_caption(canvas, &area, headline(frame, part), detail);
+    draw_caption(canvas, &area, headline(stage, part), detail);
     int gap = canvas->large ? 6 : 2, left = (area.columns - gap) / 2 + 2 * !canvas->large;
     struct rect right = {area.row, area.column + left + gap, area.rows, area.columns - left - gap};
     live_take_last_rows(&area, canvas->large);
     live_take_last_rows(&right, 1);
-    draw_log(frame, canvas,
+    draw_log(stage, canvas,
              canvas->large ? live_take_last_rows(&right, 9) : live_take_last_rows(&area, 2), part);
     area.columns = canvas->large ? left : area.columns;
     if (all.count) {
         const struct parameter *selected =
             &catalog[part->kind]->parameters[all.order[all.selected]];
         int rows =
-            ui_paragraph_rows(area.columns - (canvas->large ? 8 : 4), description(frame, selected));
+            ui_paragraph_rows(area.columns - (canvas->large ? 8 : 4), description(stage, selected));
         draw_card(
-            frame, canvas,
+            stage, canvas,
             live_take_last_rows(&area, canvas->large ? ui_max(9, rows + 6) : ui_max(2, rows) + 2),
             selected, all.selected < all.changed);
     }
     area.columns = left;
     live_take_last_rows(&area, canvas->large);
     right.rows = canvas->large ? right.rows - 1 : area.rows;
-    draw_settings(frame, canvas, area, part, &all);
-    draw_metrics(frame, canvas, right, part);
+    draw_settings(stage, canvas, area, part, &all);
+    draw_metrics(stage, canvas, right, part);
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */

@@ -50,10 +50,10 @@ static void groups_read(struct topic *topic, int max)
     }
 }
 
-static const char *headline(struct frame_context *frame, const struct topic *topic)
+static const char *headline(struct frame_context *stage, const struct topic *topic)
 {
     const struct group *group = &topic->groups[0];
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     int64_t growth = 0;
     if (!topic->group_count)
         return SAY("No consumer group reads this topic.", "이 토픽을 읽는 컨슈머 그룹이 없습니다.");
@@ -63,14 +63,14 @@ static const char *headline(struct frame_context *frame, const struct topic *top
     if (growth > 0 && group->stranded)
         return PRINT("Consumer group %s has a lag of %s messages, growing by %s/s.",
                      "컨슈머 그룹 %s의 lag은 %s건이며, 초당 %s건씩 늘고 있습니다.", name,
-                     GROUPED(group->lag), frame_context_count(frame, growth));
+                     GROUPED(group->lag), frame_context_count(stage, growth));
     return PRINT("Consumer group %s has a lag of %s.", "컨슈머 그룹 %s의 lag은 %s건입니다.", name,
                  GROUPED(group->lag));
 }
 
-static const char *detail(struct frame_context *frame, const struct group *group)
+static const char *detail(struct frame_context *stage, const struct group *group)
 {
-    uint64_t now_ns = frame->looks[0]->now_ns;
+    uint64_t now_ns = stage->looks[0]->now_ns;
     if (!group->stopped)
         return NULL;
     if (!group->running)
@@ -78,14 +78,14 @@ static const char *detail(struct frame_context *frame, const struct group *group
     return PRINT(
         "%s has stopped, but it keeps its partitions until the rebalance in %s s.",
         "%s 컨슈머가 멈췄습니다. 파티션은 %s초 뒤 리밸런싱에서 재할당됩니다.",
-        component_label(frame, group->stopped),
+        component_label(stage, group->stopped),
         GROUPED(group->rebalance_ns > now_ns ? (group->rebalance_ns - now_ns) / SECOND_NS : 0));
 }
 
-static const char *isr_warning(struct frame_context *frame, const struct topic *topic, int in_sync,
+static const char *isr_warning(struct frame_context *stage, const struct topic *topic, int in_sync,
                                int replicas)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     int required =
         (int)look_setting(look, look_part_id(look, topic->broker), "min.insync.replicas");
     return PRINT(
@@ -100,20 +100,20 @@ static const char *isr_warning(struct frame_context *frame, const struct topic *
         required);
 }
 
-static const char *footnote(struct frame_context *frame, const struct topic *topic)
+static const char *footnote(struct frame_context *stage, const struct topic *topic)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const char *text = NULL;
     int min_isr = INT32_MAX, replicas = 0;
     for (uint32_t i = 0; i < partition_brokers(topic->world, topic->broker); i++) {
         const struct part *part =
             look_part_id(look, partition_broker(topic->world, topic->broker, i));
-        const char *state = frame_context_state(frame, 0, part);
+        const char *state = frame_context_state(stage, 0, part);
         if (part)
-            text = joined(frame, text, "   ",
-                          state ? frame_context_print(frame, UI_BAD("%s %s"), part->name, state)
+            text = joined(stage, text, "   ",
+                          state ? frame_context_print(stage, UI_BAD("%s %s"), part->name, state)
                                 : PRINT("%s leads %s", "%s 리더 %s개", part->name,
-                                        figure_text(frame, part, "leads")));
+                                        figure_text(stage, part, "leads")));
     }
     for (uint32_t i = 0; i < topic->partitions; i++) {
         struct partition_status seat = partition_status(topic->world, topic->broker, i);
@@ -122,65 +122,65 @@ static const char *footnote(struct frame_context *frame, const struct topic *top
     }
     if (!partitions_have_majority(topic->world, topic->broker))
         text =
-            joined(frame, text, "\n",
+            joined(stage, text, "\n",
                    SAY(UI_BAD("No leader can be elected because the brokers have no majority."),
                        UI_BAD("실행 중인 브로커가 과반에 못 미쳐 새 리더를 선출할 수 없습니다.")));
     else if (min_isr < replicas)
-        text = joined(frame, text, "\n", isr_warning(frame, topic, min_isr, replicas));
+        text = joined(stage, text, "\n", isr_warning(stage, topic, min_isr, replicas));
     if (topic->groups_left_out)
         text = joined(
-            frame, text, "\n",
+            stage, text, "\n",
             SAY("To see all consumer groups, run " UI_CODE(":report partitions") ".",
                 "전체 컨슈머 그룹은 " UI_CODE(":report partitions") " 명령으로 볼 수 있습니다."));
     return text;
 }
 
-static const char *leader_text(struct frame_context *frame, const struct topic *topic,
+static const char *leader_text(struct frame_context *stage, const struct topic *topic,
                                const struct partition_status *seat)
 {
-    const char *name = component_label(frame, seat->leader);
+    const char *name = component_label(stage, seat->leader);
     if (!seat->leader)
         return SAY(UI_BAD("none"), UI_BAD("없음"));
     if (!component_at(topic->world, seat->leader)->up)
-        return frame_context_print(frame, UI_BAD("× %s"), name);
+        return frame_context_print(stage, UI_BAD("× %s"), name);
     return seat->leader == seat->first ? name
                                        : PRINT(UI_WARN("%s (was %s)"), UI_WARN("%s (이전 %s)"),
-                                               name, component_label(frame, seat->first));
+                                               name, component_label(stage, seat->first));
 }
 
-static void describe_row(struct frame_context *frame, const struct topic *topic, uint32_t partition,
+static void describe_row(struct frame_context *stage, const struct topic *topic, uint32_t partition,
                          const char **cells)
 {
     struct partition_status seat = partition_status(topic->world, topic->broker, partition);
-    cells[0] = frame_context_count(frame, partition);
-    cells[1] = leader_text(frame, topic, &seat);
+    cells[0] = frame_context_count(stage, partition);
+    cells[1] = leader_text(stage, topic, &seat);
     for (uint32_t i = 0; i < partition_brokers(topic->world, topic->broker); i++) {
         uint32_t id = partition_broker(topic->world, topic->broker, i);
         if (seat.replicas & 1u << i)
-            cells[2] = joined(frame, cells[2], " ",
+            cells[2] = joined(stage, cells[2], " ",
                               id && seat.isr & 1u << i
-                                  ? component_label(frame, id)
-                                  : frame_context_print(frame, UI_BAD("×%s"),
-                                                        id ? component_label(frame, id) : ""));
+                                  ? component_label(stage, id)
+                                  : frame_context_print(stage, UI_BAD("×%s"),
+                                                        id ? component_label(stage, id) : ""));
     }
-    cells[3] = frame_context_count(frame, (int64_t)seat.end);
+    cells[3] = frame_context_count(stage, (int64_t)seat.end);
     cells += FIRST_GROUP_COLUMN;
     for (int i = 0; i < topic->group_count; i++) {
         struct partition_reader reader =
             partition_reader(topic->world, topic->broker, topic->groups[i].id, partition);
-        const char *name = component_label(frame, reader.worker);
-        *cells++ = reader.away ? frame_context_print(frame, UI_BAD("× %s"), name) : name;
+        const char *name = component_label(stage, reader.worker);
+        *cells++ = reader.away ? frame_context_print(stage, UI_BAD("× %s"), name) : name;
         *cells++ = !reader.known ? "-"
-                                 : styled(frame, reader.away ? STYLE_WARN | STYLE_BOLD : STYLE_TEXT,
+                                 : styled(stage, reader.away ? STYLE_WARN | STYLE_BOLD : STYLE_TEXT,
                                           GROUPED(reader.lag));
     }
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
-    struct topic topic = {model_world(frame->model),
-                          .broker = look_broker(&frame->model->look, part, KIND_KAFKA)->id};
+    struct topic topic = {model_world(stage->model),
+                          .broker = look_broker(&stage->model->look, part, KIND_KAFKA)->id};
     topic.partitions = partitions_count(topic.world, topic.broker);
     if (!topic.partitions) {
         draw_caption(canvas, &area,
@@ -190,12 +190,12 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
         return;
     }
     groups_read(&topic, canvas->large ? MAX_GROUPS : MAX_GROUPS - 1);
-    draw_caption(canvas, &area, headline(frame, &topic), detail(frame, &topic.groups[0]));
+    draw_caption(canvas, &area, headline(stage, &topic), detail(stage, &topic.groups[0]));
     struct ui_table table = {
         {SAY("PARTITION", "파티션"), SAY("LEADER", "리더"), "ISR", SAY("END OFFSET", "끝 오프셋")},
         .right = 1 | 1 << 3,
         .optional = 1 << 3,
-        .language = frame->model->language};
+        .language = stage->model->language};
     for (int i = 0, column = FIRST_GROUP_COLUMN; i < topic.group_count; i++, column += 2) {
         table.headings[column] = SAY("CONSUMER", "컨슈머");
         table.headings[column + 1] =
@@ -203,13 +203,13 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
         table.right |= 2u << column;
         table.optional |= i ? 1u << column : 0;
     }
-    const char *note = footnote(frame, &topic);
+    const char *note = footnote(stage, &topic);
     struct rect rows = area;
     live_take_last_rows(&rows, 1 + ui_paragraph_rows(area.columns, note));
-    ui_table_window(&table, canvas, rows, (int)topic.partitions, (int)frame->model->scroll);
+    ui_table_window(&table, canvas, rows, (int)topic.partitions, (int)stage->model->scroll);
     canvas_scrolls(canvas, table.total, table.count);
     for (int i = 0; i < table.count; i++)
-        describe_row(frame, &topic, (uint32_t)(table.first + i), table.cells[i]);
+        describe_row(stage, &topic, (uint32_t)(table.first + i), table.cells[i]);
     draw_table(canvas, &area, &table);
     ui_paragraph(canvas, area, 0, STYLE_MUTED, note);
 }

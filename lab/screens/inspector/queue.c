@@ -54,10 +54,10 @@ static int messages_read(const struct queue_state *queue, const struct part *mem
 
 /* --- text ------------------------------------------------------------------------------------- */
 
-static const char *headline(struct frame_context *frame, const struct queue_state *queue)
+static const char *headline(struct frame_context *stage, const struct queue_state *queue)
 {
-    int64_t growth = 0, ready = look_number(frame->looks[0], queue->home, "ready");
-    const char *count = frame_context_count(frame, ready);
+    int64_t growth = 0, ready = look_number(stage->looks[0], queue->home, "ready");
+    const char *count = frame_context_count(stage, ready);
     if (!queue->home)
         return queue_is_quorum(queue->world, queue->id)
                    ? SAY("The queue is unavailable until a majority of its brokers elects a "
@@ -67,7 +67,7 @@ static const char *headline(struct frame_context *frame, const struct queue_stat
                          "큐를 사용할 수 없어 발행과 전달이 모두 멈췄습니다.");
     if (!ready)
         return SAY("No messages are waiting in the queue.", "큐에 대기 중인 메시지가 없습니다.");
-    metric_rate(frame->looks[0], queue->home, "ready+exclusive_ready", &growth);
+    metric_rate(stage->looks[0], queue->home, "ready+exclusive_ready", &growth);
     if (growth == 0 || ready < -growth)
         return PRINT("The queue length is %s.", "메시지 %s건이 대기 중입니다.", count);
     if (growth > 0)
@@ -75,11 +75,11 @@ static const char *headline(struct frame_context *frame, const struct queue_stat
                      "메시지 %s건이 대기 중이며, 계속 늘고 있습니다.", count);
     return PRINT("The queue length is %s. At the current rate, it will be empty in %s s.",
                  "메시지 %s건이 대기 중이며, 지금 속도라면 %s초 뒤에 모두 처리됩니다.", count,
-                 frame_context_count(frame, ready / -growth));
+                 frame_context_count(stage, ready / -growth));
 }
 
 /* Describes what happened to the messages of a worker that stopped, or returns NULL. */
-static const char *orphaned(struct frame_context *frame, const struct queue_state *queue,
+static const char *orphaned(struct frame_context *stage, const struct queue_state *queue,
                             const struct part *worker)
 {
     if (!queue->home || is_running(worker))
@@ -109,12 +109,12 @@ static const char *orphaned(struct frame_context *frame, const struct queue_stat
 
 /* Describes the messages of a stopped worker, preferring the selected one, and then any
  * reordering caused by redelivery. */
-static const char *detail(struct frame_context *frame, const struct queue_state *queue)
+static const char *detail(struct frame_context *stage, const struct queue_state *queue)
 {
     struct queue_message messages[MAX_MESSAGES];
     const char *fate = NULL, *order = NULL;
     for (int i = queue->brokers; i < queue->count; i++) {
-        const char *own = orphaned(frame, queue, queue->members[i]);
+        const char *own = orphaned(stage, queue, queue->members[i]);
         fate = own && (!fate || i == queue->selected) ? own : fate;
         int count = messages_read(queue, queue->members[i], messages);
         for (int k = 1; k < count && !order; k++)
@@ -123,18 +123,18 @@ static const char *detail(struct frame_context *frame, const struct queue_state 
                               "재전달로 순서가 바뀌어 %s번 메시지가 %s번보다 나중에 처리됩니다.",
                               GROUPED(messages[k].write), GROUPED(messages[k - 1].write));
     }
-    return order ? joined(frame, fate, "\n", order) : fate;
+    return order ? joined(stage, fate, "\n", order) : fate;
 }
 
-static const char *footnote(struct frame_context *frame, const struct queue_state *queue)
+static const char *footnote(struct frame_context *stage, const struct queue_state *queue)
 {
-    int64_t twice = 0, again = look_number(frame->looks[0], queue->home, "redelivered");
+    int64_t twice = 0, again = look_number(stage->looks[0], queue->home, "redelivered");
     const char *legend = SAY(UI_FLOW("▶") " in progress   " UI_WARN("*") " requeued",
                              UI_FLOW("▶") " 처리 중   " UI_WARN("*") " 큐로 돌아온 적 있음");
     struct queue_message messages[MAX_MESSAGES];
     bool acked = false;
     for (int i = queue->brokers; i < queue->count; i++) {
-        twice += look_number(frame->looks[0], queue->members[i], "done_twice");
+        twice += look_number(stage->looks[0], queue->members[i], "done_twice");
         for (int k = messages_read(queue, queue->members[i], messages); k-- > 0;)
             acked |= messages[k].acked;
     }
@@ -148,14 +148,14 @@ static const char *footnote(struct frame_context *frame, const struct queue_stat
     return !again && !twice ? legend
                             : PRINT("%s\nMessages redelivered so far: %s. Processed twice: %s.",
                                     "%s\n지금까지 재전달은 %s건, 중복 처리는 %s건입니다.", legend,
-                                    styled_count(frame, again, STYLE_WARN),
-                                    styled_count(frame, twice, STYLE_WARN));
+                                    styled_count(stage, again, STYLE_WARN),
+                                    styled_count(stage, twice, STYLE_WARN));
 }
 
 /* --- the table -------------------------------------------------------------------------------- */
 
 /* Lists as many message numbers as fit, from just before the cursor.  -1 means no cursor. */
-static const char *message_list(struct frame_context *frame, const struct queue_message *messages,
+static const char *message_list(struct frame_context *stage, const struct queue_message *messages,
                                 int count, int cursor, int columns)
 {
     char list[1024] = "";
@@ -176,23 +176,23 @@ static const char *message_list(struct frame_context *frame, const struct queue_
         }
         text_printf(&text, "%s ", item);
     }
-    return frame_context_print(frame, "%s", list);
+    return frame_context_print(stage, "%s", list);
 }
 
-static const char *role_of(struct frame_context *frame, const struct queue_state *queue,
+static const char *role_of(struct frame_context *stage, const struct queue_state *queue,
                            const struct part *member)
 {
     bool quorum = queue_is_quorum(queue->world, queue->id);
     if (member->kind == KIND_WORKER)
         return SAY("worker", "워커");
-    if (frame_context_state(frame, 0, member))
+    if (frame_context_state(stage, 0, member))
         return SAY("broker", "브로커");
     if (member == queue->home)
         return quorum ? SAY("leader", "리더") : SAY("queue", "큐");
     return quorum ? SAY("follower", "팔로워") : SAY("forwards", "중계");
 }
 
-static void describe_row(struct frame_context *frame, const struct queue_state *queue, int at,
+static void describe_row(struct frame_context *stage, const struct queue_state *queue, int at,
                          int columns, const char **cells)
 {
     struct queue_message messages[MAX_MESSAGES];
@@ -200,52 +200,52 @@ static void describe_row(struct frame_context *frame, const struct queue_state *
     bool worker = member->kind == KIND_WORKER;
     int count = messages_read(queue, member, messages);
     int64_t rate;
-    const char *state = frame_context_state(frame, 0, member);
-    cells[0] = styled(frame, STYLE_STRONG, member->name);
-    cells[2] = state ? styled(frame, STYLE_BAD | STYLE_BOLD, state) : NULL;
-    cells[1] = role_of(frame, queue, member);
+    const char *state = frame_context_state(stage, 0, member);
+    cells[0] = styled(stage, STYLE_STRONG, member->name);
+    cells[2] = state ? styled(stage, STYLE_BAD | STYLE_BOLD, state) : NULL;
+    cells[1] = role_of(stage, queue, member);
     if (!is_running(member) || (!worker && member != queue->home))
         return;
-    if (metric_rate(frame->looks[0], member, worker ? "done+done_twice" : "published", &rate))
-        cells[2] = worker ? PRINT("%s/s done", "처리 %s/s", frame_context_count(frame, rate))
-                          : PRINT("%s/s in", "유입 %s/s", frame_context_count(frame, rate));
+    if (metric_rate(stage->looks[0], member, worker ? "done+done_twice" : "published", &rate))
+        cells[2] = worker ? PRINT("%s/s done", "처리 %s/s", frame_context_count(stage, rate))
+                          : PRINT("%s/s in", "유입 %s/s", frame_context_count(stage, rate));
     cells[3] =
         worker
             ? PRINT(count && messages[0].acked ? "%s held" : "%s unacked", "보유 %s건",
-                    frame_context_count(frame, queue_read_worker_messages(queue->world, member->id,
+                    frame_context_count(stage, queue_read_worker_messages(queue->world, member->id,
                                                                           messages, MAX_MESSAGES)))
-            : PRINT("%s ready", "대기 %s건", figure_text(frame, member, "ready"));
-    int cursor = ui_min((int)inspector_of(frame->model)->cursor, count - 1);
-    cells[4] = message_list(frame, messages, count, at == queue->selected ? cursor : -1, columns);
+            : PRINT("%s ready", "대기 %s건", figure_text(stage, member, "ready"));
+    int cursor = ui_min((int)inspector_of(stage->model)->cursor, count - 1);
+    cells[4] = message_list(stage, messages, count, at == queue->selected ? cursor : -1, columns);
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
     struct queue_state queue;
     struct track track;
     int64_t values[HISTORY_SAMPLES];
     (void)part;
-    queue_read(frame->model, &queue);
-    draw_caption(canvas, &area, headline(frame, &queue), detail(frame, &queue));
+    queue_read(stage->model, &queue);
+    draw_caption(canvas, &area, headline(stage, &queue), detail(stage, &queue));
     struct ui_table table = {{SAY("NAME", "이름"), SAY("ROLE", "역할"), SAY("ACTIVITY", "상태"),
                               SAY("MESSAGES", "메시지 수"), SAY("NEXT MESSAGE IDS", "메시지 번호")},
                              .right = 1 << 2 | 1 << 3,
                              .selects = true,
                              .selected = queue.selected,
-                             .language = frame->model->language};
-    const char *note = footnote(frame, &queue);
+                             .language = stage->model->language};
+    const char *note = footnote(stage, &queue);
     struct rect rows = area;
     live_take_last_rows(&rows, 1 + ui_paragraph_rows(area.columns, note));
     ui_table_window(&table, canvas, rows, queue.count, 0);
     for (int i = 0; i < table.count; i++)
-        describe_row(frame, &queue, table.first + i,
+        describe_row(stage, &queue, table.first + i,
                      area.columns - COLUMNS_BEFORE_MESSAGES - 12 * canvas->large, table.cells[i]);
     draw_table(canvas, &area, &table);
     live_take_rows(&area, 1 + ui_paragraph(canvas, area, 0, STYLE_MUTED, note));
-    if (queue.home && track_named(frame->looks[0], queue.home, "ready+exclusive_ready", &track))
-        draw_history(frame, canvas, area, SAY("Queue length", "대기 메시지 수"),
-                     track_series(frame->looks[0], &track, values), track.chart->step_ns);
+    if (queue.home && track_named(stage->looks[0], queue.home, "ready+exclusive_ready", &track))
+        draw_history(stage, canvas, area, SAY("Queue length", "대기 메시지 수"),
+                     track_series(stage->looks[0], &track, values), track.chart->step_ns);
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */

@@ -21,7 +21,7 @@ static uint32_t source_of(const struct look *look, uint32_t id)
 
 /* --- nodes ------------------------------------------------------------------------------------ */
 
-static const char *link_state(struct frame_context *frame, const struct store_stream *stream)
+static const char *link_state(struct frame_context *stage, const struct store_stream *stream)
 {
     if (stream->syncing)
         return SAY(UI_WARN("full sync in progress"), UI_WARN("전체 동기화 중"));
@@ -34,59 +34,59 @@ static const char *link_state(struct frame_context *frame, const struct store_st
                           : SAY(UI_WARN("dropped by its master"), UI_WARN("마스터가 연결을 끊음"));
 }
 
-static void fill_node(struct frame_context *frame, const struct part *node, bool replaced,
+static void fill_node(struct frame_context *stage, const struct part *node, bool replaced,
                       const char **cells)
 {
-    const char *state = frame_context_state(frame, 0, node);
-    uint32_t source = source_of(frame->looks[0], node->id);
+    const char *state = frame_context_state(stage, 0, node);
+    uint32_t source = source_of(stage->looks[0], node->id);
     if (node->kind == KIND_STORE) {
         struct store_stream stream;
-        store_stream_read(model_world(frame->model), node->id, &stream);
+        store_stream_read(model_world(stage->model), node->id, &stream);
         source = stream.master;
-        cells[2] = frame_context_count(frame, (int64_t)stream.offset);
-        cells[3] = source ? frame_context_print(frame, stream.behind ? UI_WARN("%s B") : "%s B",
+        cells[2] = frame_context_count(stage, (int64_t)stream.offset);
+        cells[3] = source ? frame_context_print(stage, stream.behind ? UI_WARN("%s B") : "%s B",
                                                 GROUPED(stream.behind))
                           : NULL;
-        cells[4] = source ? link_state(frame, &stream) : NULL;
+        cells[4] = source ? link_state(stage, &stream) : NULL;
     } else if (!state && source) {
-        cells[2] = figure_text(frame, node, "replication_lag");
-        cells[3] = figure_text(frame, node, "lag_bytes");
+        cells[2] = figure_text(stage, node, "replication_lag");
+        cells[3] = figure_text(stage, node, "lag_bytes");
     }
-    cells[0] = styled(frame, STYLE_STRONG, node->name);
-    cells[1] = source ? PRINT("replica of %s", "%s의 레플리카", component_label(frame, source))
+    cells[0] = styled(stage, STYLE_STRONG, node->name);
+    cells[1] = source ? PRINT("replica of %s", "%s의 레플리카", component_label(stage, source))
                : node->kind == KIND_STORE ? (replaced && state ? SAY("old master", "이전 마스터")
                                                                : SAY("master", "마스터"))
                                           : SAY("primary", "프라이머리");
-    cells[4] = state      ? styled(frame, STYLE_BAD | STYLE_BOLD, state)
+    cells[4] = state      ? styled(stage, STYLE_BAD | STYLE_BOLD, state)
                : cells[4] ? cells[4]
                           : SAY("running", "실행 중");
 }
 
 /* --- Sentinels -------------------------------------------------------------------------------- */
 
-static const char *view_text(struct frame_context *frame, const struct sentinel_view *view)
+static const char *view_text(struct frame_context *stage, const struct sentinel_view *view)
 {
     if (!view->master)
         return SAY("no report", "보고 없음");
-    const char *master = component_label(frame, view->master);
+    const char *master = component_label(stage, view->master);
     if (view->belief == BELIEF_FAILOVER)
         return SAY(UI_FLOW("failing over"), UI_FLOW("페일오버 진행 중"));
     if (view->belief <= BELIEF_UP)
         return PRINT("master: %s", "마스터: %s", master);
     return frame_context_print(
-        frame, view->belief == BELIEF_SDOWN ? "%s: " UI_WARN("sdown") : "%s: " UI_BAD("odown"),
+        stage, view->belief == BELIEF_SDOWN ? "%s: " UI_WARN("sdown") : "%s: " UI_BAD("odown"),
         master);
 }
 
 /* `actual` is the only running master, or NULL.  Returns NULL if no Sentinel knows a master. */
-static const char *sentinel_verdict(struct frame_context *frame, const struct sentinel_story *story,
+static const char *sentinel_verdict(struct frame_context *stage, const struct sentinel_story *story,
                                     const struct part *actual)
 {
     uint32_t master = 0;
     unsigned down = 0, running = 0;
     for (uint32_t i = 0; i < story->count; i++) {
         const struct sentinel_view *view = &story->row.at[i];
-        if (!view->master || !sentinel_answers(model_world(frame->model), story->sentinel[i]))
+        if (!view->master || !sentinel_answers(model_world(stage->model), story->sentinel[i]))
             continue;
         if (master && master != view->master)
             return SAY("The Sentinels report different masters.",
@@ -98,77 +98,77 @@ static const char *sentinel_verdict(struct frame_context *frame, const struct se
     if (down && actual && actual->id != master)
         return PRINT("The failover is not complete: the Sentinels still report %s as the master.",
                      "페일오버가 끝나지 않아 Sentinel은 아직 %s 노드를 마스터로 보고합니다.",
-                     component_label(frame, master));
+                     component_label(stage, master));
     if (down)
         return PRINT("%u of %u running Sentinels consider %s down.",
                      "Sentinel %u/%u대가 %s 노드를 다운으로 판단합니다.", down, running,
-                     component_label(frame, master));
+                     component_label(stage, master));
     return master ? PRINT("All running Sentinels report %s as the master.",
                           "실행 중인 모든 Sentinel이 %s 노드를 마스터로 보고합니다.",
-                          component_label(frame, master))
+                          component_label(stage, master))
                   : NULL;
 }
 
 /* A Sentinel that reaches odown and starts a failover in one step has one entry for both.  That
  * differs from a failover forced by SENTINEL FAILOVER, which needs no quorum. */
-static const char *change_text(struct frame_context *frame, const struct sentinel_row *row,
+static const char *change_text(struct frame_context *stage, const struct sentinel_row *row,
                                uint32_t column)
 {
     const struct sentinel_view *view = &row->at[column];
     if (view->belief == BELIEF_NONE)
         return SAY("went down", "다운");
     if (view->belief != BELIEF_FAILOVER)
-        return view_text(frame, view);
+        return view_text(stage, view);
     if (row->reached_odown[column])
-        return frame_context_print(frame, UI_BAD("odown") " → " UI_FLOW("%s"),
+        return frame_context_print(stage, UI_BAD("odown") " → " UI_FLOW("%s"),
                                    SAY("failover", "페일오버"));
     return SAY(UI_FLOW("failover started"), UI_FLOW("페일오버 시작"));
 }
 
-static void fill_change(struct frame_context *frame, const struct sentinel_story *story,
+static void fill_change(struct frame_context *stage, const struct sentinel_story *story,
                         const char **cells)
 {
     const struct sentinel_row *row = &story->row;
     cells[0] = PRINT(UI_MUTED("%.3f s"), UI_MUTED("%.3f초"), (double)row->time_ms / 1000);
     for (uint32_t i = 0; i < story->count; i++)
         if (row->changed[i] && !row->votes)
-            cells[1 + i] = change_text(frame, row, i);
+            cells[1 + i] = change_text(stage, row, i);
         else if (row->changed[i] && row->at[i].vote)
             cells[1 + i] =
-                PRINT(frame->model->columns < 120 ? "voted for %s" : "voted for %s (epoch %u)",
-                      frame->model->columns < 120 ? "%s에 투표" : "%s에 투표 (에포크 %u)",
-                      component_label(frame, row->at[i].vote), row->at[i].epoch);
+                PRINT(stage->model->columns < 120 ? "voted for %s" : "voted for %s (epoch %u)",
+                      stage->model->columns < 120 ? "%s에 투표" : "%s에 투표 (에포크 %u)",
+                      component_label(stage, row->at[i].vote), row->at[i].epoch);
 }
 
 /* The first row is the current state, and the changes follow from the newest to the oldest. */
-static void draw_sentinels(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_sentinels(struct frame_context *stage, struct canvas *canvas, struct rect area,
                            const struct sentinel_story *now, int changes)
 {
-    const struct world *world = model_world(frame->model);
-    struct ui_table table = {{SAY("TIME", "시각")}, .right = 1, .language = frame->model->language};
+    const struct world *world = model_world(stage->model);
+    struct ui_table table = {{SAY("TIME", "시각")}, .right = 1, .language = stage->model->language};
     struct sentinel_story story;
     if (area.rows > 5)
         draw_footnote(
             canvas, &area,
             SAY("Newest first. sdown: one Sentinel sees the master down; odown: a quorum does.",
                 "최신순. sdown: 이 Sentinel이 마스터를 다운으로 판단, odown: 쿼럼이 동의"));
-    ui_table_window(&table, canvas, area, changes + 1, (int)frame->model->scroll);
+    ui_table_window(&table, canvas, area, changes + 1, (int)stage->model->scroll);
     canvas_scrolls(canvas, table.total, table.count);
     table.cells[0][0] = SAY(UI_STRONG("now"), UI_STRONG("현재"));
     for (uint32_t i = 0; i < now->count; i++) {
         const char *state =
-            frame_context_state(frame, 0, look_part_id(frame->looks[0], now->sentinel[i]));
-        table.headings[1 + i] = frame_context_print(frame, now->count <= 3 ? "Sentinel %s" : "%s",
-                                                    component_label(frame, now->sentinel[i]));
+            frame_context_state(stage, 0, look_part_id(stage->looks[0], now->sentinel[i]));
+        table.headings[1 + i] = frame_context_print(stage, now->count <= 3 ? "Sentinel %s" : "%s",
+                                                    component_label(stage, now->sentinel[i]));
         if (table.first == 0)
             table.cells[0][1 + i] =
-                state ? styled(frame, STYLE_BAD | STYLE_BOLD, state)
-                      : styled(frame, STYLE_STRONG, view_text(frame, &now->row.at[i]));
+                state ? styled(stage, STYLE_BAD | STYLE_BOLD, state)
+                      : styled(stage, STYLE_STRONG, view_text(stage, &now->row.at[i]));
     }
     sentinel_story_begin(&story, world);
     for (int row = changes - table.first; sentinel_story_next(&story, world); row--)
         if (row >= 0 && row < table.count)
-            fill_change(frame, &story, table.cells[row]);
+            fill_change(stage, &story, table.cells[row]);
     ui_table(canvas, &table);
 }
 
@@ -182,18 +182,18 @@ static bool is_replicated(const struct look *look, const struct part *part)
     return false;
 }
 
-static bool is_asynchronous(struct frame_context *frame, const struct part *primary)
+static bool is_asynchronous(struct frame_context *stage, const struct part *primary)
 {
     int row = parameter_find(catalog[primary->kind], "synchronous_standby_names");
     if (row >= 0)
-        return !*parameter_text(model_world(frame->model), primary->id, (unsigned)row);
-    return !look_setting(frame->looks[0], primary, "rpl_semi_sync_source_enabled") &&
-           !look_setting(frame->looks[0], primary, "rpl_semi_sync_master_enabled");
+        return !*parameter_text(model_world(stage->model), primary->id, (unsigned)row);
+    return !look_setting(stage->looks[0], primary, "rpl_semi_sync_source_enabled") &&
+           !look_setting(stage->looks[0], primary, "rpl_semi_sync_master_enabled");
 }
 
-static const char *unreplicated(struct frame_context *frame, const struct part *primary)
+static const char *unreplicated(struct frame_context *stage, const struct part *primary)
 {
-    int64_t commits = look_number(frame->looks[0], primary, "at_risk_disk");
+    int64_t commits = look_number(stage->looks[0], primary, "at_risk_disk");
     if (!primary)
         return NULL;
     if (!commits)
@@ -202,11 +202,11 @@ static const char *unreplicated(struct frame_context *frame, const struct part *
     return PRINT(commits == 1 ? "%s acknowledged commit exists only on %s."
                               : "%s acknowledged commits exist only on %s.",
                  "성공 응답을 받은 커밋 %s건이 %s에만 있습니다.",
-                 styled_count(frame, commits, STYLE_WARN), primary->name);
+                 styled_count(stage, commits, STYLE_WARN), primary->name);
 }
 
 /* `stopped` is a node that is not running and replicates nothing, or NULL. */
-static const char *headline(struct frame_context *frame, bool redis, int masters,
+static const char *headline(struct frame_context *stage, bool redis, int masters,
                             const struct part *master, const struct part *stopped)
 {
     const char *role = redis ? SAY("master", "마스터") : SAY("primary", "프라이머리");
@@ -219,41 +219,41 @@ static const char *headline(struct frame_context *frame, bool redis, int masters
         return PRINT("%s is not responding, and %s is now running as the %s.",
                      "%s 노드는 응답이 없고, %s 노드가 %s로 실행 중입니다.", stopped->name,
                      master->name, role);
-    if (!redis && is_asynchronous(frame, master))
+    if (!redis && is_asynchronous(stage, master))
         return PRINT("%s is the primary. Replication is asynchronous, so a failover can lose data.",
                      "프라이머리는 %s입니다. 비동기 복제라 페일오버 시 유실 위험이 있습니다.",
                      master->name);
     return PRINT("%s is the %s.", "%s 노드가 %s입니다.", master->name, role);
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct part *nodes[LOOK_PARTS], *master = NULL, *stopped = NULL;
     struct sentinel_story story = {0};
     bool redis = !sql_is_database(part->kind);
     int count = 0, changes = 0, masters = 0;
-    if (redis && cluster_draw(frame, canvas, area, part))
+    if (redis && cluster_draw(stage, canvas, area, part))
         return;
     for (const struct part *node = look->parts; node < look->parts + look->part_count; node++)
-        if (still_exists(frame->model, node) &&
+        if (still_exists(stage->model, node) &&
             (part->kind == KIND_SENTINEL
                  ? node->kind == KIND_STORE
                  : node->kind == part->kind && node->family == part->family)) {
             nodes[count++] = node;
-            bool is_master = !source_of(look, node->id) && !frame_context_state(frame, 0, node);
+            bool is_master = !source_of(look, node->id) && !frame_context_state(stage, 0, node);
             master = is_master ? node : master;
             masters += is_master;
             stopped = !is_master && !source_of(look, node->id) ? node : stopped;
         }
     if (redis)
-        sentinel_story_begin(&story, model_world(frame->model));
-    while (story.count && sentinel_story_next(&story, model_world(frame->model)))
+        sentinel_story_begin(&story, model_world(stage->model));
+    while (story.count && sentinel_story_next(&story, model_world(stage->model)))
         changes++;
-    draw_caption(canvas, &area, headline(frame, redis, masters, master, stopped),
-                 redis ? sentinel_verdict(frame, &story, masters == 1 ? master : NULL)
-                       : unreplicated(frame, masters == 1 ? master : NULL));
+    draw_caption(canvas, &area, headline(stage, redis, masters, master, stopped),
+                 redis ? sentinel_verdict(stage, &story, masters == 1 ? master : NULL)
+                       : unreplicated(stage, masters == 1 ? master : NULL));
     struct ui_table table = {
         {SAY("NODE", "노드"), SAY("ROLE", "역할"),
          redis ? SAY("OFFSET", "오프셋") : SAY("LAG", "복제 지연"),
@@ -261,13 +261,13 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
          SAY("STATE", "상태")},
         .right = 1 << 2 | 1 << 3,
         .optional = 1 << 2,
-        .language = frame->model->language};
+        .language = stage->model->language};
     struct rect rows = area;
     rows.rows = story.count ? area.rows / 2 : area.rows;
-    ui_table_window(&table, canvas, rows, count, story.count ? 0 : (int)frame->model->scroll);
+    ui_table_window(&table, canvas, rows, count, story.count ? 0 : (int)stage->model->scroll);
     canvas_scrolls(canvas, table.total, table.count);
     for (int i = 0; i < table.count; i++)
-        fill_node(frame, nodes[table.first + i], masters == 1 && story.count, table.cells[i]);
+        fill_node(stage, nodes[table.first + i], masters == 1 && story.count, table.cells[i]);
     draw_table(canvas, &area, &table);
     if (!redis)
         ui_paragraph(
@@ -277,7 +277,7 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
                 "미반영 로그는 전송 중이거나 반영 대기 중인 로그입니다. 아직 "
                 "성공 응답을 보내지 않은 커밋의 로그도 포함합니다."));
     if (story.count)
-        draw_sentinels(frame, canvas, area, &story, changes);
+        draw_sentinels(stage, canvas, area, &story, changes);
 }
 
 static bool applies(const struct model *model, const struct part *part)

@@ -1,4 +1,4 @@
-/* Draws the inspector's frame, and handles the keys that switch between its tabs and components. */
+/* Draws the inspector's stage, and handles the keys that switch between its tabs and components. */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -15,7 +15,7 @@
 
 enum { BAR_ROWS_WITHOUT_SPARKLINES = 4 };
 
-static void draw_connect(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_connect(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const struct part *part)
 {
     draw_caption(
@@ -25,7 +25,7 @@ static void draw_connect(struct frame_context *frame, struct canvas *canvas, str
                     "%s 프로세스가 실행 중이 아닙니다. r 키로 복구한 뒤 접속하세요.", part->name)
             : SAY("Any Redis client works, and the faults you inject also affect your app.",
                   "어떤 Redis 클라이언트든 쓸 수 있습니다. 장애는 앱에도 적용됩니다."));
-    connect_draw(canvas, area, frame->model, part);
+    connect_draw(canvas, area, stage->model, part);
 }
 
 static bool can_connect(const struct model *model, const struct part *part)
@@ -83,9 +83,9 @@ static bool has_fault_bar(const struct model *model)
 
 /* --- drawing ---------------------------------------------------------------------------------- */
 
-static struct rect draw_header(struct frame_context *frame, struct canvas *canvas)
+static struct rect draw_header(struct frame_context *stage, struct canvas *canvas)
 {
-    const struct model *model = frame->model;
+    const struct model *model = stage->model;
     struct page_tab shown[INSPECT_TABS];
     struct page_header header = {.tabs = shown};
     int room = page_body(canvas).columns - (canvas->large ? ui_width("outage / ") : 0);
@@ -99,18 +99,18 @@ static struct rect draw_header(struct frame_context *frame, struct canvas *canva
     }
     const char *name = model->selected;
     if (twins_exist(model))
-        name = frame_context_print(frame, "%s (%c)", name,
+        name = frame_context_print(stage, "%s (%c)", name,
                                    twins_focus(model) == twins_variant(model, 0) ? 'A' : 'B');
     const char *title = PRINT("Inspect %s", "%s 상세 보기", name);
     const char *clock = frame_context_print(
-        frame, "%s %s", drive_moving(&model->drive) ? "▶" : "■",
+        stage, "%s %s", drive_moving(&model->drive) ? "▶" : "■",
         current(model)->pauses ? PRINT("%.3f s", "%.3f초", (double)model->look.now_ns / SECOND_NS)
-                               : live_time(frame, model->look.now_ns));
+                               : live_time(stage, model->look.now_ns));
     header.title = UI_FIT(room,
-                          frame_context_print(frame, "%s   " UI_MUTED("%s"), title,
-                                              current(model)->pauses ? clock : live_clock(frame)),
-                          frame_context_print(frame, "%s  " UI_MUTED("%s"), title, clock),
-                          frame_context_print(frame, "%s  " UI_MUTED("%s"), name, clock));
+                          frame_context_print(stage, "%s   " UI_MUTED("%s"), title,
+                                              current(model)->pauses ? clock : live_clock(stage)),
+                          frame_context_print(stage, "%s  " UI_MUTED("%s"), title, clock),
+                          frame_context_print(stage, "%s  " UI_MUTED("%s"), name, clock));
     header.title = *header.title ? header.title : name;
     return page_header(canvas, &header);
 }
@@ -118,19 +118,19 @@ static struct rect draw_header(struct frame_context *frame, struct canvas *canva
 static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context stage_storage;
-    struct frame_context *frame = &stage_storage;
+    struct frame_context *stage = &stage_storage;
     const struct tab *tab = current(model);
     const struct part *part = inspected(model);
-    frame_context_init(frame, model);
-    struct rect area = draw_header(frame, canvas);
+    frame_context_init(stage, model);
+    struct rect area = draw_header(stage, canvas);
     struct ui_marker markers[UI_MAX_MARKERS];
-    struct status_bar bar = live_status(frame, markers);
+    struct status_bar bar = live_status(stage, markers);
     int bar_rows = status_bar_rows(canvas);
     if (tab->pauses && bar_rows < STATUS_CHART_ROWS)
         bar_rows = ui_min(bar_rows, BAR_ROWS_WITHOUT_SPARKLINES);
     status_bar_draw(canvas, live_take_last_rows(&area, bar_rows), &bar);
     if (has_fault_bar(model))
-        live_fault_bar(frame, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
+        live_fault_bar(stage, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
                        false);
     if (!part)
         draw_caption(canvas, &area,
@@ -142,7 +142,7 @@ static void draw(const struct model *model, struct canvas *canvas)
                      SAY("The tab opens after you answer the lesson's remaining questions.",
                          "강의의 남은 질문에 답하면 볼 수 있습니다."));
     else
-        tab->draw(frame, canvas, area, part);
+        tab->draw(stage, canvas, area, part);
 }
 
 /* --- tabs and components ---------------------------------------------------------------------- */

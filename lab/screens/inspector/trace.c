@@ -62,12 +62,12 @@ static const struct write_step *first_step(const struct write_trace *trace,
 
 /* --- drawing ---------------------------------------------------------------------------------- */
 
-static const char *headline(struct frame_context *frame, const struct inspector *inspector)
+static const char *headline(struct frame_context *stage, const struct inspector *inspector)
 {
     const struct write_trace *trace = &inspector->trace;
     const struct write_step *acked = first_step(trace, ACKED),
                             *durable = first_step(trace, DURABLE);
-    const char *number = frame_context_count(frame, (int64_t)inspector->write);
+    const char *number = frame_context_count(stage, (int64_t)inspector->write);
     if (trace->ledger.outcome == LEDGER_OPEN)
         return PRINT("Write %s has not been acknowledged yet.",
                      "%s번 쓰기는 아직 응답을 받지 못했습니다.", number);
@@ -93,45 +93,45 @@ static const char *headline(struct frame_context *frame, const struct inspector 
     return PRINT(
         "Write %s was acknowledged %s before it reached the disk.",
         "%s번 쓰기는 디스크에 기록되기 %s 전에 성공 응답을 받았습니다.", number,
-        frame_context_value(frame, UNIT_DURATION, (int64_t)(durable->time_ns - acked->time_ns)));
+        frame_context_value(stage, UNIT_DURATION, (int64_t)(durable->time_ns - acked->time_ns)));
 }
 
 /* The table has no row for the time that a server spends on a write, so this sentence reports it
  * if it is long. */
-static const char *execution_time(struct frame_context *frame, const struct write_trace *trace)
+static const char *execution_time(struct frame_context *stage, const struct write_trace *trace)
 {
     const struct write_step *applied = first_step(trace, APPLIED);
     if (!applied || applied == trace->steps || applied[-1].what != TRACE_WRITE_RECEIVED ||
         applied->time_ns - applied[-1].time_ns < MS_NS)
         return "";
-    const struct part *sender = look_part_id(frame->looks[0], trace->ledger.client),
-                      *store = look_part_id(frame->looks[0], trace->ledger.store);
+    const struct part *sender = look_part_id(stage->looks[0], trace->ledger.client),
+                      *store = look_part_id(stage->looks[0], trace->ledger.store);
     uint64_t took_ns = applied->time_ns - applied[-1].time_ns, query_ns = 0;
-    const char *took = frame_context_value(frame, UNIT_DURATION, (int64_t)took_ns);
+    const char *took = frame_context_value(stage, UNIT_DURATION, (int64_t)took_ns);
     if (sender && !sender->hides && store && sql_is_database(store->kind))
-        query_ns = look_setting(frame->looks[0], sender, "query_time");
+        query_ns = look_setting(stage->looks[0], sender, "query_time");
     if (query_ns > 0 && query_ns <= took_ns)
         return PRINT(
             " %s took %s to apply it, including %s of query_time (set on %s).",
             " %s에서 수신부터 메모리 반영까지 %s 걸렸고, 그중 %s는 %s에 설정된 query_time입니다.",
-            applied->who, took, frame_context_value(frame, UNIT_DURATION, (int64_t)query_ns),
+            applied->who, took, frame_context_value(stage, UNIT_DURATION, (int64_t)query_ns),
             sender->name);
     return PRINT(" %s took %s to apply the write in memory.",
                  " %s에서 수신부터 메모리 반영까지 %s 걸렸습니다.", applied->who, took);
 }
 
-static const char *detail(struct frame_context *frame, const struct inspector *inspector)
+static const char *detail(struct frame_context *stage, const struct inspector *inspector)
 {
     const struct ledger_life *ledger = &inspector->trace.ledger;
     const struct write_step *lost = first_step(&inspector->trace, LOST);
     const struct part *keeper =
-        look_part_id(frame->looks[0], ledger->service ? ledger->service : ledger->store);
-    if (inspector->traced_ns != session_now(frame->model->session))
+        look_part_id(stage->looks[0], ledger->service ? ledger->service : ledger->store);
+    if (inspector->traced_ns != session_now(stage->model->session))
         return PRINT("This trace was taken at %s s. Pause to update it.",
                      "%s초 시점의 기록입니다. 일시 정지하면 갱신됩니다.",
-                     frame_context_seconds(frame, (int64_t)inspector->traced_ns));
+                     frame_context_seconds(stage, (int64_t)inspector->traced_ns));
     if (lost)
-        return lost->text[frame->model->language];
+        return lost->text[stage->model->language];
     if (ledger->state == WRITE_DONE)
         return SAY("A worker has processed the message.", "워커가 메시지 처리를 마쳤습니다.");
     if (ledger->outcome == LEDGER_OPEN)
@@ -148,10 +148,10 @@ static const char *detail(struct frame_context *frame, const struct inspector *i
                ? SAY("A later command has overwritten or deleted the value.",
                      "이후 명령이 이 값을 덮어썼거나 삭제했습니다.")
                : PRINT("The data has not been lost.%s", "데이터는 유실되지 않았습니다.%s",
-                       execution_time(frame, &inspector->trace));
+                       execution_time(stage, &inspector->trace));
 }
 
-static void draw_milestones(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_milestones(struct frame_context *stage, struct canvas *canvas, struct rect area,
                             const struct write_trace *trace)
 {
     static const char *const labels[MILESTONES][LANGUAGES] = {
@@ -176,21 +176,21 @@ static void draw_milestones(struct frame_context *frame, struct canvas *canvas, 
         nodes[count++] = (struct ui_node){
             .box = {step->who,
                     .legend = elapsed_ns >= (int64_t)SECOND_NS
-                                  ? PRINT("%s s", "%s초", frame_context_seconds(frame, elapsed_ns))
-                              : elapsed_ns ? frame_context_value(frame, UNIT_DURATION, elapsed_ns)
+                                  ? PRINT("%s s", "%s초", frame_context_seconds(stage, elapsed_ns))
+                              : elapsed_ns ? frame_context_value(stage, UNIT_DURATION, elapsed_ns)
                                            : "0 ms",
                     .border = milestone == LOST ? STYLE_BAD : STYLE_TEXT,
-                    .lines = {labels[milestone][frame->model->language]}},
+                    .lines = {labels[milestone][stage->model->language]}},
             .columns = 21,
             .drop_order = milestone == REPLICATED ? 2 : milestone <= APPLIED};
     }
     ui_chain(canvas, area, nodes, count);
 }
 
-static void draw_steps(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_steps(struct frame_context *stage, struct canvas *canvas, struct rect area,
                        const struct write_trace *trace)
 {
-    enum language language = frame->model->language;
+    enum language language = stage->model->language;
     int who = area.column + (canvas->large ? 18 : 14), event = who + 8,
         end = area.column + area.columns;
     int total = (int)trace->count, rows = 0, fitting = 0;
@@ -208,7 +208,7 @@ static void draw_steps(struct frame_context *frame, struct canvas *canvas, struc
     }
     bool scrolls = rows > area.rows, spaced = rows + total - 1 <= area.rows;
     canvas_scrolls(canvas, total, scrolls ? fitting : total);
-    int first = ui_min((int)frame->model->scroll, (int)canvas->scroll_most), i = first;
+    int first = ui_min((int)stage->model->scroll, (int)canvas->scroll_most), i = first;
     for (; i < total; i++) {
         const struct write_step *step = &trace->steps[i];
         enum milestone milestone = milestone_of(step->what);
@@ -229,41 +229,41 @@ static void draw_steps(struct frame_context *frame, struct canvas *canvas, struc
     ui_hidden_rows(canvas, area.row, area.column + 2, first, total - i, language);
 }
 
-static void draw_card(struct frame_context *frame, struct canvas *canvas, struct rect card,
+static void draw_card(struct frame_context *stage, struct canvas *canvas, struct rect card,
                       const struct inspector *inspector)
 {
     struct rect field = ui_frame(
         canvas, card, canvas->large ? 3 : 1,
         &(struct ui_frame){SAY("Trace another write", "다른 쓰기 추적"),
-                           PRINT("1 to %s", "1~%s번", GROUPED(model_world(frame->model)->writes)),
+                           PRINT("1 to %s", "1~%s번", GROUPED(model_world(stage->model)->writes)),
                            .border = STYLE_YOU});
     uint64_t number = inspector->typed ? inspector->typed : inspector->write;
     live_take_rows(&field, canvas->large);
     field.rows -= canvas->large;
     field.columns = canvas->large ? 36 : 20;
     ui_field(canvas, field,
-             &(struct ui_field){number ? frame_context_count(frame, (int64_t)number) : "",
-                                .focused = !frame->model->asking, .padded = canvas->large});
+             &(struct ui_field){number ? frame_context_count(stage, (int64_t)number) : "",
+                                .focused = !stage->model->asking, .padded = canvas->large});
     ui_button(canvas, field.row + field.rows / 2, field.column + field.columns + 3,
               &(struct ui_button){"Enter", SAY("Trace this write", "이 쓰기 추적"), .primary = true,
                                   .padded = canvas->large});
 }
 
-static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                  const struct part *part)
 {
-    const struct inspector *inspector = inspector_of(frame->model);
+    const struct inspector *inspector = inspector_of(stage->model);
     (void)part;
     if (!inspector->has_trace) {
         draw_caption(canvas, &area,
                      SAY("There is no write to trace yet.", "아직 추적할 쓰기가 없습니다."), NULL);
         return;
     }
-    draw_card(frame, canvas, live_take_last_rows(&area, canvas->large ? 7 : 3), inspector);
-    draw_caption(canvas, &area, headline(frame, inspector), detail(frame, inspector));
-    draw_milestones(frame, canvas, live_take_rows(&area, canvas->large ? 5 : 3), &inspector->trace);
+    draw_card(stage, canvas, live_take_last_rows(&area, canvas->large ? 7 : 3), inspector);
+    draw_caption(canvas, &area, headline(stage, inspector), detail(stage, inspector));
+    draw_milestones(stage, canvas, live_take_rows(&area, canvas->large ? 5 : 3), &inspector->trace);
     live_take_rows(&area, canvas->large);
-    draw_steps(frame, canvas, area, &inspector->trace);
+    draw_steps(stage, canvas, area, &inspector->trace);
 }
 
 /* --- choosing a write ------------------------------------------------------------------------- */

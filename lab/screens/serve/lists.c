@@ -21,7 +21,7 @@ static const char *sanitize_app_text(struct served_view *view, const char *untru
 
 static void commands_draw(struct served_view *view, struct canvas *canvas, struct rect area)
 {
-    struct frame_context *frame = &view->stage;
+    struct frame_context *stage = &view->stage;
     int end = area.column + area.columns, time_columns = 0;
     const struct world *world = model_world(view->model);
     struct external_app_logged_command said;
@@ -34,7 +34,7 @@ static void commands_draw(struct served_view *view, struct canvas *canvas, struc
     for (int i = 0; i < area.rows &&
                     external_app_logged_command(world, view->app->id, first + (uint32_t)i, &said);
          i++) {
-        const char *time = live_time(frame, said.asked_ns),
+        const char *time = live_time(stage, said.asked_ns),
                    *response = sanitize_app_text(view, said.answer);
         const char *command = sanitize_app_text(view, said.words);
         bool slow = !said.blocks &&
@@ -43,14 +43,14 @@ static void commands_draw(struct served_view *view, struct canvas *canvas, struc
             response = SAY("waiting", "대기 중");
         else if (slow && *response && !view->serving->no_values)
             response =
-                frame_context_print(frame, "%s (%s)", response,
-                                    frame_context_age(frame, said.answered_ns - said.asked_ns));
+                frame_context_print(stage, "%s (%s)", response,
+                                    frame_context_age(stage, said.answered_ns - said.asked_ns));
         else if (slow)
-            response = frame_context_age(frame, said.answered_ns - said.asked_ns);
+            response = frame_context_age(stage, said.answered_ns - said.asked_ns);
         else if (view->serving->no_values)
             response = "***";
         if (view->serving->no_values)
-            command = frame_context_print(frame, "%.*s ***", (int)strcspn(command, " "), command);
+            command = frame_context_print(stage, "%.*s ***", (int)strcspn(command, " "), command);
         time_columns = ui_max(time_columns, ui_width(time));
         int response_at = end - ui_min(ui_width(response), (1 + slow) * area.columns / 3);
         ui_right(canvas, area.row + i, area.column + time_columns, STYLE_MUTED, time);

@@ -77,7 +77,7 @@ static const char *result_detail(struct served_view *view)
 
 static void caption_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct frame_context *frame = &view->stage;
+    struct frame_context *stage = &view->stage;
     const char *headline = SAY("Your app is using a simulated Redis.",
                                "내 앱이 시뮬레이션 Redis를 사용하고 있습니다.");
     const char *detail =
@@ -92,7 +92,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
                      "다른 터미널에서 접속해 키를 써 보세요: " UI_CODE("SET order:1 tea"));
     } else if (view->phase == SERVING_BROKEN) {
         headline = frame_context_print(
-            frame, SAY("%s is not serving your app.", "%s 서버가 앱의 요청을 처리하지 못합니다."),
+            stage, SAY("%s is not serving your app.", "%s 서버가 앱의 요청을 처리하지 못합니다."),
             view->store->name);
         if (!view->serving->guessed || view->keys.counts.lost == 0)
             detail = SAY("See how your app reacts, then press " UI_YOU("r") " to recover.",
@@ -108,7 +108,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
     if (view->model->asking == FIELD_FAULT_GUESS) {
         const struct world *world = model_world(view->model);
         detail = frame_context_print(
-            frame,
+            stage,
             SAY("Redis runs with " UI_CODE("save \"%s\"") " and " UI_CODE("appendonly %s") ".",
                 "Redis 설정은 " UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s") "입니다."),
             parameter_text(world, view->store->id, STORE_SAVE),
@@ -124,7 +124,7 @@ static void caption_draw(struct served_view *view, struct canvas *canvas, struct
 
 static struct ui_node app_node(struct served_view *view)
 {
-    struct frame_context *frame = &view->stage;
+    struct frame_context *stage = &view->stage;
     int64_t commands = app_metric(view, "commands"), silent_ns = app_metric(view, "no_answer");
     int64_t errors = app_metric(view, "refused") + app_metric(view, "timed_out");
     int64_t connections = app_metric(view, "connections");
@@ -134,29 +134,29 @@ static struct ui_node app_node(struct served_view *view)
     language_clean(&text, 0);
     struct ui_node node = {.columns = 30,
                            .box = {.title = SAY("your app", "내 앱"),
-                                   .tag = frame_context_print(frame, "%s", program)}};
+                                   .tag = frame_context_print(stage, "%s", program)}};
     node.box.lines[0] = frame_context_print(
-        frame,
+        stage,
         SAY(commands == 1 ? UI_STRONG("%s") " command" : UI_STRONG("%s") " commands",
             "명령 " UI_STRONG("%s") "개"),
-        frame_context_count(frame, commands));
+        frame_context_count(stage, commands));
     node.box.lines[1] =
         silent_ns > (int64_t)SERVED_SLOW_NS
-            ? frame_context_print(frame, SAY(UI_BAD("waiting for %s"), UI_BAD("%s째 응답 없음")),
-                                  frame_context_age(frame, (uint64_t)silent_ns))
+            ? frame_context_print(stage, SAY(UI_BAD("waiting for %s"), UI_BAD("%s째 응답 없음")),
+                                  frame_context_age(stage, (uint64_t)silent_ns))
             : frame_context_print(
-                  frame, SAY(connections == 1 ? "%s connection" : "%s connections", "커넥션 %s개"),
-                  frame_context_count(frame, connections));
+                  stage, SAY(connections == 1 ? "%s connection" : "%s connections", "커넥션 %s개"),
+                  frame_context_count(stage, connections));
     node.box.legend =
-        frame_context_print(frame, SAY(errors == 1 ? "%s error" : "%s errors", "에러 %s건"),
-                            frame_context_count(frame, errors));
+        frame_context_print(stage, SAY(errors == 1 ? "%s error" : "%s errors", "에러 %s건"),
+                            frame_context_count(stage, errors));
     return node;
 }
 
 /* Each dot represents exactly one key, so no dots are drawn if the keys outnumber `max_dots`. */
 static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
 {
-    struct frame_context *frame = &view->stage;
+    struct frame_context *stage = &view->stage;
     const struct world *world = model_world(view->model);
     const struct external_app_key_counts *counts = &view->keys.counts;
     const char *save = parameter_text(world, view->store->id, STORE_SAVE);
@@ -166,7 +166,7 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
     uint32_t kept = counts->all - counts->lost, risk = view->serving->guessed ? counts->at_risk : 0;
     unsigned port = connect_port(view->model, view->store);
     const char *keys = frame_context_print(
-        frame,
+        stage,
         counts->lost ? SAY(UI_BAD_BOLD("%s") " left", UI_BAD_BOLD("%s") " 남음") : UI_STRONG("%s"),
         key_count(view, kept));
     struct external_app_logged_command last;
@@ -177,18 +177,18 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
         .wire = {broken   ? WIRE_FAILING
                  : active ? WIRE_FLOWING
                           : WIRE_STILL,
-                 .beat = frame->beat,
-                 .above = port ? frame_context_print(frame, ":%u", port) : NULL},
+                 .beat = stage->beat,
+                 .above = port ? frame_context_print(stage, ":%u", port) : NULL},
         .box = {
             .title = view->store->name,
             .tag = "Redis",
             .legend =
                 UI_FIT(33,
                        frame_context_print(
-                           frame, UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s"), save, aof),
-                       frame_context_print(frame, UI_CODE("appendonly %s"), aof)),
+                           stage, UI_CODE("save \"%s\"") ", " UI_CODE("appendonly %s"), save, aof),
+                       frame_context_print(stage, UI_CODE("appendonly %s"), aof)),
             .state =
-                lost ? SAY("KEYS LOST", "키 유실") : frame_context_state(frame, 0, view->store),
+                lost ? SAY("KEYS LOST", "키 유실") : frame_context_state(stage, 0, view->store),
             .border = broken || lost ? STYLE_BAD : STYLE_LINE,
             .selected = look_part(&view->model->look, view->model->selected) == view->store,
             .lines = {view->wiped ? SAY(UI_BAD("memory wiped"), UI_BAD("메모리 지워짐")) : keys},
@@ -230,7 +230,7 @@ static void picture_draw(struct served_view *view, struct canvas *canvas, struct
  * forgets a lost write once its key is written again. */
 static void status_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct frame_context *frame = &view->stage;
+    struct frame_context *stage = &view->stage;
     const struct world *world = model_world(view->model);
     const struct system_status *status = &view->model->look.status;
     struct external_app_key newest;
@@ -246,26 +246,26 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     for (uint32_t i = 0; !latency && external_app_logged_command(world, view->app->id, i, &said);
          i++)
         if (said.answered_ns && !said.blocks)
-            latency = frame_context_value(frame, UNIT_DURATION,
+            latency = frame_context_value(stage, UNIT_DURATION,
                                           (int64_t)(said.answered_ns - said.asked_ns));
     const struct ui_band_field fields[] = {
-        {status_label(STATUS_LOST, view->language), frame_context_count(frame, lost),
+        {status_label(STATUS_LOST, view->language), frame_context_count(stage, lost),
          counts_writes ? SAY(lost == 1 ? " write" : " writes", "건")
                        : SAY(lost == 1 ? " key" : " keys", "개"),
          lost ? STYLE_BAD : STYLE_STRONG, 15},
-        {status_label(STATUS_FAILURES, view->language), frame_context_count(frame, failed),
+        {status_label(STATUS_FAILURES, view->language), frame_context_count(stage, failed),
          SAY(failed == 1 ? " request" : " requests", "건"), failed ? STYLE_BAD : STYLE_STRONG, 15},
         {SAY("last latency", "최근 지연 시간"),
          silent    ? SAY("no response", "응답 없음")
          : latency ? latency
                    : "-",
          "", silent ? STYLE_BAD : STYLE_STRONG, 16},
-        {SAY("succeeded", "성공한 요청"), frame_context_count(frame, app_metric(view, "acked")),
+        {SAY("succeeded", "성공한 요청"), frame_context_count(stage, app_metric(view, "acked")),
          SAY(app_metric(view, "acked") == 1 ? " request" : " requests", "건"), STYLE_STRONG, 15},
         {status_label(STATUS_CAPACITY, view->language),
-         frame_context_print(frame, "%u%%", status->resources[0].percent),
+         frame_context_print(stage, "%u%%", status->resources[0].percent),
          status->busiest ? frame_context_print(
-                               frame, " %s",
+                               stage, " %s",
                                resource_label(status->resource, status->peer_kind, view->language))
                          : "",
          STYLE_STRONG, 13}};
@@ -290,8 +290,8 @@ void view_served(const struct model *model, struct canvas *canvas)
 {
     static struct served_view shared;
     struct served_view *view = &shared;
-    struct frame_context *frame = &view->stage;
-    frame_context_init(frame, model);
+    struct frame_context *stage = &view->stage;
+    frame_context_init(stage, model);
     view->model = model;
     view->serving = serving_of(model);
     view->language = model->language;
@@ -303,9 +303,9 @@ void view_served(const struct model *model, struct canvas *canvas)
 
     unsigned port = connect_port(model, view->store);
     const char *address = frame_context_print(
-        frame, SAY("listening on " UI_CODE("127.0.0.1:%u"), "접속 주소 " UI_CODE("127.0.0.1:%u")),
+        stage, SAY("listening on " UI_CODE("127.0.0.1:%u"), "접속 주소 " UI_CODE("127.0.0.1:%u")),
         port);
-    struct rect body = live_header(frame, canvas,
+    struct rect body = live_header(stage, canvas,
                                    &(struct live_header){.title = SAY("Your app", "내 앱"),
                                                          .note = "",
                                                          .right = port ? address : ""});
@@ -325,7 +325,7 @@ void view_served(const struct model *model, struct canvas *canvas)
     int note_rows = *notes ? ui_paragraph_rows(body.columns, notes) : 0;
     if (note_rows == 0 || body.rows - note_rows >= (canvas->large ? 24 : 13))
         picture_draw(view, canvas, &body);
-    live_fault_bar(frame, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)),
+    live_fault_bar(stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)),
                    view->phase != SERVING_RECOVERED && model->asking != FIELD_FAULT_GUESS);
     live_take_rows(&body, body.rows - note_rows >= 9);
     if (note_rows && model->asking != FIELD_FAULT_GUESS)

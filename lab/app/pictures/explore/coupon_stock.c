@@ -29,9 +29,9 @@ static int64_t count_server_waiters(const struct look *look, const struct part *
            view.waiting[RUN_WAIT_POOL] + view.waiting[RUN_WAIT_RETRY];
 }
 
-static bool read_stock_rush(const struct frame_context *frame, struct stock_rush *rush)
+static bool read_stock_rush(const struct frame_context *stage, struct stock_rush *rush)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct code_listing *route = &look->code.listings[0];
     *rush = (struct stock_rush){0};
     if (look->code.listing_count != 1 || route->owner_count != STOCK_SERVERS)
@@ -60,7 +60,7 @@ static bool read_stock_rush(const struct frame_context *frame, struct stock_rush
         /* A request that finds no stock skips the update. */
         has_updated |= line->step_type == STEP_UPDATE && rush->stock && rush->stock->value > 0;
         if (line->locks)
-            rush->lock = line->spring[frame->model->language];
+            rush->lock = line->spring[stage->model->language];
     }
     rush->database = rush->stock ? look_part_id(look, rush->stock->keeper) : NULL;
     return rush->database && rush->issued && rush->stock->initial > 0;
@@ -81,29 +81,29 @@ static void draw_pile_at_gate(struct canvas *canvas, struct rect area, int64_t w
 }
 
 /* The wire that follows the area carries the stock that the server's foremost request has read. */
-static void draw_stock_server(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_stock_server(struct frame_context *stage, struct canvas *canvas, struct rect area,
                               const struct stock_rush *rush, const struct part *server)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct process_view view = look_processes_find(&look->processes, server->id);
     const int64_t waiting = count_server_waiters(look, server);
     const int64_t errors = look_number(look, server, "errors");
     const bool is_active = view.waiting[RUN_WAIT_NONE] > 0;
     const char *read = view.has_read ? PRINT("read %s", "%s 읽음",
-                                             styled_count(frame, view.value_read, STYLE_STRONG))
+                                             styled_count(stage, view.value_read, STYLE_STRONG))
                                      : NULL;
     const char *failed =
-        errors ? frame_context_amount(frame, STYLE_BAD, errors, "%s failed", "실패 %s건") : NULL;
+        errors ? frame_context_amount(stage, STYLE_BAD, errors, "%s failed", "실패 %s건") : NULL;
     const int end = area.column + area.columns;
     struct ui_box box =
-        shape_make_component_box(frame, server, frame_context_print(frame, "JVM %s", server->name));
+        shape_make_component_box(stage, server, frame_context_print(stage, "JVM %s", server->name));
     struct rect inside = area;
     if (area.rows > 1) {
-        struct ui_wire wire = chain_wire(frame, 0, rush->database, is_active);
+        struct ui_wire wire = chain_wire(stage, 0, rush->database, is_active);
         wire.above = read;
-        box.tag = waiting ? shape_format_waiting(frame, waiting) : NULL;
+        box.tag = waiting ? shape_format_waiting(stage, waiting) : NULL;
         box.legend = view.waiting[RUN_WAIT_RETRY]
-                         ? frame_context_amount(frame, STYLE_WARN, view.waiting[RUN_WAIT_RETRY],
+                         ? frame_context_amount(stage, STYLE_WARN, view.waiting[RUN_WAIT_RETRY],
                                                 "%s will retry", "재시도 예정 %s건")
                          : failed;
         inside = ui_box(canvas, area, &box);
@@ -111,7 +111,7 @@ static void draw_stock_server(struct frame_context *frame, struct canvas *canvas
     } else {
         inside.column =
             ui_max(ui_width("shop-2 "),
-                   shape_draw_component_label(frame, canvas, area, server, server->name));
+                   shape_draw_component_label(stage, canvas, area, server, server->name));
         inside.columns = end - inside.column;
         ui_text(canvas, area.row, end + 1, 0, STYLE_MUTED,
                 UI_FIT(STOCK_WIRE_COLUMNS - 1, read ? read : failed));
@@ -123,7 +123,7 @@ static void draw_stock_server(struct frame_context *frame, struct canvas *canvas
 }
 
 /* Both bars have room for twice the stock, so that an excess extends beyond the stock's bar. */
-static void draw_stock_bars(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_stock_bars(struct frame_context *stage, struct canvas *canvas, struct rect area,
                             const struct stock_rush *rush)
 {
     const int64_t initial = rush->stock->initial, issued = rush->issued->value;
@@ -135,14 +135,14 @@ static void draw_stock_bars(struct frame_context *frame, struct canvas *canvas, 
         ui_min(columns - limit, shape_scale_amount(issued - initial, scale, columns));
     const int64_t amounts[] = {rush->stock->value, issued};
     const char *labels[] = {
-        frame_context_amount(frame, STYLE_STRONG, amounts[0], "stock %s", "재고 %s"),
-        frame_context_amount(frame, excess ? STYLE_BAD : STYLE_STRONG, issued, "issued %s",
+        frame_context_amount(stage, STYLE_STRONG, amounts[0], "stock %s", "재고 %s"),
+        frame_context_amount(stage, excess ? STYLE_BAD : STYLE_STRONG, issued, "issued %s",
                              "발급 %s")};
     const int last = area.row + area.rows - 1;
     for (int i = 0; i < 2; i++) {
         const int row = i ? last : area.row;
         ui_text(canvas, row, area.column, 0, STYLE_MUTED,
-                UI_FIT(STOCK_LABEL_COLUMNS - 1, labels[i], frame_context_count(frame, amounts[i])));
+                UI_FIT(STOCK_LABEL_COLUMNS - 1, labels[i], frame_context_count(stage, amounts[i])));
         ui_repeat(canvas, row, left, limit, STYLE_LINE, "·");
         ui_repeat(canvas, row, left, shape_scale_amount(amounts[i], initial, limit),
                   i ? STYLE_GOOD : STYLE_FLOW, "■");
@@ -150,12 +150,12 @@ static void draw_stock_bars(struct frame_context *frame, struct canvas *canvas, 
     shape_fill_bar(canvas, last, left + limit, excess, &bar_failing, SAY("oversold", "초과 발급"));
 }
 
-static void draw_stock(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_stock(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct stock_rush rush;
-    if (!frame->exploring || canvas->rows < STOCK_MIN_ROWS || canvas->columns < STOCK_MIN_COLUMNS ||
-        !read_stock_rush(frame, &rush)) {
-        picture_map.draw(frame, side, canvas);
+    if (!stage->exploring || canvas->rows < STOCK_MIN_ROWS || canvas->columns < STOCK_MIN_COLUMNS ||
+        !read_stock_rush(stage, &rush)) {
+        picture_map.draw(stage, side, canvas);
         return;
     }
     const bool is_boxed =
@@ -163,11 +163,11 @@ static void draw_stock(struct frame_context *frame, unsigned side, struct canvas
     const int rows = is_boxed ? canvas->rows / STOCK_SERVERS : 1;
     const int right = is_boxed ? canvas->columns * 14 / 25 : canvas->columns;
     for (int i = 0; i < STOCK_SERVERS; i++)
-        draw_stock_server(frame, canvas,
+        draw_stock_server(stage, canvas,
                           (struct rect){i * rows, 0, rows, right - STOCK_WIRE_COLUMNS}, &rush,
                           rush.servers[i]);
     const struct ui_box box =
-        shape_make_component_box(frame, rush.database, chain_database_name(rush.database));
+        shape_make_component_box(stage, rush.database, chain_database_name(rush.database));
     struct rect inside = {STOCK_SERVERS, 0, canvas->rows - STOCK_SERVERS, canvas->columns};
     int indent = 0;
     if (is_boxed)
@@ -176,13 +176,13 @@ static void draw_stock(struct frame_context *frame, unsigned side, struct canvas
     else if (inside.rows >= STOCK_MIN_ROWS)
         inside = ui_box(canvas, inside, &box);
     else
-        indent = shape_draw_component_label(frame, canvas, inside, rush.database, box.title);
+        indent = shape_draw_component_label(stage, canvas, inside, rush.database, box.title);
     if (box.state)
         return;
     draw_pile_at_gate(canvas,
                       (struct rect){inside.row, inside.column + indent, 1, inside.columns - indent},
                       rush.row_waiters, 0, SAY("row lock", "행 락"), rush.is_row_locked);
-    draw_stock_bars(frame, canvas,
+    draw_stock_bars(stage, canvas,
                     (struct rect){inside.row + 1 + (inside.rows > 3), inside.column,
                                   2 + (inside.rows > 4), inside.columns},
                     &rush);

@@ -26,7 +26,7 @@ struct packet_ladder {
     uint64_t now_ns;
 };
 
-static struct packet_ladder group_packets_into_flights(struct frame_context *frame,
+static struct packet_ladder group_packets_into_flights(struct frame_context *stage,
                                                        const struct captured_request *request,
                                                        uint64_t now_ns,
                                                        enum request_phase last_phase)
@@ -43,14 +43,14 @@ static struct packet_ladder group_packets_into_flights(struct frame_context *fra
             flights.list[flights.count++] = (struct flight){packet->name, *packet};
             continue;
         }
-        flight->names = frame_context_print(frame, "%s, %s", flight->names, packet->name);
+        flight->names = frame_context_print(stage, "%s, %s", flight->names, packet->name);
         if (packet->phase != PHASE_CLOSE)
             flight->last = *packet;
     }
     return flights;
 }
 
-static const char *get_phase_name(const struct frame_context *frame, enum request_phase phase)
+static const char *get_phase_name(const struct frame_context *stage, enum request_phase phase)
 {
     switch (phase) {
     case PHASE_TCP:
@@ -97,7 +97,7 @@ void packet_ladder_draw_packet(struct canvas *canvas, struct rect line,
 }
 
 /* Writes when the client sent or received the flight, ending before the column `end`. */
-static void draw_flight_time(struct frame_context *frame, struct canvas *canvas, int row, int end,
+static void draw_flight_time(struct frame_context *stage, struct canvas *canvas, int row, int end,
                              const struct flight *flight, uint64_t now_ns)
 {
     const struct captured_packet *packet = &flight->last;
@@ -105,14 +105,14 @@ static void draw_flight_time(struct frame_context *frame, struct canvas *canvas,
     uint64_t time_ns = packet->from_client ? packet->sent_ns : packet->arrival_ns;
     if (time_ns <= now_ns && (packet->from_client || !packet->lost))
         ui_right(canvas, row, end, is_response ? STYLE_STRONG : STYLE_MUTED,
-                 format_packet_capture_time(frame, time_ns));
+                 format_packet_capture_time(stage, time_ns));
 }
 
-static void draw_phase_name(struct frame_context *frame, struct canvas *canvas, int row, int column,
+static void draw_phase_name(struct frame_context *stage, struct canvas *canvas, int row, int column,
                             enum request_phase phase)
 {
     ui_text(canvas, row, column, 0, get_request_phase_style(phase),
-            UI_FIT(canvas->columns - column, get_phase_name(frame, phase)));
+            UI_FIT(canvas->columns - column, get_phase_name(stage, phase)));
 }
 
 /* --- One round trip in each row --------------------------------------------------------------- */
@@ -139,7 +139,7 @@ static int pair_flights_into_round_trips(const struct packet_ladder *flights, in
     return ui_max(0, trips->count - max_rows);
 }
 
-static void draw_one_round_trip_per_row(struct frame_context *frame,
+static void draw_one_round_trip_per_row(struct frame_context *stage,
                                         const struct packet_ladder *flights, struct canvas *canvas)
 {
     const char *app = SAY("app", "앱"), *server = SAY("server", "서버");
@@ -176,22 +176,22 @@ static void draw_one_round_trip_per_row(struct frame_context *frame,
                               (struct rect){row, middle + center - after, 1, arrow + after + inset},
                               received, flights->now_ns, false);
         if (sent && left)
-            draw_flight_time(frame, canvas, row, left, sent, flights->now_ns);
+            draw_flight_time(stage, canvas, row, left, sent, flights->now_ns);
         if (received || !left)
-            draw_flight_time(frame, canvas, row, end, received ? received : sent, flights->now_ns);
+            draw_flight_time(stage, canvas, row, end, received ? received : sent, flights->now_ns);
         enum request_phase phase = (sent ? sent : received)->last.phase;
         const struct flight *above = i == first ? NULL : trips.sent[i - 1];
         if (has_phases && (!above || above->last.phase != phase))
-            draw_phase_name(frame, canvas, row, end + 2, phase);
+            draw_phase_name(stage, canvas, row, end + 2, phase);
     }
 }
 
-void packet_ladder_draw_handshake(struct frame_context *frame,
+void packet_ladder_draw_handshake(struct frame_context *stage,
                                   const struct captured_request *request, uint64_t now_ns,
                                   struct canvas *canvas)
 {
-    struct packet_ladder flights = group_packets_into_flights(frame, request, now_ns, PHASE_QUIC);
-    draw_one_round_trip_per_row(frame, &flights, canvas);
+    struct packet_ladder flights = group_packets_into_flights(stage, request, now_ns, PHASE_QUIC);
+    draw_one_round_trip_per_row(stage, &flights, canvas);
 }
 
 /* --- One flight in each row ------------------------------------------------------------------- */
@@ -204,7 +204,7 @@ static int count_expected_flights(const struct endpoints *ends)
     return 6 + (tls == TLS_1_2 ? 4 : tls == TLS_1_3 ? 2 : 0);
 }
 
-static void draw_one_flight_per_row(struct frame_context *frame, const struct endpoints *ends,
+static void draw_one_flight_per_row(struct frame_context *stage, const struct endpoints *ends,
                                     struct packet_ladder *flights, struct canvas *canvas)
 {
     int top = count_expected_flights(ends) < canvas->rows, rows = canvas->rows - top;
@@ -230,27 +230,27 @@ static void draw_one_flight_per_row(struct frame_context *frame, const struct en
         int row = top + i - first;
         draw_flight_arrow(canvas, (struct rect){row, left + 1, 1, right - left - 1}, flight,
                           flights->now_ns, !flight->last.from_client);
-        draw_flight_time(frame, canvas, row, left - 1, flight, flights->now_ns);
+        draw_flight_time(stage, canvas, row, left - 1, flight, flights->now_ns);
         if (wide && (i == first || flight[-1].last.phase != flight->last.phase))
-            draw_phase_name(frame, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
+            draw_phase_name(stage, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
                             flight->last.phase);
     }
 }
 
-bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas *canvas)
+bool packet_ladder_draw_first_request(struct frame_context *stage, struct canvas *canvas)
 {
     struct endpoints ends;
     struct captured_requests requests;
     if (canvas->rows < 3 || canvas->columns < PACKET_LADDER_MIN_COLUMNS ||
-        !endpoints_find(frame->looks[0], &ends))
+        !endpoints_find(stage->looks[0], &ends))
         return false;
-    read_requests_from_packet_capture(frame, 0, &ends, &requests);
+    read_requests_from_packet_capture(stage, 0, &ends, &requests);
     struct packet_ladder flights =
-        group_packets_into_flights(frame, &requests.list[0], requests.now_ns, PHASE_CLOSE);
+        group_packets_into_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
     /* Arrows in both directions are easier to read, so they are used if the response fits. */
     if (canvas->rows >= count_expected_flights(&ends) - PACKET_LADDER_OF_CLOSE)
-        draw_one_flight_per_row(frame, &ends, &flights, canvas);
+        draw_one_flight_per_row(stage, &ends, &flights, canvas);
     else
-        draw_one_round_trip_per_row(frame, &flights, canvas);
+        draw_one_round_trip_per_row(stage, &flights, canvas);
     return true;
 }

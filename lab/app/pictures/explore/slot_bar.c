@@ -47,16 +47,16 @@ static int read_slot_ranges(const struct look *look, struct slot_range ranges[MA
 }
 
 /* Draws the range's part of the bar, below a row that says what becomes of its requests. */
-static void draw_slot_range_bar(struct frame_context *frame, struct canvas *canvas,
+static void draw_slot_range_bar(struct frame_context *stage, struct canvas *canvas,
                                 struct rect area, const struct part *master)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct part *client = look_user(look);
     const struct bar_style *style = &bar_failing;
     const char *failure = NULL;
-    if (frame_context_state(frame, 0, master)) {
+    if (frame_context_state(stage, 0, master)) {
         failure = SAY("no master", "마스터 없음");
-    } else if (client && frame_context_is_cut(frame, 0, client, master)) {
+    } else if (client && frame_context_is_cut(stage, 0, client, master)) {
         failure = SAY("unreachable", "연결 불가");
     } else if (redis_is_cluster_down(look, master)) {
         failure = "CLUSTERDOWN";
@@ -69,10 +69,10 @@ static void draw_slot_range_bar(struct frame_context *frame, struct canvas *canv
     }
     if (failure)
         ui_center(canvas, area.row, area.column, area.columns, style->flat | STYLE_BOLD,
-                  UI_FIT(area.columns, frame_context_print(frame, "× %s", failure), failure));
-    else if (client && frame_context_client_is_active(frame, 0, client))
+                  UI_FIT(area.columns, frame_context_print(stage, "× %s", failure), failure));
+    else if (client && frame_context_client_is_active(stage, 0, client))
         ui_center(canvas, area.row, area.column, area.columns, STYLE_FLOW, "▼  ▼  ▼");
-    const char *slots = frame_context_print(frame, "%d-%d", master->first_slot,
+    const char *slots = frame_context_print(stage, "%d-%d", master->first_slot,
                                             master->first_slot + master->slot_count - 1);
     shape_fill_bar(canvas, area.row + 1, area.column, area.columns, style,
                    area.columns >= ui_width("slots 00000-00000")
@@ -80,13 +80,13 @@ static void draw_slot_range_bar(struct frame_context *frame, struct canvas *canv
                        : slots);
 }
 
-static void draw_slot_range_node(struct frame_context *frame, struct canvas *canvas,
+static void draw_slot_range_node(struct frame_context *stage, struct canvas *canvas,
                                  struct rect area, const struct slot_range *range, int index)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct part *node = range->nodes[index];
     const bool is_master = node == range->master;
-    struct ui_box box = shape_make_component_box(frame, node, node->name);
+    struct ui_box box = shape_make_component_box(stage, node, node->name);
     box.tag = SAY("replica", "레플리카");
     if (is_master && index > 0)
         box.tag = SAY(UI_GOOD_BOLD("promoted"), UI_GOOD_BOLD("승격됨"));
@@ -97,10 +97,10 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
     const char *keys = box.state
                            ? ""
                            : PRINT("%s keys", "키 %s개",
-                                   frame_context_count(frame, look_number(look, node, "keys")));
+                                   frame_context_count(stage, look_number(look, node, "keys")));
     if (area.rows >= RANGE_BOX_ROWS) {
         box.meter = (struct ui_meter){
-            .label = frame_context_print(frame, "%s  RAM", keys),
+            .label = frame_context_print(stage, "%s  RAM", keys),
             .used = look_number(look, node, "used_memory"),
             .total = box.state || !is_master ? 0 : (int64_t)look_setting(look, node, "maxmemory")};
         box.lines[0] = box.meter.total ? NULL : keys;
@@ -108,9 +108,9 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
         return;
     }
     const char *name = box.state
-                           ? frame_context_print(frame, UI_BAD_BOLD("%s %s"), node->name, box.state)
-                           : frame_context_print(frame, UI_STRONG("%s") " %s", node->name, box.tag);
-    const char *whole = area.rows == 1 ? frame_context_print(frame, "%s  %s", name, keys) : name;
+                           ? frame_context_print(stage, UI_BAD_BOLD("%s %s"), node->name, box.state)
+                           : frame_context_print(stage, UI_STRONG("%s") " %s", node->name, box.tag);
+    const char *whole = area.rows == 1 ? frame_context_print(stage, "%s  %s", name, keys) : name;
     ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
             UI_FIT(area.columns, whole, name, node->name));
     if (area.rows > 1)
@@ -118,10 +118,10 @@ static void draw_slot_range_node(struct frame_context *frame, struct canvas *can
     ui_parts_add(canvas, area, NULL, node->name);
 }
 
-bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas)
+bool slot_bar_draw_cluster(struct frame_context *stage, struct canvas *canvas)
 {
     struct slot_range ranges[MAX_SLOT_RANGES];
-    const int count = read_slot_ranges(frame->looks[0], ranges);
+    const int count = read_slot_ranges(stage->looks[0], ranges);
     const int pitch = count ? (canvas->columns + 1) / count : 0;
     if (pitch <= RANGE_MIN_COLUMNS || canvas->rows < SLOT_BAR_MIN_ROWS)
         return false;
@@ -129,10 +129,10 @@ bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas)
                                  pitch > RANGE_BOX_COLUMNS ? RANGE_BOX_ROWS : 2);
     for (int i = 0; i < count; i++) {
         struct rect area = {0, i * pitch, node_rows, pitch - 1};
-        draw_slot_range_bar(frame, canvas, area, ranges[i].master);
+        draw_slot_range_bar(stage, canvas, area, ranges[i].master);
         area.row = 2;
         for (int k = 0; k < ranges[i].node_count; k++, area.row += node_rows)
-            draw_slot_range_node(frame, canvas, area, &ranges[i], k);
+            draw_slot_range_node(stage, canvas, area, &ranges[i], k);
     }
     return true;
 }

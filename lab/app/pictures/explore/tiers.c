@@ -72,9 +72,9 @@ static bool is_process_without_tier(const struct tiers *tiers, const struct part
 }
 
 /* Returns false unless every process has a place. */
-static bool group_processes_into_tiers(const struct frame_context *frame, struct tiers *tiers)
+static bool group_processes_into_tiers(const struct frame_context *stage, struct tiers *tiers)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *look = stage->looks[0];
     const struct part *end = look->parts + look->part_count, *client = look_user(look);
     *tiers = (struct tiers){.look = look, .list = {{{{.part = client}}, 1}}, .count = 1};
     if (!client || client->stays || look->omitted_processes)
@@ -85,7 +85,7 @@ static bool group_processes_into_tiers(const struct frame_context *frame, struct
             if (is_process_without_tier(tiers, part) &&
                 tier_calls_replica_group(look, &tiers->list[tiers->count - 1], part->family))
                 next.members[next.count++] = (struct tier_member){
-                    .part = part, .state = shape_get_component_state(frame, part)};
+                    .part = part, .state = shape_get_component_state(stage, part)};
         if (next.count == 0)
             break;
         tiers->list[tiers->count++] = next;
@@ -93,7 +93,7 @@ static bool group_processes_into_tiers(const struct frame_context *frame, struct
     for (const struct part *part = look->parts; part < end; part++) {
         tiers->sentinels += part->kind == KIND_SENTINEL;
         tiers->live_sentinels +=
-            part->kind == KIND_SENTINEL && !shape_get_component_state(frame, part);
+            part->kind == KIND_SENTINEL && !shape_get_component_state(stage, part);
         if (is_process_without_tier(tiers, part))
             return false;
     }
@@ -125,10 +125,10 @@ static bool is_tier_sending_requests(const struct tier *tier)
     return false;
 }
 
-static void trace_requests_through_tiers(const struct frame_context *frame, struct tiers *tiers)
+static void trace_requests_through_tiers(const struct frame_context *stage, struct tiers *tiers)
 {
     struct tier_member *client = &tiers->list[0].members[0];
-    client->called = frame_context_client_is_active(frame, 0, client->part);
+    client->called = frame_context_client_is_active(stage, 0, client->part);
     for (int i = 1; i < tiers->count; i++)
         for (int from = 0; from < tiers->list[i - 1].count; from++)
             for (int to = 0; to < tiers->list[i].count; to++) {
@@ -166,27 +166,27 @@ static bool is_tier_down(const struct tier *tier)
     return tier->members[0].state && tier->members[tier->count - 1].state;
 }
 
-static const char *format_member_status(struct frame_context *frame, const struct tiers *tiers,
+static const char *format_member_status(struct frame_context *stage, const struct tiers *tiers,
                                         const struct tier *tier, int index, int columns)
 {
     assert(index >= 0 && index < tier->count);
     const struct tier_member *member = &tier->members[index];
     const struct part *part = member->part;
-    if (tier == tiers->list && frame->open)
+    if (tier == tiers->list && stage->open)
         return PRINT(
             "%s/s", "초당 %s건",
-            redis_number(frame, STYLE_STRONG, frame_context_offered_load(tiers->look, part)));
+            redis_number(stage, STYLE_STRONG, frame_context_offered_load(tiers->look, part)));
     if (tier == tiers->list) {
         const char *failures =
-            shape_format_failures(frame, part, member->called && !member->succeeds);
+            shape_format_failures(stage, part, member->called && !member->succeeds);
         const char *failed =
-            redis_number(frame, STYLE_BAD, look_number(tiers->look, part, "failed"));
+            redis_number(stage, STYLE_BAD, look_number(tiers->look, part, "failed"));
         return failures ? UI_FIT(columns, failures,
-                                 frame_context_print(frame, UI_BAD("× ") "%s", failed))
+                                 frame_context_print(stage, UI_BAD("× ") "%s", failed))
                         : PRINT("%s failed", "실패 %s건", UI_STRONG("0"));
     }
     if (member->state)
-        return frame_context_print(frame, UI_BAD_BOLD("%s"),
+        return frame_context_print(stage, UI_BAD_BOLD("%s"),
                                    UI_FIT(columns, member->state, SAY("DOWN", "다운")));
     if (member->succeeds)
         return SAY(UI_FLOW("serving"), UI_FLOW("처리 중"));
@@ -206,7 +206,7 @@ static const char *format_member_status(struct frame_context *frame, const struc
         return SAY("replica", "레플리카");
     bool is_master = tier->count > 1 && redis_has_role(tiers->look, part, "master");
     if (is_master && index > 0 && !redis_has_role(tiers->look, tier->members[0].part, "replica"))
-        return frame_context_print(frame, UI_WARN("%s"),
+        return frame_context_print(stage, UI_WARN("%s"),
                                    UI_FIT(columns, SAY("promoted, unused", "승격됨, 요청 없음"),
                                           SAY("promoted", "승격됨"), SAY("idle", "승격")));
     if (is_master)
@@ -227,13 +227,13 @@ static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int in
     return member->called ? WIRE_FLOWING : WIRE_UNUSED;
 }
 
-static const char *format_member_title(struct frame_context *frame, const struct tiers *tiers,
+static const char *format_member_title(struct frame_context *stage, const struct tiers *tiers,
                                        const struct part *part, int columns)
 {
     const char *title =
-        part == tiers->list[0].members[0].part ? shape_get_client_title(frame, part) : part->name;
+        part == tiers->list[0].members[0].part ? shape_get_client_title(stage, part) : part->name;
     return ui_width(title) <= columns ? title
-                                      : frame_context_print(frame, "%.*s..", columns - 2, title);
+                                      : frame_context_print(stage, "%.*s..", columns - 2, title);
 }
 
 /* --- From left to right ----------------------------------------------------------------------- */
@@ -267,22 +267,22 @@ static void draw_member_label(struct canvas *canvas, const struct tier_member *m
 }
 
 /* Sentinels have no boxes, but they die with the hosts that they share. */
-static const char *format_sentinel_count(struct frame_context *frame, const struct tiers *tiers)
+static const char *format_sentinel_count(struct frame_context *stage, const struct tiers *tiers)
 {
     if (tiers->live_sentinels < tiers->sentinels)
         return PRINT("%d/%d Sentinels", "Sentinel %d/%d", tiers->live_sentinels, tiers->sentinels);
     return PRINT("%d Sentinels", "Sentinel %d대", tiers->sentinels);
 }
 
-static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tiers,
+static void draw_tier_boxes(struct frame_context *stage, const struct tiers *tiers,
                             const struct tier *tier, struct canvas *canvas)
 {
     for (int i = 0; i < tier->count; i++) {
         const struct tier_member *member = &tier->members[i];
         struct rect area = member->area;
-        const char *title = format_member_title(frame, tiers, member->part, area.columns - 4);
+        const char *title = format_member_title(stage, tiers, member->part, area.columns - 4);
         int room = area.columns - (area.rows == 1 ? 3 + ui_width(title) : 4);
-        const char *status = format_member_status(frame, tiers, tier, i, room);
+        const char *status = format_member_status(stage, tiers, tier, i, room);
         struct ui_box box = {.title = title,
                              .component = member->part->name,
                              .border = member->state ? STYLE_BAD : STYLE_TEXT,
@@ -290,7 +290,7 @@ static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tie
         if (member->part->kind == KIND_STORE) {
             box.tag = "Redis";
             if (tiers->sentinels && i == tier->count - 1)
-                box.legend = format_sentinel_count(frame, tiers);
+                box.legend = format_sentinel_count(stage, tiers);
         }
         if (area.rows == 1)
             draw_member_label(canvas, member, title, status);
@@ -318,7 +318,7 @@ static void draw_wire_to_junction(struct canvas *canvas, int row, int from, int 
     }
 }
 
-static void draw_tier_wires(const struct frame_context *frame, const struct tier *tier,
+static void draw_tier_wires(const struct frame_context *stage, const struct tier *tier,
                             struct canvas *canvas)
 {
     const struct tier *callers = tier - 1;
@@ -331,14 +331,14 @@ static void draw_tier_wires(const struct frame_context *frame, const struct tier
     for (int i = 0; i < tier->count; i++) {
         int start = forks || merges ? junction + 1 : from;
         ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                &(struct ui_wire){.state = get_inbound_wire_state(tier, i), .beat = frame->beat});
+                &(struct ui_wire){.state = get_inbound_wire_state(tier, i), .beat = stage->beat});
     }
     if (!forks && !merges)
         return;
     for (int i = 0; i < callers->count; i++) {
         const struct tier_member *caller = &callers->members[i];
         draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
-                              caller->called && !caller->state, frame->beat);
+                              caller->called && !caller->state, stage->beat);
     }
     int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
     for (int row = top; row <= bottom; row++) {
@@ -355,7 +355,7 @@ static void draw_tier_wires(const struct frame_context *frame, const struct tier
     }
 }
 
-static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *tiers,
+static void draw_tiers_left_to_right(struct frame_context *stage, struct tiers *tiers,
                                      struct canvas *canvas)
 {
     assert(tiers->count > 1);
@@ -372,16 +372,16 @@ static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *
         for (int k = 0; tier->count > 1 && k < tier->count; k++)
             tier->members[k].area = (struct rect){middle + (k ? spread : -spread) - rows / 2,
                                                   left + i * step, rows, width};
-        draw_tier_boxes(frame, tiers, tier, canvas);
+        draw_tier_boxes(stage, tiers, tier, canvas);
         if (i > 0)
-            draw_tier_wires(frame, tier, canvas);
+            draw_tier_wires(stage, tier, canvas);
     }
 }
 
 /* --- From top to bottom ----------------------------------------------------------------------- */
 
 /* The arrow that leads to a member is above it, or on its left if there are no rows between. */
-static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *tiers,
+static void draw_tiers_top_to_bottom(struct frame_context *stage, struct tiers *tiers,
                                      struct canvas *canvas)
 {
     bool spaced = canvas->rows >= 2 * tiers->count - 1;
@@ -393,10 +393,10 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
             struct tier_member *member = &tier->members[k];
             int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + i * step;
             member->area = (struct rect){row, left + k * half + 1, 1, width};
-            const char *title = format_member_title(frame, tiers, member->part, width - 4);
+            const char *title = format_member_title(stage, tiers, member->part, width - 4);
             draw_member_label(
                 canvas, member, title,
-                format_member_status(frame, tiers, tier, k, width - 3 - ui_width(title)));
+                format_member_status(stage, tiers, tier, k, width - 3 - ui_width(title)));
             enum ui_wire_state state = i > 0 ? get_inbound_wire_state(tier, k) : WIRE_UNUSED;
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
             if (state == WIRE_FAILING)
@@ -409,17 +409,17 @@ static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *
     }
 }
 
-bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
+bool tiers_draw_system(struct frame_context *stage, struct canvas *canvas)
 {
     struct tiers tiers;
     if (canvas->rows < MAX_TIERS || canvas->columns < TIERS_MIN_COLUMNS ||
-        !group_processes_into_tiers(frame, &tiers) || !are_tiers_redundant(&tiers))
+        !group_processes_into_tiers(stage, &tiers) || !are_tiers_redundant(&tiers))
         return false;
-    trace_requests_through_tiers(frame, &tiers);
+    trace_requests_through_tiers(stage, &tiers);
     if (canvas->columns >=
         tiers.count * (TIER_MIN_COLUMNS + TIER_MIN_WIRE_COLUMNS) - TIER_MIN_WIRE_COLUMNS)
-        draw_tiers_left_to_right(frame, &tiers, canvas);
+        draw_tiers_left_to_right(stage, &tiers, canvas);
     else
-        draw_tiers_top_to_bottom(frame, &tiers, canvas);
+        draw_tiers_top_to_bottom(stage, &tiers, canvas);
     return true;
 }

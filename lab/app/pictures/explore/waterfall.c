@@ -71,13 +71,13 @@ static uint64_t get_left_aligned_axis_ns(const struct waterfall *view)
     return longest_ns ? 2 * longest_ns : MS_NS;
 }
 
-static bool read_waterfall_state(struct frame_context *frame, unsigned side, int columns,
+static bool read_waterfall_state(struct frame_context *stage, unsigned side, int columns,
                                  struct waterfall *view)
 {
-    if (!endpoints_find(frame->looks[side], &view->ends))
+    if (!endpoints_find(stage->looks[side], &view->ends))
         return false;
     const struct captured_requests *requests = &view->requests;
-    read_requests_from_packet_capture(frame, side, &view->ends, &view->requests);
+    read_requests_from_packet_capture(stage, side, &view->ends, &view->requests);
     uint64_t count = look_setting(view->ends.look, view->ends.client, "count"), end_ns = 0;
     bool shows_all = count > 0 && count <= CAPTURED_MAX_REQUESTS;
     int answered = 0;
@@ -90,11 +90,11 @@ static bool read_waterfall_state(struct frame_context *frame, unsigned side, int
     view->total_ns = answered == view->expected ? end_ns : 0;
     /* The spans describe the whole run, so they do not fit the first requests of a longer one. */
     uint64_t start_ns = requests->start_ns;
-    uint64_t span_ns = shows_all && frame->span_ns > start_ns ? frame->span_ns - start_ns : 0;
+    uint64_t span_ns = shows_all && stage->span_ns > start_ns ? stage->span_ns - start_ns : 0;
     view->previous_ns =
-        shows_all && frame->previous_span_ns > start_ns ? frame->previous_span_ns - start_ns : 0;
+        shows_all && stage->previous_span_ns > start_ns ? stage->previous_span_ns - start_ns : 0;
     /* A lesson does not know the span in advance, so its axis has room for five handshakes. */
-    if (!frame->exploring)
+    if (!stage->exploring)
         span_ns = 2 * requests->round_trip_ns * (uint64_t)view->expected;
     view->axis_ns = span_ns > end_ns ? span_ns : end_ns > 0 ? end_ns : MS_NS;
     if (view->previous_ns > view->axis_ns && view->previous_ns <= MAX_AXIS_RATIO * view->axis_ns)
@@ -135,7 +135,7 @@ static struct bar_style get_bar_style(enum request_phase phase)
 }
 
 /* One round trip decides the wording, so that bars of the same length have the same label. */
-static const char *get_bar_label(const struct frame_context *frame, const struct waterfall *view,
+static const char *get_bar_label(const struct frame_context *stage, const struct waterfall *view,
                                  enum request_phase phase, int columns)
 {
     static const char *const names[] = {"TCP", "TLS", "QUIC"};
@@ -175,7 +175,7 @@ static int find_packet_ending_bar(const struct captured_request *request, int fi
     return next;
 }
 
-static void draw_request_bars(struct frame_context *frame, struct waterfall *view,
+static void draw_request_bars(struct frame_context *stage, struct waterfall *view,
                               struct canvas *canvas, int row,
                               const struct captured_request *request, unsigned item)
 {
@@ -202,7 +202,7 @@ static void draw_request_bars(struct frame_context *frame, struct waterfall *vie
         }
         struct bar_style style = get_bar_style(packet->phase);
         const char *label =
-            get_bar_label(frame, view, packet->phase,
+            get_bar_label(stage, view, packet->phase,
                           to_ns < end_ns ? ui_min(columns, trip_columns) : trip_columns);
         if (packet->lost) {
             style = (struct bar_style){STYLE_BAD, STYLE_BASE, STYLE_BAD, "×"};
@@ -215,7 +215,7 @@ static void draw_request_bars(struct frame_context *frame, struct waterfall *vie
         } else if (!label[0]) {
             view->unlabeled |= 1u << packet->phase;
         }
-        if (!packet->lost && packet->phase < PHASE_REQUEST && item == frame->selected)
+        if (!packet->lost && packet->phase < PHASE_REQUEST && item == stage->selected)
             style.fill = style.flat = STYLE_YOU;
         shape_fill_bar(canvas, row, column, columns, &style, label);
         if (packet->phase < PHASE_REQUEST)
@@ -227,7 +227,7 @@ static void draw_request_bars(struct frame_context *frame, struct waterfall *vie
 }
 
 /* A lost ACK or FIN delays no response, so it is only named beside the bars. */
-static void draw_lost_ack_or_fin_note(struct frame_context *frame, const struct waterfall *view,
+static void draw_lost_ack_or_fin_note(struct frame_context *stage, const struct waterfall *view,
                                       struct canvas *canvas, int row,
                                       const struct captured_request *request)
 {
@@ -249,7 +249,7 @@ static void draw_lost_ack_or_fin_note(struct frame_context *frame, const struct 
 }
 
 /* Says what became of the connection in the pause that the axis leaves out. */
-static void draw_connection_outcome_note(struct frame_context *frame, const struct waterfall *view,
+static void draw_connection_outcome_note(struct frame_context *stage, const struct waterfall *view,
                                          struct canvas *canvas, int row,
                                          const struct captured_request *request)
 {
@@ -267,7 +267,7 @@ static void draw_connection_outcome_note(struct frame_context *frame, const stru
     } else if (request->end_ns && close && !close->from_client && !request->server_closes &&
                close->sent_ns <= view->requests.now_ns) {
         uint64_t idle_ns = look_setting(view->ends.look, view->ends.server, "keepalive_timeout");
-        const char *idle = frame_context_age(frame, idle_ns);
+        const char *idle = frame_context_age(stage, idle_ns);
         shape_write_text_if_area_blank(
             canvas, row, column, STYLE_MUTED,
             UI_FIT(room, PRINT("closed after %s idle", "%s 뒤 서버가 닫음", idle),
@@ -284,7 +284,7 @@ static void draw_connection_outcome_note(struct frame_context *frame, const stru
 }
 
 /* Draws `count` requests, starting with the one that has the index `first`. */
-static void draw_request_rows(struct frame_context *frame, struct waterfall *view,
+static void draw_request_rows(struct frame_context *stage, struct waterfall *view,
                               struct canvas *canvas, int first, int count)
 {
     assert(first >= 0 && first + count <= CAPTURED_MAX_REQUESTS);
@@ -294,31 +294,31 @@ static void draw_request_rows(struct frame_context *frame, struct waterfall *vie
         item += request_has_handshake(request);
         if (i < first)
             continue;
-        bool selected = request_has_handshake(request) && item == frame->selected;
+        bool selected = request_has_handshake(request) && item == stage->selected;
         ui_text(canvas, i - first, 0, 0, selected ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
                 UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", i + 1),
-                       frame_context_print(frame, "%d", i + 1)));
+                       frame_context_print(stage, "%d", i + 1)));
         if (request->count == 0)
             continue;
-        draw_request_bars(frame, view, canvas, i - first, request, item);
-        draw_lost_ack_or_fin_note(frame, view, canvas, i - first, request);
+        draw_request_bars(stage, view, canvas, i - first, request, item);
+        draw_lost_ack_or_fin_note(stage, view, canvas, i - first, request);
         if (view->has_pauses)
-            draw_connection_outcome_note(frame, view, canvas, i - first, request);
+            draw_connection_outcome_note(stage, view, canvas, i - first, request);
     }
 }
 
 /* The bars form a staircase, so the legend fits above its right end or below its left end. */
-static void draw_phase_legend(struct frame_context *frame, const struct waterfall *view,
+static void draw_phase_legend(struct frame_context *stage, const struct waterfall *view,
                               struct canvas *canvas, int rows)
 {
     const char *legend = "";
     for (enum request_phase phase = PHASE_TCP; phase <= PHASE_REQUEST; phase++) {
         struct bar_style style = get_bar_style(phase);
         if (view->unlabeled & 1u << phase)
-            legend = frame_context_print(frame, "%s%s" UI_STYLED("%s") " %s", legend,
+            legend = frame_context_print(stage, "%s%s" UI_STYLED("%s") " %s", legend,
                                          legend[0] ? " " : "", UI_LETTER(style.fill),
                                          canvas->flat ? style.flat_glyph : "■",
-                                         get_bar_label(frame, view, phase, 7));
+                                         get_bar_label(stage, view, phase, 7));
     }
     for (int row = 0; row < rows && legend[0]; row++)
         if (shape_write_text_if_area_blank(canvas, row, canvas->columns - ui_width(legend),
@@ -329,31 +329,31 @@ static void draw_phase_legend(struct frame_context *frame, const struct waterfal
 /* --- The axis --------------------------------------------------------------------------------- */
 
 /* Writes a label after an arrow that points at a time, or before it if there is no room. */
-static bool draw_time_mark(struct frame_context *frame, struct canvas *canvas, int row, int column,
+static bool draw_time_mark(struct frame_context *stage, struct canvas *canvas, int row, int column,
                            enum style style, const char *label)
 {
     column = ui_min(column, canvas->columns - 1);
     return shape_write_text_if_area_blank(canvas, row, column, style,
-                                          frame_context_print(frame, "↑ %s", label)) ||
+                                          frame_context_print(stage, "↑ %s", label)) ||
            shape_write_text_if_area_blank(canvas, row, column - ui_width(label) - 1, style,
-                                          frame_context_print(frame, "%s ↑", label));
+                                          frame_context_print(stage, "%s ↑", label));
 }
 
 /* A total is rounded as in the table, which shows the same figure. */
-static const char *format_total_time(struct frame_context *frame, uint64_t time_ns)
+static const char *format_total_time(struct frame_context *stage, uint64_t time_ns)
 {
     const struct value total = {.unit = UNIT_DURATION, .number = (int64_t)time_ns};
-    return format_packet_capture_time(frame, (uint64_t)figures_round_time(0, total).number);
+    return format_packet_capture_time(stage, (uint64_t)figures_round_time(0, total).number);
 }
 
 /* The marks have the row below the last request, if there is one. */
-static void draw_total_time_labels(struct frame_context *frame, const struct waterfall *view,
+static void draw_total_time_labels(struct frame_context *stage, const struct waterfall *view,
                                    struct canvas *canvas, int rows)
 {
     int end = convert_time_to_column(view, view->total_ns), last = rows - 1;
-    const char *total = format_total_time(frame, view->total_ns);
+    const char *total = format_total_time(stage, view->total_ns);
     if (view->total_ns && rows < canvas->rows) {
-        draw_time_mark(frame, canvas, rows, end, STYLE_STRONG, total);
+        draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
     } else if (view->total_ns &&
                !shape_write_text_if_area_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
         const char *text = PRINT(UI_MUTED("total") " %s", UI_MUTED("합계") " %s", total);
@@ -364,9 +364,9 @@ static void draw_total_time_labels(struct frame_context *frame, const struct wat
     if (!view->previous_ns)
         return;
     const char *before =
-        PRINT("before: %s", "이전: %s", format_total_time(frame, view->previous_ns));
+        PRINT("before: %s", "이전: %s", format_total_time(stage, view->previous_ns));
     if (rows < canvas->rows && view->previous_ns <= view->axis_ns &&
-        draw_time_mark(frame, canvas, rows, convert_time_to_column(view, view->previous_ns),
+        draw_time_mark(stage, canvas, rows, convert_time_to_column(view, view->previous_ns),
                        STYLE_MUTED, before))
         return;
     for (int row = 0; row < rows; row++)
@@ -375,7 +375,7 @@ static void draw_total_time_labels(struct frame_context *frame, const struct wat
             return;
 }
 
-static void draw_time_axis(struct frame_context *frame, const struct waterfall *view,
+static void draw_time_axis(struct frame_context *stage, const struct waterfall *view,
                            struct canvas *canvas, int row)
 {
     enum { TICK_COLUMNS = 13 };
@@ -386,7 +386,7 @@ static void draw_time_axis(struct frame_context *frame, const struct waterfall *
     if (row + 1 < canvas->rows)
         ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
     for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
-        const char *label = format_packet_capture_time(frame, time_ns);
+        const char *label = format_packet_capture_time(stage, time_ns);
         int column =
             ui_max(view->left, convert_time_to_column(view, time_ns) - ui_width(label) / 2);
         shape_write_text_if_area_blank(
@@ -396,11 +396,11 @@ static void draw_time_axis(struct frame_context *frame, const struct waterfall *
 
 /* --- The details ------------------------------------------------------------------------------ */
 
-static void draw_response_headers(struct frame_context *frame, unsigned side,
+static void draw_response_headers(struct frame_context *stage, unsigned side,
                                   const struct waterfall *view, struct canvas *canvas, int top)
 {
     const struct captured_request *request = &view->requests.list[0];
-    int64_t timeout_ns = frame_context_setting(frame, side, view->ends.server, "keepalive_timeout");
+    int64_t timeout_ns = frame_context_setting(stage, side, view->ends.server, "keepalive_timeout");
     struct ui_box box = {.title = SAY("response headers", "응답 헤더"), .name = "headers"};
     if (!request->end_ns) {
         box.lines[0] = SAY("no response yet", "아직 응답 없음");
@@ -413,7 +413,7 @@ static void draw_response_headers(struct frame_context *frame, unsigned side,
     } else {
         box.lines[0] = UI_CODE("Connection: keep-alive");
         if (timeout_ns >= 0) /* An unlimited timeout is negative here. */
-            box.lines[1] = frame_context_print(frame, UI_STRONG("Keep-Alive: timeout=%lld"),
+            box.lines[1] = frame_context_print(stage, UI_STRONG("Keep-Alive: timeout=%lld"),
                                                (long long)(timeout_ns / (int64_t)SECOND_NS));
     }
     ui_box(canvas, (struct rect){top, view->left, WATERFALL_DETAIL_ROWS, ui_min(view->track, 32)},
@@ -421,56 +421,56 @@ static void draw_response_headers(struct frame_context *frame, unsigned side,
 }
 
 /* Returns the index of the request whose handshake is selected, or -1. */
-static int find_selected_request(const struct frame_context *frame, const struct waterfall *view)
+static int find_selected_request(const struct frame_context *stage, const struct waterfall *view)
 {
     unsigned item = 0;
     for (int i = 0; i < view->requests.count; i++)
-        if (request_has_handshake(&view->requests.list[i]) && ++item == frame->selected)
+        if (request_has_handshake(&view->requests.list[i]) && ++item == stage->selected)
             return i;
     return -1;
 }
 
-static void draw_waterfall(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_waterfall(struct frame_context *stage, unsigned side, struct canvas *canvas)
 {
     struct waterfall view;
-    if (frame->open || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
-        !read_waterfall_state(frame, side, canvas->columns, &view)) {
-        picture_stairs.draw(frame, side, canvas);
+    if (stage->open || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
+        !read_waterfall_state(stage, side, canvas->columns, &view)) {
+        picture_stairs.draw(stage, side, canvas);
         return;
     }
-    int selected = find_selected_request(frame, &view);
-    bool has_headers = frame->detail && strcmp(frame->detail, "headers") == 0;
+    int selected = find_selected_request(stage, &view);
+    bool has_headers = stage->detail && strcmp(stage->detail, "headers") == 0;
     int detail_rows = selected >= 0 || has_headers ? WATERFALL_DETAIL_ROWS : 0;
     int rows = ui_min(view.expected, canvas->rows - detail_rows);
-    draw_request_rows(frame, &view, canvas, ui_max(0, selected + 1 - rows), rows);
+    draw_request_rows(stage, &view, canvas, ui_max(0, selected + 1 - rows), rows);
     if (!detail_rows) {
-        draw_total_time_labels(frame, &view, canvas, rows);
-        draw_time_axis(frame, &view, canvas, rows + !view.has_pauses);
+        draw_total_time_labels(stage, &view, canvas, rows);
+        draw_time_axis(stage, &view, canvas, rows + !view.has_pauses);
     }
-    draw_phase_legend(frame, &view, canvas, rows);
+    draw_phase_legend(stage, &view, canvas, rows);
     if (selected >= 0) {
         /* The last rows are those of the longest handshake, so a short one gets a gap above it. */
         int top = rows + (rows > 0 && canvas->columns >= 66);
         struct rect area = {top, 0, canvas->rows - top, canvas->columns};
         struct canvas part;
         if (ui_part_begin(&part, canvas, area)) {
-            packet_ladder_draw_handshake(frame, &view.requests.list[selected], view.requests.now_ns,
+            packet_ladder_draw_handshake(stage, &view.requests.list[selected], view.requests.now_ns,
                                          &part);
             ui_part_end(&part, canvas, area);
         }
     } else if (has_headers) {
-        draw_response_headers(frame, side, &view, canvas, rows);
+        draw_response_headers(stage, side, &view, canvas, rows);
     }
 }
 
-static unsigned count_handshakes(const struct frame_context *frame)
+static unsigned count_handshakes(const struct frame_context *stage)
 {
     struct endpoints ends;
     struct captured_requests requests;
     unsigned count = 0;
-    if (!endpoints_find(frame->looks[0], &ends))
+    if (!endpoints_find(stage->looks[0], &ends))
         return 0;
-    read_requests_from_packet_capture(frame, 0, &ends, &requests);
+    read_requests_from_packet_capture(stage, 0, &ends, &requests);
     for (int i = 0; i < requests.count; i++)
         count += request_has_handshake(&requests.list[i]);
     return count;
