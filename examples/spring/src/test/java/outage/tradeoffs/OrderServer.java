@@ -12,8 +12,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.Boot;
 
 /**
- * The application server of tests/real_servers/deployment.py. Each request writes its path to Redis as a key, through the
- * Lettuce client that Spring Boot configures. The rest of Spring Boot is left out, because a run starts dozens.
+ * The application server of tests/real_servers/deployment.py. Each request writes its path to Redis as a key,
+ * through the Lettuce client that Spring Boot configures. The rest of Spring Boot is left out, because a run starts
+ * dozens.
  */
 public final class OrderServer extends HttpServlet {
     private final transient StringRedisTemplate redis;

@@ -64,7 +64,8 @@ public class TaxiServer extends TextWebSocketHandler implements WebSocketConfigu
     }
 
     private void move() {
-        position = "{\"id\":\"taxi-0001\",\"lat\":37.5665350,\"lng\":126.9779692,\"t\":" + System.currentTimeMillis() + "}";
+        position = "{\"id\":\"taxi-0001\",\"lat\":37.5665350,\"lng\":126.9779692,\"t\":"
+                + System.currentTimeMillis() + "}";
         for (int count = waiting.size(); count > 0; count--) waiting.remove().setResult(position);
         for (WebSocketSession session : sessions) {
             try {
