@@ -188,12 +188,12 @@ static int lab(int argc, char **argv, struct told told)
     if (!plain && !isatty(STDIN_FILENO))
         return batch_misuse(ERROR_NO_KEYS, NULL, NULL, "", language);
     return open_name_command(&(struct lab_options){.file = argc > 1 ? argv[1] : NULL,
-                                              .finding = finding,
-                                              .language = language,
-                                              .language_told = told.language_told,
-                                              .plain = plain,
-                                              .ascii = ascii,
-                                              .no_mouse = no_mouse});
+                                                   .finding = finding,
+                                                   .language = language,
+                                                   .language_told = told.language_told,
+                                                   .plain = plain,
+                                                   .ascii = ascii,
+                                                   .no_mouse = no_mouse});
 }
 
 int main(int argc, char **argv)

@@ -311,8 +311,9 @@ void add_chat(struct plan *plan, uint32_t chosen)
 
 /* --- Redis ------------------------------------------------------------------------------------ */
 
-#define NO_SYNC_DELAY "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds.  \
-                                                    */
+#define NO_SYNC_DELAY                                                                              \
+    "repl-diskless-sync-delay=0" /* Otherwise a new replica waits five seconds.                    \
+                                  */
 
 static const char *plan_redis_cache(struct plan *plan, uint32_t chosen)
 {

@@ -112,7 +112,8 @@ class Verdicts(unittest.TestCase):
         self.assertTrue(self.expect("deadlocks", code, invariant="t.lost_updates == 0")["needs_only_retry"])
         self.assertIn("data is safe, needs a retry", run("explore --compare", code, invariant="t.lost_updates == 0").stdout)
         self.assertFalse(self.expect("deadlocks", code, invariant="t.sum == 3")["needs_only_retry"])
-        self.assertFalse(self.expect("deadlocks", *(f"lock {x} wait=2s; lock {y} wait=2s; unlock {y}; unlock {x}" for x, y in ("xy", "yx")))["needs_only_retry"])
+        cycle = (f"lock {x} wait=2s; lock {y} wait=2s; unlock {y}; unlock {x}" for x, y in ("xy", "yx"))
+        self.assertFalse(self.expect("deadlocks", *cycle)["needs_only_retry"])
 
     def test_a_write_must_take_effect_in_some_order(self):
         self.expect("write-not-run", f"insert log; n = select t 1; if n > 9 {ATOMIC}")
@@ -152,7 +153,8 @@ class Verdicts(unittest.TestCase):
 
     def test_locking_a_loaded_entity_gets_a_warning(self):
         tail = "n = select t 1 for update; update t 1 = n - 1; commit"
-        for head, count in (("begin; m = select t 1", 1), ("begin; m = select t key", 1), ("m = select t 1; begin", 0), ("begin; m = select t 2", 0), ("begin; m = select count t 1", 0)):
+        for head, count in (("begin; m = select t 1", 1), ("begin; m = select t key", 1),
+                            ("m = select t 1; begin", 0), ("begin; m = select t 2", 0), ("begin; m = select count t 1", 0)):
             self.assertEqual(len(self.expect("safe", f"{head}; {tail}", ATOMIC)["warnings"]), count, head)
             self.assertEqual(run("run", f"{head}; {tail}", ATOMIC).stderr.count("JPA"), count, head)
 

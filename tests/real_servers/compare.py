@@ -74,7 +74,8 @@ def compare_blocks(root: Path, page: Page, markers: Markers, checked: dict[str, 
         region = markers.snippets.get(block.name)
         if not region:
             if block.name not in checked:
-                yield Line(block.path, block.number, f"block {block.name} has no `snippet: {block.name}` in {EXAMPLE} and no check in tests/real_servers/checks")
+                yield Line(block.path, block.number,
+                           f"block {block.name} has no `snippet: {block.name}` in {EXAMPLE} and no check in tests/real_servers/checks")
             continue
         for offset, (text, source) in enumerate(itertools.zip_longest(block.lines, region)):
             if not source or text != source.text:

@@ -54,7 +54,8 @@ class Tables:
             columns = "id bigint PRIMARY KEY, value bigint"
             is_unique = declaration.get("unique", True)
             if declaration.get("secondary") or not is_unique:
-                columns = f"serial {'bigserial' if is_postgres else 'bigint AUTO_INCREMENT'} PRIMARY KEY, id bigint{' UNIQUE' * is_unique}, value bigint"
+                serial = "bigserial" if is_postgres else "bigint AUTO_INCREMENT"
+                columns = f"serial {serial} PRIMARY KEY, id bigint{' UNIQUE' * is_unique}, value bigint"
             if declaration.get("references"):
                 columns += f", FOREIGN KEY (value) REFERENCES {declaration['references']} (id)"
             self.server.admin.run(f"CREATE TABLE {name} ({columns})")

@@ -9,11 +9,12 @@
 #include "lab/output/export/run_chart_world.h"
 #include "lab/output/export/svg.h"
 
-#define WIDTH           1280
-#define HEIGHT          720
-#define RIGHT           1220
-#define MIN_PLOT_HEIGHT 110 /* In pixels. If the panels need more room, the picture grows taller.  \
-                             */
+#define WIDTH  1280
+#define HEIGHT 720
+#define RIGHT  1220
+#define MIN_PLOT_HEIGHT                                                                            \
+    110 /* In pixels. If the panels need more room, the picture grows taller.                      \
+         */
 #define PANELS              8
 #define MAX_DEFAULT_PANELS  3 /* The limit when the script watches no metric. */
 #define MAX_DEFAULT_CURVES  4

@@ -8,9 +8,10 @@
 #include "lab/world_edit/plan.h"
 #include "lab/session/snapshot/metric_history.h"
 
-#define SCRIPT_BYTES       (1u << 20)
-#define PREVIEW_WARM_UP_NS (2 * SECOND_NS) /* Warm-up time, because rates cover the last second.   \
-                                            */
+#define SCRIPT_BYTES (1u << 20)
+#define PREVIEW_WARM_UP_NS                                                                         \
+    (2 * SECOND_NS) /* Warm-up time, because rates cover the last second.                          \
+                     */
 /* The run is limited, because an overloaded world grows without bound. */
 #define PREVIEW_MAX_RUN_NS (60 * SECOND_NS)
 

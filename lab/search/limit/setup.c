@@ -12,10 +12,11 @@
 #include "sim/engine/need.h"
 #include "sim/client/client.h"
 
-#define LINE_BYTES         (2 * COMMAND_BYTES)
-#define MAX_SEARCH_LOAD    1000000000000u
-#define DEFAULT_START_LOAD 50 /* The starting load if the file gives no number: 0/s, max or auto.  \
-                               */
+#define LINE_BYTES      (2 * COMMAND_BYTES)
+#define MAX_SEARCH_LOAD 1000000000000u
+#define DEFAULT_START_LOAD                                                                         \
+    50 /* The starting load if the file gives no number: 0/s, max or auto.                         \
+        */
 
 struct opening {
     struct limit_trial_pool *bench;
