@@ -41,7 +41,8 @@ class Tables:
             server.use_level(name, level)
 
     def read_rows(self) -> dict[str, list[list[int]]]:
-        return {table: [[int(key), int(value)] for key, value in self.server.admin.run(f"SELECT id, value FROM {table} ORDER BY id, value")] for table in self.initial}
+        queries = {table: f"SELECT id, value FROM {table} ORDER BY id, value" for table in self.initial}
+        return {table: [[int(key), int(value)] for key, value in self.server.admin.run(query)] for table, query in queries.items()}
 
     def create_tables(self) -> None:
         """The lab describes only the tables that a route names, so any other parent gets a few rows of its own."""
