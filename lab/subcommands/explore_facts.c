@@ -187,13 +187,13 @@ static void write_table_rows(struct json *json, const struct world *world, uint3
     }
     json_open(json, component_at(world, table)->name, '[');
     for (int i = 0; i < count; i++) {
-        const struct table_row row = table_row(world, table, keys[i]);
-        if (!row.count)
-            continue;
-        json_open(json, NULL, '[');
-        explore_write_integer(json, NULL, keys[i]);
-        explore_write_integer(json, NULL, row.value);
-        json_close(json, ']');
+        const uint32_t rows = table_row(world, table, keys[i]).count;
+        for (uint32_t index = 0; index < rows && index < LISTED_ROWS_MAX; index++) {
+            json_open(json, NULL, '[');
+            explore_write_integer(json, NULL, keys[i]);
+            explore_write_integer(json, NULL, table_row_value(world, table, keys[i], index));
+            json_close(json, ']');
+        }
     }
     json_close(json, ']');
 }

@@ -168,9 +168,11 @@ static uint64_t candidates_list(const struct statement *st, struct vector *candi
 /* The index covers a count, so only FOR UPDATE also locks the row itself. */
 static enum sql_error index_entry_visit(const struct statement *st, struct row_id row)
 {
-    if (!value_index_lock_entry(st, row) ||
-        (st->mode == LOCK_ROW &&
-         !query_lock(st, row_target(&st->table, row, LOCK_RECORD), LOCK_ROW)))
+    const struct lock_target target = row_target(&st->table, row, LOCK_RECORD);
+    if (!value_index_lock_entry(st, row))
+        return QUERY_WAITS;
+    if (st->mode == LOCK_ROW && !(st->table.secondary ? unique_index_lock_row(st, &target)
+                                                      : query_lock(st, target, LOCK_ROW)))
         return QUERY_WAITS;
     st->txn->rows += visible_row_matches(&st->view, row, &st->query->where);
     return SQL_FINE;

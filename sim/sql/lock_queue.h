@@ -36,16 +36,17 @@ enum row_wait {
     ROW_FOLLOWS     /* Followed an update to a new row version, and needs no tuple lock. */
 };
 
+enum locked_index { LOCKED_PRIMARY = 1, LOCKED_UNIQUE = 2 };
+
 struct claim {
     uint32_t before, next; /* Links among the holders or the waiters. */
     uint32_t next_held;    /* The session's next claim. */
     uint32_t thing, session;
-    uint8_t mode;   /* enum lock_mode */
-    uint8_t kind;   /* enum lock_kind */
-    uint8_t step;   /* enum row_wait */
-    uint8_t passes; /* The claim does not wait for the claims ahead of it. */
-    /* The claim also locks the row's entry in a secondary UNIQUE index. */
-    uint64_t has_unique_entry;
+    uint8_t mode;     /* enum lock_mode */
+    uint8_t kind;     /* enum lock_kind */
+    uint8_t step;     /* enum row_wait */
+    uint8_t passes;   /* The claim does not wait for the claims ahead of it. */
+    uint64_t indexes; /* With a secondary UNIQUE key, the bits of enum locked_index. */
     uint64_t since_ns;
     int64_t key, last; /* As in struct lock_target. */
     int64_t shown_key; /* For reports: the key of the row, or of the insert that waits for a gap. */

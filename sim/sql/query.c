@@ -47,9 +47,8 @@ static enum sql_error duplicate_check(const struct statement *st, int64_t key, b
     const bool changing = row.node != 0 && row_node(st->world, view.table, row.node)->writer != 0;
     if (!st->innodb && changing && !query_await(st, target, LOCK_SHARED))
         return QUERY_WAITS;
-    if (st->innodb &&
-        !(st->table.secondary && !changing && unique_index_is_only_row_locked(st, &target)) &&
-        !query_lock(st, target, LOCK_SHARED))
+    if (st->innodb && !(st->table.secondary ? unique_index_lock_duplicate(st, &target, changing)
+                                            : query_lock(st, target, LOCK_SHARED)))
         return QUERY_WAITS;
     const bool exists = row_read(&view, row).type != SQL_NULL;
     if (st->table.secondary && exists)
@@ -199,12 +198,11 @@ static unsigned innodb_row_lock(const struct statement *st, struct row_id row)
         gap_lock(st, limited ? gap : gap_around(st, st->table.data, gap.last), LOCK_IMPLICIT,
                  st->mode);
     }
-    if (!query_lock(st, target, st->mode))
+    if (!(st->table.secondary ? unique_index_lock_row(st, &target)
+                              : query_lock(st, target, st->mode)))
         return QUERY_WAITS;
-    if (st->table.secondary) {
+    if (st->table.secondary)
         unique_index_count_row_lock(st);
-        unique_index_lock_entry(st, &target);
-    }
     txn->gap_start = row.key;
     return SQL_FINE;
 }

@@ -59,10 +59,11 @@ void unique_index_lock_gap_before(const struct statement *st, int64_t key, enum 
 bool unique_index_is_delete_marked(const struct statement *st, struct row_id row);
 /* Adds the lock in the primary key to the weight that decides a deadlock's victim. */
 void unique_index_count_row_lock(const struct statement *st);
-/* The statement has locked the row.  This records whether it came through the unique index. */
-void unique_index_lock_entry(const struct statement *st, const struct lock_target *row);
-/* Returns true if another transaction has locked the row exclusively, but not its entry. */
-bool unique_index_is_only_row_locked(const struct statement *st, const struct lock_target *row);
+/* Both return false if the statement has to wait.  The first locks a row for a read or a write, and
+ * the second locks the entry that an insert has found. */
+bool unique_index_lock_row(const struct statement *st, const struct lock_target *row);
+bool unique_index_lock_duplicate(const struct statement *st, const struct lock_target *row,
+                                 bool is_changing);
 
 /* --- query_locks.c: the functions that return bool return false if the statement has to wait ---
  */

@@ -100,6 +100,14 @@ struct table_row table_row(const struct world *world, uint32_t table, int64_t ke
     return found;
 }
 
+int64_t table_row_value(const struct world *world, uint32_t table, int64_t key, uint32_t index)
+{
+    struct table_data empty;
+    const struct row_view view = table_view(world, table, &empty);
+    struct row_id row = {.key = key};
+    return rows_find(&view, &row, key, index) ? row_read(&view, row).number : 0;
+}
+
 uint64_t table_count(const struct world *world, uint32_t table, const struct sql_expression *where)
 {
     struct table_data empty;

@@ -54,24 +54,59 @@ void unique_index_count_row_lock(const struct statement *st)
                                       st->mode == LOCK_ROW);
 }
 
-void unique_index_lock_entry(const struct statement *st, const struct lock_target *row)
+static bool is_read_through_unique_index(const struct sql_query *query)
+{
+    return !query->counts || query->scope == SQL_BY_KEY || query->where.op == SQL_NO_OPERATOR;
+}
+
+/* Returns the claim of the only transaction that holds the row, if that is another one and nobody
+ * waits, or else NULL. */
+static const struct claim *find_sole_other_holder(const struct statement *st,
+                                                  const struct lock_target *row)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
-    if (st->query->counts && st->query->scope != SQL_BY_KEY &&
-        st->query->where.op != SQL_NO_OPERATOR)
-        return;
+    const uint32_t thing = lock_object_find(&set, row->table, target_key(row), row->row);
+    if (thing == 0 || lock_object_at(&set, thing)->waiters.count != 0 ||
+        lock_object_at(&set, thing)->holders.count != 1)
+        return NULL;
+    const struct claim *holder = claim_at(&set, lock_object_at(&set, thing)->holders.first);
+    return holder->session != st->session ? holder : NULL;
+}
+
+static void record_locked_indexes(const struct statement *st, const struct lock_target *row,
+                                  unsigned indexes)
+{
+    const struct lock_set set = lock_set_of(st->world, st->id);
     const uint32_t thing = lock_object_find(&set, row->table, target_key(row), row->row);
     for (uint32_t c = thing != 0 ? lock_object_at(&set, thing)->holders.first : 0; c != 0;
          c = claim_at(&set, c)->next)
-        claim_at(&set, c)->has_unique_entry |= claim_at(&set, c)->session == st->session;
+        if (claim_at(&set, c)->session == st->session)
+            claim_at(&set, c)->indexes |= indexes;
 }
 
-bool unique_index_is_only_row_locked(const struct statement *st, const struct lock_target *row)
+bool unique_index_lock_row(const struct statement *st, const struct lock_target *row)
 {
-    const struct lock_set set = lock_set_of(st->world, st->id);
-    const uint32_t thing = lock_object_find(&set, row->table, target_key(row), row->row);
-    if (thing == 0 || lock_object_at(&set, thing)->waiters.count != 0)
+    const bool locks_entry = is_read_through_unique_index(st->query);
+    const struct claim *holder =
+        locks_entry || st->mode != LOCK_ROW ? NULL : find_sole_other_holder(st, row);
+    /* The two locks do not conflict in InnoDB, but one object cannot hold both, so the weaker goes.
+     */
+    if (holder != NULL && holder->mode == LOCK_SHARED && holder->indexes == LOCKED_UNIQUE)
+        lock_drop(st->world, st->id, holder->session, row, LOCK_SHARED);
+    if (!query_lock(st, *row, st->mode))
         return false;
-    const struct claim *holder = claim_at(&set, lock_object_at(&set, thing)->holders.first);
-    return holder->mode == LOCK_ROW && holder->session != st->session && !holder->has_unique_entry;
+    record_locked_indexes(st, row, LOCKED_PRIMARY | (locks_entry ? LOCKED_UNIQUE : 0));
+    return true;
+}
+
+bool unique_index_lock_duplicate(const struct statement *st, const struct lock_target *row,
+                                 bool is_changing)
+{
+    const struct claim *holder = is_changing ? NULL : find_sole_other_holder(st, row);
+    if (holder != NULL && holder->mode == LOCK_ROW && holder->indexes == LOCKED_PRIMARY)
+        return true;
+    if (!query_lock(st, *row, LOCK_SHARED))
+        return false;
+    record_locked_indexes(st, row, LOCKED_UNIQUE);
+    return true;
 }
