@@ -6,7 +6,7 @@ import {FIRST_BUTTON, FIRST_LESSON, readLesson} from './lessons.mjs';
 export const AT_HOME = 'open your compose file';
 export const AT_GUESS = 'Type a number';
 export const AT_FIX = /Fail[^]*× No change/;
-export const AT_GROUP_GUESS = 'Paste lines from the chat';
+export const AT_GROUP_GUESS = 'Send your guesses to the chat';
 export const AT_TOUR = 'skip to the question';
 export const AT_AGENDA = 'Start the meeting';
 
