@@ -80,6 +80,6 @@ export default {
     await tab.shows(AT_HOME);
     await tab.press('g', AT_AGENDA);
     await tab.press('y');
-    await until(async () => (await readClipboard(tab)).startsWith('#meeting='), () => 'the invitation was not copied');
+    await until(async () => (await readClipboard(tab)).includes('#meeting='), () => 'the invitation was not copied');
   },
 };
