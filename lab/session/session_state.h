@@ -271,7 +271,7 @@ bool session_world_full(const struct session *session, const struct world *world
                         struct error *error);
 void session_world_listen(struct session *session, uint32_t variant); /* who hears its records */
 /* Opens its history. */
-bool session_world_remember(struct session *session, uint32_t variant, struct error *error);
+bool session_world_remember(struct session *session, uint32_t i, struct error *error);
 bool session_first_world(struct session *session, struct error *error);
 bool session_set_floor(struct session *session); /* building is done: histories open */
 

@@ -139,7 +139,7 @@ void external_app_track_request(struct external_app_connection_state *line,
 /* Call this before the reply is counted in `answered`. Returns true for an expected error, which
  * a real Redis of this version also returns while a client library probes the server's features. */
 bool external_app_track_reply(struct external_app *guest,
-                              struct external_app_connection_state *line, struct string answer);
+                              struct external_app_connection_state *line, struct string reply);
 void external_app_send_keepalive(struct world *world, uint32_t id,
                                  const struct external_app_connection_state *line);
 

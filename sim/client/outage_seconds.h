@@ -41,7 +41,7 @@ void outage_seconds_due(struct world *world, uint32_t client);
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
 /* Updates the client's counts of waiting users, and of wanted and open connections. */
 void outage_seconds_sync_client(struct world *world, uint32_t client);
-uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *outage);
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
 /* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
  * that has not been judged yet. */
 uint64_t outage_seconds_live_ns(const struct world *world);

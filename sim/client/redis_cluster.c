@@ -73,16 +73,16 @@ bool nodes_socket(struct world *world, uint32_t id, uint32_t connection, enum so
     return true;
 }
 
-uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t timeout_ns)
+uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t patience_ns)
 {
     const struct slot_map *slots = &client_of(world, id)->slots;
-    return slots->socket != 0 ? slots->asked_ns + timeout_ns : TIME_NEVER;
+    return slots->socket != 0 ? slots->asked_ns + patience_ns : TIME_NEVER;
 }
 
-void nodes_time_out(struct world *world, uint32_t id, uint64_t timeout_ns)
+void nodes_time_out(struct world *world, uint32_t id, uint64_t patience_ns)
 {
     struct client *c = client_of(world, id);
-    if (nodes_deadline(world, id, timeout_ns) > world->now_ns)
+    if (nodes_deadline(world, id, patience_ns) > world->now_ns)
         return;
     const struct slot_map_owner requester = slot_requester_of(world, id);
     handle_slot_map_result(world, id, slots_try_next_node(world, &c->slots, &requester));

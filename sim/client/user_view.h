@@ -45,6 +45,6 @@ struct user_snapshot {
     struct chat_room_snapshot room;
 };
 
-void user_view_snapshot(const struct world *world, struct user_snapshot *sight);
+void user_view_snapshot(const struct world *world, struct user_snapshot *snapshot);
 
 #endif

@@ -352,7 +352,7 @@ uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component);
 void peers_reconnect_if_stale(struct world *world, uint32_t id, uint32_t component);
 bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void peers_process_responses(struct world *world, uint32_t id, const struct payload *payload);
-bool peers_send(struct world *world, uint32_t id, uint32_t peer, const struct message *what);
+bool peers_send(struct world *world, uint32_t id, uint32_t number, const struct message *what);
 
 /* --- quorum.c: Raft consensus on the metadata ------------------------------------------------- */
 
@@ -405,7 +405,7 @@ struct epoch_start replica_epoch_end(const struct world *world, const struct rep
 void replica_limit_epochs(const struct world *world, const struct replica *r);
 uint32_t replica_last_epoch(const struct world *world, const struct replica *r);
 /* Tells message tracking that the replica starts or stops serving its records as the leader. */
-void replica_set_serving(struct world *world, const struct replica *r, bool answers);
+void replica_set_serving(struct world *world, const struct replica *r, bool is_serving);
 uint64_t replica_bytes(const struct world *world, const struct replica *r);
 /* Returns the number of records that are not on disk yet. */
 uint64_t replica_at_risk(const struct world *world, const struct replica *r);

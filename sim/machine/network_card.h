@@ -34,7 +34,7 @@ struct network_card_slot {
  * they came, so an idle link that is no slower than the network path finishes immediately.
  * Returns false if the queue is full. */
 bool network_card_enqueue(struct world *world, uint32_t machine, enum network_card_line which,
-                          uint32_t bytes, struct network_card_slot *turn);
+                          uint32_t bytes, struct network_card_slot *slot);
 /* Returns when the receive link will have delivered all queued packets to the kernel. */
 uint64_t network_card_done_ns(const struct world *world, uint32_t machine);
 

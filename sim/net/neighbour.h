@@ -10,7 +10,7 @@
 #include "sim/net/way.h"
 
 /* Returns whether the other end is in the same subnet and would not answer an ARP request. */
-bool neighbour_is_silent(const struct world *world, uint32_t way, uint32_t back);
+bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t back);
 /* The same for two machines that may have no network path yet. `cut` means that at least one
  * direction is cut. */
 bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut);

@@ -36,13 +36,13 @@ enum slot_refresh_result {
 
 /* Starts a refresh, unless one is in progress or was started very recently. */
 enum slot_refresh_result slots_refresh(struct world *world, struct slot_map *map,
-                                       const struct slot_map_owner *by);
+                                       const struct slot_map_owner *owner);
 /* Handles an event on the refresh socket. */
 enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
-                                      const struct slot_map_owner *by, enum socket_event what);
+                                      const struct slot_map_owner *owner, enum socket_event what);
 /* Abandons the unresponsive node and tries the next one. */
 enum slot_refresh_result slots_try_next_node(struct world *world, struct slot_map *map,
-                                             const struct slot_map_owner *by);
+                                             const struct slot_map_owner *owner);
 void slots_forget(struct world *world, struct slot_map *map); /* Called when the process exits. */
 
 /* Returns the node that serves the key's slot. If none does, returns the first node, which will

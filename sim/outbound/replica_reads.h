@@ -15,7 +15,7 @@
 enum read_mode { READ_MODE_MASTER, READ_MODE_SLAVE, READ_MODE_MASTER_SLAVE };
 
 /* Starts scanning if necessary.  Returns false while calls have to wait for the first scan. */
-bool replicas_are_known(struct world *world, uint32_t id, uint32_t target);
+bool replicas_are_known(struct world *world, uint32_t id, uint32_t index);
 /* Returns the replica for the next attempt of this call, or 0 if it goes to the master. */
 uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
                                  const struct outgoing_call *call);

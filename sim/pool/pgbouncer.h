@@ -154,7 +154,8 @@ void pgbouncer_server_socket(struct world *world, uint32_t id, uint32_t row,
                              enum socket_event what);
 void pgbouncer_server_move(struct world *world, uint32_t id, uint32_t row,
                            enum pgbouncer_state state);
-void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum sql_type question);
+void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row,
+                           enum sql_type type_to_send);
 void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row);
 /* Also closes the connection's client, and sends it `error`. */
 void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
@@ -169,6 +170,6 @@ void pgbouncer_servers_maintain(struct world *world, uint32_t id);
 extern const struct parameter pgbouncer_parameters[PGBOUNCER_PARAMETERS + RESTART_PARAMETERS];
 extern const struct metric pgbouncer_metrics[];
 bool pgbouncer_admin_command(struct world *world, uint32_t id, const struct command *words,
-                             struct text *answer, struct error *error);
+                             struct text *output, struct error *error);
 
 #endif

@@ -164,7 +164,7 @@ struct pool_ask {
 };
 /* Starts a call and returns its number, which is valid until pools_next reports the result.
  * Returns 0 if the region is full. */
-uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *ask);
+uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *submission);
 /* Abandons a call, so the owner gets no result. A connection that is running the call is closed.
  * With `goes_on`, it instead stays in use until the transaction ends, as it does when a thread
  * is blocked reading the socket. */

@@ -489,7 +489,7 @@ void alarm_changed(struct world *world, uint32_t id, unsigned parameter);
  */
 
 bool broker_admin_command(struct world *world, uint32_t id, const struct command *words,
-                          struct text *answer, struct error *error);
+                          struct text *output, struct error *error);
 
 /* --- raft_nodes.c: names in to= and from= -------------------------------------------------------
  */

@@ -196,7 +196,7 @@ void raft_commit(struct world *world, uint32_t id);
 void raft_handle_append(struct world *world, uint32_t id, uint32_t from,
                         const struct message *what);
 void raft_handle_append_reply(struct world *world, uint32_t id, uint32_t from,
-                              const struct message *answer);
+                              const struct message *append_reply);
 void raft_handle_snapshot(struct world *world, uint32_t id, uint32_t from,
                           const struct message *what);
 /* Tells the leader that more of the log is on disk. */
@@ -209,7 +209,7 @@ static inline uint64_t raft_expires_ns(const struct raft_command *c) /* 0: never
 {
     return c->ttl_ms == 0 ? 0 : c->at_ns + c->ttl_ms * MS_NS;
 }
-uint32_t raft_command_new(struct world *world, const struct raft_command *like);
+uint32_t raft_command_new(struct world *world, const struct raft_command *prototype);
 bool raft_command_is_live(const struct world *world, uint32_t command, uint32_t born);
 void raft_unref(struct world *world, uint32_t command, enum ledger_cause cause);
 static inline uint32_t raft_last(const struct raft *r)

@@ -181,7 +181,7 @@ void latency_forget(struct world *world, uint32_t id, enum latency_event event);
  * replicationCron). */
 void takeover_check(struct world *world, uint32_t id);
 /* Handles the replica's reply to PSYNC FAILOVER. */
-void takeover_answered(struct world *world, uint32_t id, bool taken);
+void takeover_answered(struct world *world, uint32_t id, bool accepted);
 /* Handles a request for this replica to become the master. Returns false if the replication ID
  * does not match. */
 bool takeover_asked(struct world *world, uint32_t id, uint64_t replid);

@@ -45,9 +45,9 @@ static void client_refuse(struct world *world, uint32_t id, uint32_t connection)
     tcp_send_last(world, connection, id, &reply);
 }
 
-bool store_is_full(const struct world *world, uint32_t id)
+bool store_is_full(const struct world *world, uint32_t store)
 {
-    return store_at(world, id)->clients.count >= parameter_get(world, id, STORE_MAXCLIENTS);
+    return store_at(world, store)->clients.count >= parameter_get(world, store, STORE_MAXCLIENTS);
 }
 
 /* As in createClient, tcp-keepalive 300 sends three probes, 100 s apart, after 300 s of silence. */

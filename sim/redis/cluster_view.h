@@ -22,7 +22,7 @@ enum cluster_belief { BELIEF_HEALTHY, BELIEF_SUSPECTED /* fail? */, BELIEF_FAILE
 bool cluster_has(const struct world *world, uint32_t store);
 /* Fills in up to `max` masters in slot order. Returns the number of masters, or 0 if there is no
  * cluster. */
-unsigned cluster_list_masters(const struct world *world, struct cluster_master_info *seats,
+unsigned cluster_list_masters(const struct world *world, struct cluster_master_info *masters,
                               unsigned max);
 /* Returns the master's `i`th replica, according to the replicas themselves, or 0 after the last. */
 uint32_t cluster_replica(const struct world *world, uint32_t master, unsigned i);

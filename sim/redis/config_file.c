@@ -12,17 +12,17 @@
 /* --- CONFIG REWRITE --------------------------------------------------------------------------- */
 
 /* Copies one running setting to the file that the next start reads. */
-void config_keep(struct world *world, uint32_t id, unsigned index)
+void config_keep(struct world *world, uint32_t id, unsigned place)
 {
-    uint64_t value = parameter_get(world, id, index);
-    bool text = store_parameters[index].unit == UNIT_TEXT;
+    uint64_t value = parameter_get(world, id, place);
+    bool text = store_parameters[place].unit == UNIT_TEXT;
     if (text)
         value = string_take(world, string_at(world, (ref)value));
     uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
-    uint64_t before = values[index];
+    uint64_t before = values[place];
     if (text && value == 0)
         return;
-    values[index] = value;
+    values[place] = value;
     if (text)
         string_give(world, (ref)before);
 }
@@ -105,7 +105,7 @@ static uint32_t find_config_file_owner(const struct world *world, uint32_t machi
 }
 
 bool store_tell_machine(const struct world *world, uint32_t machine, const struct command *words,
-                        struct text *output)
+                        struct text *answer)
 {
     const char *tool = command_word(words, 0);
     bool cat = strcmp(tool, "cat") == 0 && words->count == 2;
@@ -120,9 +120,9 @@ bool store_tell_machine(const struct world *world, uint32_t machine, const struc
         struct text line = TEXT(line_buffer);
         format_config_line(world, id, i, &line);
         if (line.used != 0 && strstr(line_buffer, pattern) != NULL)
-            text_printf(output, "%s\n", line_buffer);
+            text_printf(answer, "%s\n", line_buffer);
     }
     if (id == 0)
-        text_printf(output, "%s: %s: No such file or directory\n", tool, path);
+        text_printf(answer, "%s: %s: No such file or directory\n", tool, path);
     return true;
 }

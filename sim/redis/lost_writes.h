@@ -7,6 +7,6 @@
 /* Returns true if the write was ever lost, and sets life->lost_at_ns to the time of the fault.
  * Unlike the ledger, this does not count a lost write as replaced once its key has a newer
  * value. */
-bool store_write_was_lost(const struct world *world, struct ledger_life *life);
+bool store_write_was_lost(const struct world *world, struct ledger_life *history);
 
 #endif

@@ -119,9 +119,9 @@ unsigned server_asks(const struct world *world, uint32_t id)
     return targets.writes ? ASKS_WRITES : 0;
 }
 
-bool server_publishes_to(const struct world *world, uint32_t id, uint32_t store)
+bool server_publishes_to(const struct world *world, uint32_t server, uint32_t store)
 {
-    const struct call_target *bus = server_target(world, id, POOL_BUS);
+    const struct call_target *bus = server_target(world, server, POOL_BUS);
     for (uint32_t i = 0, to; (to = call_target_leads_to(world, bus, i)) != 0; i++)
         if (to == store)
             return true;

@@ -166,9 +166,9 @@ void lifetime_aborts(struct world *world, uint32_t id)
     schedule_server_exit(world, id, SIGABRT_STATUS);
 }
 
-void lifetime_asked(struct world *world, uint32_t id, bool succeeded)
+void lifetime_asked(struct world *world, uint32_t id, bool well)
 {
-    if (!succeeded) {
+    if (!well) {
         component_log(world, id, "Application run failed");
         schedule_server_exit(world, id, 1);
     } else if (component_at(world, id)->life > 1) {

@@ -352,7 +352,7 @@ void lifetime_forget(struct world *world, uint32_t id); /* the process is gone *
 void lifetime_leave(struct world *world, uint32_t id, uint32_t channel);
 /* Somebody asks on a connection that idles while the server finishes: is it closed without an
  * answer? */
-bool lifetime_refuses(const struct world *world, uint32_t id, const struct channel *channel);
+bool lifetime_refuses(const struct world *world, uint32_t id, const struct channel *s);
 /* Does a connection stay open behind its answer? */
 bool lifetime_keeps(const struct world *world, uint32_t id);
 void lifetime_settle(struct world *world, uint32_t id);

@@ -329,7 +329,7 @@ uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enu
  * possibly before this returns. So does an error with SQL_FATAL, after which the session no
  * longer exists. A crash sends no response, but calls admin_sessions_clear. */
 void sql_session_execute(struct world *world, uint32_t id, uint32_t session,
-                         const struct message *question);
+                         const struct message *request);
 /* Fails the current statement, like pg_cancel_backend or KILL QUERY. Returns false if no
  * statement is running or it is too late to cancel. */
 bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum sql_error why);
@@ -371,7 +371,7 @@ void sql_books_relay(struct world *world, uint32_t id, uint32_t write, enum ledg
 /* Opens a session whose responses go to replication_answered. */
 uint32_t sql_applier_open(struct world *world, uint32_t id);
 /* Makes the records up to this position visible to readers. */
-void sql_log_replay(struct world *world, uint32_t id, uint32_t place);
+void sql_log_replay(struct world *world, uint32_t id, uint32_t position);
 /* Truncates the log to `count` records. No session may be open. */
 void sql_log_cut(struct world *world, uint32_t id, uint32_t count, enum ledger_cause cause);
 /* Ends a base backup or a restore: all appended records count as stored in the table files on

@@ -82,13 +82,13 @@ void tables_clear(struct world *world, struct sql *db);
 
 #define WAL_SEGMENT_BYTES (16ull << 20)
 enum file_error files_write(struct world *world, uint32_t id, struct sql_files *files,
-                            uint32_t place);
+                            uint32_t position);
 void files_sync(struct world *world, uint32_t id, struct sql_files *files);
 void files_synced(struct world *world, uint32_t id, struct sql_files *files);
 /* Returns the last position that would survive a power cut. */
 uint32_t files_durable(const struct world *world, const struct sql *db,
                        const struct sql_files *files);
-void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place);
+void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t position);
 void files_remove_before(struct world *world, const struct sql *db, struct sql_files *files,
                          uint64_t lsn);
 /* Marks the existing files as durable, and makes the next write go to a new file at the end of

@@ -24,7 +24,7 @@ struct subject {
 
 /* Tries the rules from *rule on, starting at 0.  If one is violated, it writes the warning and the
  * given parameter that is to blame, moves *rule past that rule, and returns true. */
-bool warning_next(struct subject *subject, unsigned *rule, unsigned *parameter, struct text *text,
+bool warning_next(struct subject *subject, unsigned *index, unsigned *parameter, struct text *text,
                   enum language language);
 
 /* Finds the setting, if any, that must be judged again when other components are rewired. */

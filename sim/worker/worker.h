@@ -179,20 +179,20 @@ void reader_tick(struct world *world, uint32_t id);
 bool reader_leave(struct world *world, uint32_t id);
 void reader_rejoin(struct world *world, uint32_t id); /* Drops the assignment and rejoins. */
 bool reader_send_to_coordinator(struct world *world, uint32_t id, struct message *what,
-                                bool answered);
+                                bool expects_response);
 
 void poll_next_batch(struct world *world, uint32_t id); /* Polls for the next records if it can. */
 /* Fetches more records from the partition leaders. */
 void poll_fetch(struct world *world, uint32_t id);
-void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what);
+void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *response);
 /* Handles the response to an offset reset. */
-void poll_on_offset_reset(struct world *world, uint32_t id, const struct message *what);
+void poll_on_offset_reset(struct world *world, uint32_t id, const struct message *response);
 void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset, uint32_t epoch);
 /* Marks all offsets as uncommitted, so that the next commit sends them again. */
 void poll_uncommitted(struct world *world, uint32_t id);
 void poll_committed(struct world *world, uint32_t id, enum kafka_error error);
 void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t count);
-void poll_positions(struct world *world, uint32_t id, const struct message *what);
+void poll_positions(struct world *world, uint32_t id, const struct message *response);
 void poll_forget(struct world *world, uint32_t id);
 void poll_close(struct world *world, uint32_t id); /* Closes the consumer gracefully. */
 
@@ -254,7 +254,7 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker);
 uint64_t group_skipped(const struct world *world, uint32_t group);
 /* The worker continues at `offset` of the broker's log.  Unless the record before that offset is
  * `previous`, the last one that it fetched, this looks for records that it has skipped. */
-void group_check_position(struct world *world, uint32_t id, uint32_t broker, uint32_t place,
+void group_check_position(struct world *world, uint32_t id, uint32_t broker, uint32_t partition,
                           uint64_t offset, uint32_t previous);
 
 /* --- handler.c -------------------------------------------------------------------------------- */

@@ -25,7 +25,7 @@ struct illness {
 
 #define HEALTH_PROBLEMS_MAX 64
 /* Lists all problems, newest first, and returns their number. */
-unsigned health_find(const struct model *model, struct illness illnesses[HEALTH_PROBLEMS_MAX]);
+unsigned health_find(const struct model *model, struct illness problems[HEALTH_PROBLEMS_MAX]);
 /* Returns the health of a component on its own, which is never HEALTH_CUT. */
 enum health health_of(const struct look *look, const struct part *part);
 

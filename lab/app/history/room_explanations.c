@@ -214,7 +214,7 @@ static void room_describe_group(struct room_told *explanations, const struct wor
 }
 
 uint32_t room_tell(const struct room *room, const struct world *world, uint32_t at,
-                   enum language language, struct room_told *explanations, uint32_t limit)
+                   enum language language, struct room_told *told, uint32_t limit)
 {
     const struct room_message *message = room_message_at(room, at);
     const struct room_reader *readers = room_readers(room, at);
@@ -239,6 +239,6 @@ uint32_t room_tell(const struct room *room, const struct world *world, uint32_t 
         groups[k].count++;
     }
     for (uint32_t k = 0; k < count; k++)
-        room_describe_group(&explanations[k], world, &groups[k], language);
+        room_describe_group(&told[k], world, &groups[k], language);
     return count;
 }

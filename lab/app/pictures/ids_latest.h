@@ -15,11 +15,11 @@ struct id_look {
 extern const struct id_look id_looks[ID_CLASSES];
 
 /* A Snowflake ID is split into its fields: "11501-1-0". */
-const char *format_generated_id(struct frame_context *frame, const struct look_ids *ids,
+const char *format_generated_id(struct frame_context *stage, const struct look_ids *ids,
                                 int64_t key);
 
 /* The caller's legend takes the first row up to the column `legend_end`. */
-void draw_latest_generated_ids(struct frame_context *frame, unsigned side, struct canvas *canvas,
+void draw_latest_generated_ids(struct frame_context *stage, unsigned side, struct canvas *canvas,
                                int legend_end);
 
 #endif

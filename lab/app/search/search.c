@@ -337,9 +337,9 @@ static struct query *search_course(struct model *model, const char *typed, struc
     return &query;
 }
 
-void search_lessons_and_answers(struct model *model, const char *typed, struct found *found)
+void search_lessons_and_answers(struct model *model, const char *query, struct found *found)
 {
-    search_course(model, typed, found);
+    search_course(model, query, found);
 }
 
 bool search(struct model *model, const char *typed, struct found *found)

@@ -6,7 +6,7 @@
 #include "lab/app/search/results.h"
 
 /* Replaces the contents of `found`, and returns false if there is nothing to show. */
-bool search(struct model *model, const char *query, struct found *found);
+bool search(struct model *model, const char *typed, struct found *found);
 /* Gives only the first part of those results, without the systems and the reference. */
 void search_lessons_and_answers(struct model *model, const char *query, struct found *found);
 /* Lists every answer, with an empty query. */

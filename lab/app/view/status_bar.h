@@ -43,7 +43,7 @@ struct status_bar {
 };
 
 /* Returns a bar for the stage's cases. The caller may then set the optional members. */
-struct status_bar status_bar_of(const struct frame_context *stage);
+struct status_bar status_bar_of(const struct frame_context *frame);
 
 /* Returns the number of rows that the bar uses at the bottom of page_body, including padding.
  * This is 2 on a phone and at 80x24, and 5 at 120x40 or larger. On screens of 56 rows or more,

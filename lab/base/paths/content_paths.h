@@ -71,7 +71,7 @@ void content_paths_book(const struct content *lessons, uint32_t count, struct bo
 const char *content_paths_new_name(const char *name);
 /* Lists the items in one folder. */
 struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count);
-void content_paths_free(struct content *places, uint32_t count);
+void content_paths_free(struct content *items, uint32_t count);
 
 /* Finds the bundled folder of a shelf. Returns false if the program's data is missing. */
 bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES]);

@@ -93,7 +93,7 @@ char *brief_read_reference_design(const struct brief *brief, const char *file);
 bool brief_provides(const struct brief *brief, const char *name);
 /* Builds the design and checks it against the brief's constraints. On failure, returns false and
  * writes the reason to `why`. */
-bool brief_allows(const struct brief *brief, const char *design, enum language language,
+bool brief_allows(const struct brief *brief, const char *text, enum language language,
                   struct text *why);
 
 /* --- Trials ----------------------------------------------------------------------------------- */

@@ -37,7 +37,7 @@ bool progress_design_find(struct progress *progress, const char *brief, enum des
 }
 
 uint32_t progress_results(struct progress *progress, const char *topic, const char *subject,
-                          struct saved_result *to, uint32_t max_count)
+                          struct saved_result *to, uint32_t most)
 {
     uint32_t count = 0;
     sqlite3_stmt *rows = store_prepare(
@@ -48,7 +48,7 @@ uint32_t progress_results(struct progress *progress, const char *topic, const ch
         sqlite3_bind_text(rows, 2, subject, -1, SQLITE_STATIC);
     }
     for (; rows_next(rows); count++) {
-        if (count >= max_count)
+        if (count >= most)
             continue;
         struct saved_result *result = &to[count];
         *result = (struct saved_result){.started_ms = row_time(rows, 2),

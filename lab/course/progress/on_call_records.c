@@ -2,7 +2,7 @@
 #include "lab/course/progress/rows.h"
 
 uint32_t progress_calls(struct progress *progress, const char *incident, struct saved_call *to,
-                        uint32_t max_count)
+                        uint32_t most)
 {
     uint32_t count = 0;
     sqlite3_stmt *rows = store_prepare(
@@ -12,7 +12,7 @@ uint32_t progress_calls(struct progress *progress, const char *incident, struct 
     if (rows && incident)
         sqlite3_bind_text(rows, 1, incident, -1, SQLITE_STATIC);
     for (; rows_next(rows); count++) {
-        if (count >= max_count)
+        if (count >= most)
             continue;
         struct saved_call *call = &to[count];
         *call = (struct saved_call){.started_ms = row_time(rows, 1),

@@ -15,6 +15,6 @@ const char *exporter_name_add(struct text *text, const struct kind *kind, unsign
 
 /* Returns the exporter's numeric value for an enumerated metric, given the index of its current
  * choice. */
-uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t place);
+uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t index);
 
 #endif

@@ -78,7 +78,7 @@ struct svg_axis {
 };
 /* Returns an axis between round values, with a round step that covers the range in at most
  * `steps` steps. The caller may lower `to` afterwards. */
-struct svg_axis svg_axis_of(enum unit unit, int64_t least, int64_t most, unsigned steps);
+struct svg_axis svg_axis_of(enum unit unit, int64_t min, int64_t max, unsigned steps);
 /* Returns an axis from 0 to exactly this time, in seconds or in minutes and hours. */
 struct svg_axis svg_axis_of_time(uint64_t to_ns);
 /* Returns an axis with one position per name, and half a step of padding at each end. */

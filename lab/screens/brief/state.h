@@ -63,7 +63,7 @@ static inline struct briefs *briefs_of(const struct model *model)
 /* design.c */
 bool design_show(struct model *model, const char *script); /* Opens the script as the session. */
 void design_restart(struct model *model);
-bool design_do(struct model *model, const struct plan *plan);
+bool design_do(struct model *model, const struct plan *from);
 bool design_has_routes(const struct model *model);
 void design_undo(struct model *model);
 void design_open_reference(struct model *model);

@@ -79,15 +79,15 @@ void draw_table(struct canvas *canvas, struct rect *area, const struct ui_table 
 /* Draws text at the bottom of the area, and removes its rows. */
 void draw_footnote(struct canvas *canvas, struct rect *area, const char *text);
 /* Draws the last minute of a metric as a chart, if the area is tall enough. */
-void draw_history(struct frame_context *frame, struct canvas *canvas, struct rect area,
+void draw_history(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const char *title, struct ui_series series, uint64_t step_ns);
 
-const char *styled(struct frame_context *frame, enum style style, const char *text);
+const char *styled(struct frame_context *stage, enum style style, const char *text);
 /* Joins two texts, of which the first may be NULL. */
-const char *joined(struct frame_context *frame, const char *first, const char *separator,
+const char *joined(struct frame_context *stage, const char *first, const char *separator,
                    const char *next);
-const char *component_label(const struct frame_context *frame, uint32_t component);
-const char *figure_text(struct frame_context *frame, const struct part *part, const char *metric);
+const char *component_label(const struct frame_context *stage, uint32_t component);
+const char *figure_text(struct frame_context *stage, const struct part *part, const char *metric);
 
 #define HISTORY_SAMPLES 120
 /* Fills `values` with the last minute of a track, and returns them as a series. */
@@ -101,13 +101,13 @@ bool metric_rate(const struct look *look, const struct part *part, const char *m
 
 #define MAX_LIMITS 12
 /* Fills a meter for each of the component's limits, or for the main ones, and returns the count. */
-int limits_read(struct frame_context *frame, const struct part *part, bool all,
+int limits_read(struct frame_context *stage, const struct part *part, bool all,
                 struct ui_meter meters[MAX_LIMITS]);
 
 /* Draws a Redis Cluster.  Returns false if the component is not in one. */
-bool cluster_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+bool cluster_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const struct part *part);
-void packets_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+void packets_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
                   const struct part *part);
 
 #endif

@@ -95,6 +95,7 @@ struct line_snapshot {
 };
 /* Takes a snapshot of an endpoint. This visits every connection, so call it once per frame, not
  * for each event. */
-void fault_proxy_snapshot(const struct through *through, uint32_t line, struct line_snapshot *look);
+void fault_proxy_snapshot(const struct through *through, uint32_t line,
+                          struct line_snapshot *snapshot);
 
 #endif

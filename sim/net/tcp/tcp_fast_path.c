@@ -62,9 +62,9 @@ static inline __attribute__((always_inline)) void fast_send_segment(struct world
         site->connection->in_flight++;
 }
 
-bool tcp_short_ack(struct world *world, uint32_t index, unsigned e)
+bool tcp_short_ack(struct world *world, uint32_t connection, unsigned e)
 {
-    struct tcp_site site = tcp_site(world, index, e);
+    struct tcp_site site = tcp_site(world, connection, e);
     struct tcp_flight *flight = tcp_flight(world, site.end);
     if (!tcp_is_steady(world, site.end, flight))
         return false;

@@ -16,7 +16,7 @@ void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t ind
 
 /* Points a connection in SYN-SENT at the machine that has its address now.  Returns false if no
  * local port is free for that machine. */
-bool virtual_ip_redirect_syn(struct world *world, uint32_t connection);
+bool virtual_ip_redirect_syn(struct world *world, uint32_t index);
 
 /* Decides the fate of a segment whose sender has END_FORGOTTEN. */
 enum segment_route { ROUTE_TO_PEER, ROUTE_DROPPED, ROUTE_DIVERTED };

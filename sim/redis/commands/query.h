@@ -215,7 +215,7 @@ struct key_row *query_row(struct query *query, struct string name, uint32_t *key
  * exist. If the key has another type, replies with an error and returns false. */
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object);
 /* Does the same for a string, and sets *exists. */
-bool query_string(struct query *query, uint32_t i, struct string *value, bool *exists);
+bool query_string(struct query *query, uint32_t i, struct string *value, bool *found);
 
 /* Replies with an error, and returns false for the caller to pass on. */
 static inline bool query_refuse(struct query *query, const char *error)

@@ -151,10 +151,10 @@ void journal_mark(struct world *world, uint32_t store, enum journal_stage stage,
 uint64_t journal_position(const struct world *world, uint32_t store, enum journal_stage stage);
 
 /* Stores the value that a user or an app wrote, as value_bytes of binary data followed by a NUL.
- * `command_bytes` is the size of their command in the AOF, for entries that do not imply it
+ * `said_bytes` is the size of their command in the AOF, for entries that do not imply it
  * (ENTRY_SAID). */
 void journal_keep_text(struct world *world, uint32_t position, struct string text,
-                       uint32_t command_bytes);
+                       uint32_t said_bytes);
 const char *journal_text(const struct world *world, uint32_t position);
 uint32_t journal_command_bytes(const struct world *world, uint32_t position);
 

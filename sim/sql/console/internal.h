@@ -64,7 +64,7 @@ bool console_done(struct console *tell, const char *tag);
 bool console_equals_nocase(const char *a, size_t bytes, const char *b); /* Ignores case. */
 size_t console_width(const char *words, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
-void token_text(const struct token *token, char *to, size_t room);
+void token_text(const struct token *token, char *to, size_t capacity);
 void console_next(struct console *tell);
 bool console_is(const struct console *tell, const char *word);
 bool console_is_listed(const char *name, const char *words); /* `words` is separated by spaces. */
@@ -113,13 +113,13 @@ static inline struct text datum_text(struct datum *datum)
     datum_put(datum, DATUM_TEXT, 0);
     return TEXT(datum->text);
 }
-void datum_put_text(struct datum *datum, const char *words); /* A null pointer yields SQL NULL. */
+void datum_put_text(struct datum *datum, const char *string); /* A null pointer yields SQL NULL. */
 void datum_add(const struct console *tell, struct text *text, const struct datum *datum);
 /* Converts a text datum to `type` and leaves other datums unchanged. Returns false if the text
  * is not a valid value of that type. */
 bool datum_convert(struct datum *datum, enum datum_type type);
 int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b);
-bool console_like(const char *words, const char *pattern, bool any_case);
+bool console_like(const char *string, const char *pattern, bool any_case);
 
 /* --- views and functions ---------------------------------------------------------------------- */
 

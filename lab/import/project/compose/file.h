@@ -309,7 +309,7 @@ bool compose_is_registry(const struct compose_service *service); /* A config or 
 /* Returns the USE_ flags that describe how the service uses `other`, or 0 if it does not. */
 uint32_t compose_uses(const struct compose_service *service, uint32_t other);
 /* Returns true if the text contains the service's name or one of its host aliases as a word. */
-bool compose_is_named(const struct compose *compose, const char *text, uint32_t place);
+bool compose_is_named(const struct compose *compose, const char *text, uint32_t index);
 bool compose_is_sql(const struct compose_service *service); /* Includes PgBouncer. */
 /* Returns true if two services are interchangeable, such as web-1 and web-2 or two that run the
  * same image and command. */

@@ -43,7 +43,7 @@ void compose_server_make(struct compose *compose, struct compose_service *servic
 bool compose_listens(const struct compose_service *service, const struct compose_service *broker);
 /* Adds the consumer that runs inside an app, if it has one. */
 void compose_companions_make(struct compose *compose, struct compose_service *service);
-void compose_consumer_assume(struct compose *compose, uint32_t place);
+void compose_consumer_assume(struct compose *compose, uint32_t index);
 void compose_database_make(struct compose *compose, struct compose_service *service,
                            const char *name);
 void compose_bouncer_make(struct compose *compose, struct compose_service *service,
@@ -62,7 +62,7 @@ const char *compose_store_variable(const struct compose_service *service, const 
 /* Writes `cluster create` for each Redis Cluster. Call it after all Redis servers are generated. */
 void compose_clusters_make(struct compose *compose);
 /* Writes the synchronous standbys of this database. Call it after all databases are generated. */
-void compose_write_standbys(const struct compose *compose, uint32_t place);
+void compose_write_standbys(const struct compose *compose, uint32_t index);
 /* Adds the balancers from nginx's configuration files. Returns false if there are no files or
  * they lead to no server. */
 bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name);
@@ -91,7 +91,7 @@ void compose_address_make(struct compose *compose, struct compose_service *servi
 /* Appends the parameter through which callers reach the service: " KEY=cache", "
  * KEY=kafka-1,kafka-2", or " via=s1,s2,s3" if Sentinels monitor it. */
 void compose_append_target(const struct compose *compose, uint32_t place, const char *key,
-                           struct text *way);
+                           struct text *out);
 void compose_write_target(const struct compose *compose, uint32_t place, const char *key);
 /* Returns true if the service can be reached with via=. */
 bool compose_has_via(const struct compose *compose, uint32_t place);
@@ -100,10 +100,10 @@ bool compose_has_via(const struct compose *compose, uint32_t place);
 
 /* Returns true if the caller finds this Redis through its Sentinels or its cluster. */
 bool compose_uses_discovery(const struct compose *compose, const struct compose_service *caller,
-                            uint32_t place);
+                            uint32_t index);
 /* Records an assumption if Sentinels monitor this Redis, but the caller's settings name none. */
 void compose_discovery_assume(const struct compose *compose, const struct compose_service *caller,
-                              uint32_t place);
+                              uint32_t index);
 /* Returns the service that `caller` reaches at the Redis address "HOST PORT", or -1. */
 int compose_find_redis(const struct compose *compose, const struct compose_service *caller,
                        const char *address);

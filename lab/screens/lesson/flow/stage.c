@@ -24,9 +24,9 @@ static int named_side(const struct frame_context *frame, const struct question *
     return -1;
 }
 
-unsigned flow_side(const struct frame_context *frame, const struct question *question)
+unsigned flow_side(const struct frame_context *stage, const struct question *question)
 {
-    return frame->sides > 1 && frame->asks[1].question == question;
+    return stage->sides > 1 && stage->asks[1].question == question;
 }
 
 /* The act's first question is about the case that it names, and its second about the other. */
@@ -92,39 +92,39 @@ static void keep_asked_case(struct frame_context *frame)
     frame->asks[1] = (struct asked){0};
 }
 
-void flow_stage(struct frame_context *frame, const struct model *model)
+void flow_stage(struct frame_context *stage, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     const struct question *question = flow_question(model);
     int64_t scale;
-    frame_context_init(frame, model);
-    frame->picture = picture_named(flow_view(model));
-    frame->label = label_of;
-    frame->open = flow_open_question(model);
-    frame->ended = flow->step == STEP_VARY ? flow->script.done : flow->ended;
+    frame_context_init(stage, model);
+    stage->picture = picture_named(flow_view(model));
+    stage->label = label_of;
+    stage->open = flow_open_question(model);
+    stage->ended = flow->step == STEP_VARY ? flow->script.done : flow->ended;
     if (question) {
         uint64_t fault_ns =
             flow->fault[0] ? flow->fault_ns : flow->schedule.question_ns[flow->question];
-        frame->now = frame->asks[0] = asked_at(model, flow->question);
-        frame->fault_ns = fault_ns == TIME_NEVER ? 0 : fault_ns;
+        stage->now = stage->asks[0] = asked_at(model, flow->question);
+        stage->fault_ns = fault_ns == TIME_NEVER ? 0 : fault_ns;
     }
     if (question && question->unit[0] && lesson_unit(question, &scale) == UNIT_COUNT)
-        frame->unit = question->unit;
-    if (frame->picture->unit)
-        frame->unit = frame->picture->unit;
+        stage->unit = question->unit;
+    if (stage->picture->unit)
+        stage->unit = stage->picture->unit;
     if (compares_cases(model))
-        frame_context_init_comparison(frame);
-    if (frame->sides == 1)
+        frame_context_init_comparison(stage);
+    if (stage->sides == 1)
         return;
-    for (unsigned side = 0; side < frame->sides; side++) {
-        const char *label = flow_case(model, frame->cases[side]);
+    for (unsigned side = 0; side < stage->sides; side++) {
+        const char *label = flow_case(model, stage->cases[side]);
         char variant[LINE_BYTES];
-        twins_label_add(&TEXT(variant), frame->model, side);
-        frame->cases[side] =
-            label != frame->cases[side] ? label : frame_context_print(frame, "%s", variant);
+        twins_label_add(&TEXT(variant), stage->model, side);
+        stage->cases[side] =
+            label != stage->cases[side] ? label : frame_context_print(stage, "%s", variant);
     }
     if (question)
-        assign_questions(frame);
+        assign_questions(stage);
     if (question && flow->step == STEP_PREDICT)
-        keep_asked_case(frame);
+        keep_asked_case(stage);
 }

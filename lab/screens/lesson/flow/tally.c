@@ -85,11 +85,11 @@ static enum style style_of(const struct frame_context *frame, unsigned side,
     return sense == SENSE_BENEFIT && healthy ? STYLE_FLOW : STYLE_STRONG;
 }
 
-enum style flow_tally_style(const struct frame_context *frame, uint32_t index, int64_t number)
+enum style flow_tally_style(const struct frame_context *stage, uint32_t index, int64_t number)
 {
-    const struct question *question = flow_question_at(frame->model, index);
+    const struct question *question = flow_question_at(stage->model, index);
     const struct metric_name metric = flow_tally_metric(question);
-    return style_of(frame, flow_side(frame, question), &metric, number);
+    return style_of(stage, flow_side(stage, question), &metric, number);
 }
 
 static struct tally count_metric(struct frame_context *frame, unsigned side,
@@ -115,25 +115,25 @@ bool flow_counts_total(const struct question *question)
     return metric.sense == SENSE_HARM || metric.form != METRIC_NOW || (metric.flags & METRIC_ROWS);
 }
 
-struct tally flow_tally(struct frame_context *frame, uint32_t index)
+struct tally flow_tally(struct frame_context *stage, uint32_t index)
 {
-    const struct question *question = flow_question_at(frame->model, index);
-    unsigned side = flow_side(frame, question);
+    const struct question *question = flow_question_at(stage->model, index);
+    unsigned side = flow_side(stage, question);
     struct tally tally = {.words = ""};
-    if (frame->open)
+    if (stage->open)
         return tally;
     /* A choice about the second case is counted like the number that was asked of the first. */
     const struct question *counted =
-        question->answer[0] || question->counter[0] || frame->sides == 1 ? question
-                                                                         : frame->now.question;
+        question->answer[0] || question->counter[0] || stage->sides == 1 ? question
+                                                                         : stage->now.question;
     const struct metric_name metric = flow_tally_metric(counted);
-    if (counted->counter[0] || !frame->picture->count ||
-        !frame->picture->count(frame, side, &tally))
+    if (counted->counter[0] || !stage->picture->count ||
+        !stage->picture->count(stage, side, &tally))
         tally = metric_is(&metric, "acked_lost") || metric_is(&metric, "lost") ||
                         metric_is(&metric, "unreachable")
-                    ? count_writes(frame, side, flow_at_result(frame->model))
-                    : count_metric(frame, side, counted, &metric);
-    tally.style = tally.style ? tally.style : style_of(frame, side, &metric, tally.number);
+                    ? count_writes(stage, side, flow_at_result(stage->model))
+                    : count_metric(stage, side, counted, &metric);
+    tally.style = tally.style ? tally.style : style_of(stage, side, &metric, tally.number);
     tally.words = tally.words ? tally.words : "";
     return tally;
 }

@@ -37,12 +37,12 @@ const char *frame_facts(struct frame_context *stage); /* The caption of Guess. *
 /* --- timeline.c ------------------------------------------------------------------------------- */
 
 /* Fills `markers` with the labelled events of the open script, and returns their number. */
-int timeline_markers(struct frame_context *stage, struct ui_marker markers[UI_MAX_MARKERS]);
-void timeline_draw(struct frame_context *stage, struct canvas *canvas, struct rect area);
+int timeline_markers(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS]);
+void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct rect area);
 /* Draws only the clock and the speed, at the end of a row that has room for them. */
-void timeline_clock_draw(struct frame_context *stage, struct canvas *canvas, int row, int end);
+void timeline_clock_draw(struct frame_context *frame, struct canvas *canvas, int row, int end);
 /* Returns the caption of Watch at the current time, or that of the result. */
-const char *timeline_caption(struct frame_context *stage);
+const char *timeline_caption(struct frame_context *frame);
 
 /* --- outages.c -------------------------------------------------------------------------------- */
 

@@ -32,7 +32,7 @@ struct rect why_header(const struct model *model, struct canvas *canvas);
 /* --- why_page.c ------------------------------------------------------------------------------- */
 
 /* Fills the stage and plans the first page for this area. */
-void why_page_plan(struct why_page *page, struct frame_context *stage, const struct model *model,
+void why_page_plan(struct why_page *page, struct frame_context *frame, const struct model *model,
                    const struct canvas *canvas, struct rect area);
 /* Draws the first page, and returns the row below the last row used. */
 int why_page_draw(const struct why_page *page, struct canvas *canvas, struct rect area);
@@ -46,9 +46,9 @@ int why_detail_lay_out(struct pager pager, const struct why_page *page);
 
 /* `line` is a `chart` line of the act.  NULL chooses a chart for a lesson that has no such lines.
  */
-bool why_has_chart(const struct frame_context *stage, const struct annotation *line);
+bool why_has_chart(const struct frame_context *frame, const struct annotation *line);
 /* Draws the chart for each of the cases, on one scale.  `names_cases` adds their headings. */
-void why_chart_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
+void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     const struct annotation *line, unsigned cases, bool names_cases);
 
 #endif
