@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lab/search/interleavings/route_facts.h"
+#include "lab/search/interleavings/stall.h"
 #include "sim/ids.h"
 #include "sim/route/route.h"
 #include "sim/warnings/loaded_entity.h"
@@ -100,9 +101,7 @@ void coverage_record_event(struct race_coverage *coverage, const struct race_run
     if (event->kind <= REQUEST_STEP_FAILED)
         route->started_lines |= 1u << line;
     if (event->kind == REQUEST_STEP_STARTED) {
-        coverage->scope.has_untested_deadline |=
-            run->race->has_no_stalls &&
-            (step_has(step, OPTION_LEASE) || step_option(step, OPTION_WAIT, 0) != 0);
+        coverage->scope.has_untested_deadline |= !stall_can_reach_deadlines(run->race, step);
         /* The request that starts first gets the lower id, so only one of the cases is listed. */
         if (step_is_sql(step) && (event->flags & REQUEST_EVENT_HAS_KEY) &&
             (run->order[0] == 'a' || !run->race->requests[0].client))

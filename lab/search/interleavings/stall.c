@@ -4,20 +4,37 @@
 #include "lab/search/interleavings/route_facts.h"
 #include "sim/engine/names.h"
 
-#define STALLS_MAX   3 /* The maximum per order, which is enough for one wait and both leases. */
-#define STALL_MAX_NS (3600 * SECOND_NS)
+#define STALLS_MAX 3 /* The maximum per order, which is enough for one wait and both leases. */
+/* Every second of a stall is simulated, so a longer wait or lease is reported as untested. */
+#define STALL_MAX_NS (24 * 3600 * SECOND_NS)
+/* A key that lives longer is an idempotency key, which a route deletes only after a failure. */
+#define KEY_LEASE_MAX_NS (3600 * SECOND_NS)
 
 /* A `set ... nx` with a TTL is a hand-written lock if the route deletes the key later.  Returns
  * that line, or 0.  Without one, the key is a marker or a cached value. */
 static unsigned find_release_of_key(const struct route_definition *code, unsigned line)
 {
     const struct route_step *set = &code->lines[line].step;
-    if (set->type != STEP_SET || (set->flags & STEP_NX) == 0 || !step_has(set, OPTION_TTL))
+    if (set->type != STEP_SET || (set->flags & STEP_NX) == 0 ||
+        step_option(set, OPTION_TTL, TIME_NEVER) > KEY_LEASE_MAX_NS)
         return 0;
     for (unsigned i = code->line_count - 1; i > line; i--)
         if (code->lines[i].step.type == STEP_DEL && code->lines[i].step.name == set->name)
             return i;
     return 0;
+}
+
+static bool is_within_stall(const struct route_step *step, enum step_option option)
+{
+    const uint64_t duration_ns = step_option(step, option, 0);
+    return duration_ns != 0 && duration_ns <= STALL_MAX_NS;
+}
+
+bool stall_can_reach_deadlines(const struct race *race, const struct route_step *step)
+{
+    const uint64_t longest_ns =
+        max_u64(step_option(step, OPTION_LEASE, 0), step_option(step, OPTION_WAIT, 0));
+    return longest_ns <= (race->has_no_stalls ? 0 : STALL_MAX_NS);
 }
 
 void stall_record_event(struct race_run *run, int side, const struct request_event *event)
@@ -46,10 +63,10 @@ void stall_record_event(struct race_run *run, int side, const struct request_eve
     if (step->type != STEP_LOCK)
         return;
     /* A request that polls notices the end of its wait only at its next attempt. */
-    if (event->kind == REQUEST_STEP_STARTED && step_option(step, OPTION_WAIT, 0) != 0)
+    if (event->kind == REQUEST_STEP_STARTED && is_within_stall(step, OPTION_WAIT))
         deadline.time_ns =
             world->now_ns + step->options[OPTION_WAIT] + step_option(step, OPTION_POLL, 0);
-    if (event->kind == REQUEST_STEP_DONE && step_has(step, OPTION_LEASE)) {
+    if (event->kind == REQUEST_STEP_DONE && is_within_stall(step, OPTION_LEASE)) {
         deadline.time_ns = world->now_ns + step->options[OPTION_LEASE];
         deadline.is_lease = true;
     }
@@ -89,8 +106,7 @@ const struct lock_deadline *stall_find_deadline(const struct race_run *run)
     for (int side = 0; side < RACE_SIDES; side++) {
         for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < ROUTE_LINES_MAX; i++) {
             const struct lock_deadline *deadline = &run->sides[side].deadlines[i];
-            if (deadline->time_ns > now_ns && deadline->time_ns <= now_ns + STALL_MAX_NS &&
-                (!first || deadline->time_ns < first->time_ns) &&
+            if (deadline->time_ns > now_ns && (!first || deadline->time_ns < first->time_ns) &&
                 (!deadline->is_lease || may_still_lock(run, !side)))
                 first = deadline;
         }

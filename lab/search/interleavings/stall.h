@@ -7,6 +7,8 @@
 
 #include "lab/search/interleavings/race.h"
 
+/* Returns false if the step has a `wait=` or a `lease=` whose end the search does not try. */
+bool stall_can_reach_deadlines(const struct race *race, const struct route_step *step);
 void stall_record_event(struct race_run *run, int side, const struct request_event *event);
 /* Returns the earliest deadline that a stall could reach now, or NULL if no stall is possible. */
 const struct lock_deadline *stall_find_deadline(const struct race_run *run);

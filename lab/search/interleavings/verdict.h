@@ -55,7 +55,7 @@ struct race_scope {
     } unreached[RACE_LISTED_ROUTES];
     int unreached_count;
     bool has_unreached_write, has_excused_order;
-    bool has_untested_deadline; /* The code has a `wait=` or a `lease=`, but stalls are off. */
+    bool has_untested_deadline; /* No stall can reach the end of a `wait=` or a `lease=`. */
 };
 
 /* The English word is also the value in JSON. */
