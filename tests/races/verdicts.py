@@ -84,13 +84,22 @@ class Verdicts(unittest.TestCase):
         self.expect("broken", f"insert log; lock x wait=1s; {ATOMIC}; unlock x", invariant="t.sum == 3")
 
     def test_a_fixed_lease_can_expire_between_any_two_lines(self):
-        for lease in ("3s", "10min"):
+        for lease in ("3s", "10min", "2h"):
             row = self.expect("broken", f"lock x in redis lease={lease}; {RACY}; unlock x", invariant="t.lost_updates == 0")
             self.assertIn("W", row["shortest_broken"])
         self.expect("broken", f"ok = set redis x = 1 nx ttl=3s; if ok == 0 return busy; {RACY}; delete redis x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis; {RACY}; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis lease=3s; {RACY} where value == n; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"lock x in redis lease=3s; {RACY}; unlock x", invariant="t.lost_updates == 0", setup="no-stalls")
+
+    def test_a_long_wait_is_tried_or_reported(self):
+        route = "lock x in db wait={} catch lock-timeout; " + RACY + "; unlock x"
+        self.expect("broken", route.format("24h"), invariant="t.sum == 3")
+        self.assertIn("This assumes that time passes only", run("explore --compare", route.format("25h"), invariant="t.sum == 3").stdout)
+
+    def test_a_local_lock_is_shown_as_its_java_call(self):
+        for wait, call in (("", "lock()"), ("wait=0s", "tryLock()"), ("wait=2s", "tryLock(2, SECONDS)"), ("wait=50ms", "tryLock(50, MILLISECONDS)")):
+            self.assertIn(f"x.{call}", run("explore --plain", f"lock x {wait}; {RACY}; unlock x", typed="a\n").stdout)
 
     def test_open_in_view_keeps_an_entity_for_the_whole_request(self):
         view = {"setup": "set shop open-in-view=yes", "invariant": "t.sum == 3"}

@@ -195,13 +195,30 @@ static void append_named_lock_statement(const struct command_printer *printer,
                           step->type == STEP_LOCK, step_option(step, OPTION_WAIT, TIME_NEVER));
 }
 
+/* Appends the method of java.util.concurrent.locks.Lock that a step on a local lock calls. */
+static void append_local_lock_method(struct text *to, const struct route_step *step)
+{
+    const uint64_t wait_ns = step_option(step, OPTION_WAIT, TIME_NEVER);
+    if (step->type != STEP_LOCK)
+        text_add(to, ".unlock()");
+    else if (wait_ns == TIME_NEVER)
+        text_add(to, ".lock()");
+    else if (wait_ns == 0)
+        text_add(to, ".tryLock()");
+    else if (wait_ns % SECOND_NS == 0)
+        text_printf(to, ".tryLock(%" PRIu64 ", SECONDS)", (uint64_t)(wait_ns / SECOND_NS));
+    else
+        text_printf(to, ".tryLock(%" PRIu64 ", MILLISECONDS)",
+                    (uint64_t)((wait_ns + MS_NS - 1) / MS_NS));
+}
+
 static void append_lock_command(const struct command_printer *printer,
                                 const struct route_step *step)
 {
     bool locks = step->type == STEP_LOCK;
     if (step->targets == NAME_NONE) {
         append_key_name(printer, "", step);
-        text_add(printer->to, locks ? ".lock()" : ".unlock()");
+        append_local_lock_method(printer->to, step);
         return;
     }
     append_key_name(printer, locks ? "SET " : "DEL ", step);
