@@ -374,7 +374,7 @@ static void run_tell_command(struct world *world, uint32_t id, const struct comm
     if (selected)
         query_dispatch(&query);
     if (query.waits)
-        text_add(answer, "(it waits: the answer will stand in the log)");
+        text_add(answer, "(blocked: the reply will appear in the log)");
     else
         reply_show(answer, reply_bytes(&reply), reply.used, is_plain(&query));
     reply_release(&reply);

@@ -27,7 +27,7 @@ static void a_pause_holds_writes_and_loses_none(void **unused)
     run_more_ms(world, 300);
     assert_true(plain_metric(world, "orders.acked") <= before + 1);
     answers(world, "GET none", "(nil)"); /* Reads continue. */
-    answers(world, "SET a 1", "(it waits: the answer will stand in the log)");
+    answers(world, "SET a 1", "(blocked: the reply will appear in the log)");
     run_more_ms(world, 300);
     assert_true(plain_metric(world, "orders.acked") >= before + 100);
     same(world, "orders.refused", 0);
@@ -43,8 +43,8 @@ static void pause_all_also_blocks_unpause(void **unused)
     (void)unused;
     struct world *world = store_world("save=\"\"");
     answers(world, "CLIENT PAUSE 400", "OK");
-    answers(world, "CLIENT UNPAUSE", "(it waits: the answer will stand in the log)");
-    answers(world, "GET a", "(it waits: the answer will stand in the log)");
+    answers(world, "CLIENT UNPAUSE", "(blocked: the reply will appear in the log)");
+    answers(world, "GET a", "(blocked: the reply will appear in the log)");
     run_more_ms(world, 390);
     assert_false(logged(world, "CLIENT UNPAUSE"));
     run_more_ms(world, 200);
@@ -156,9 +156,9 @@ static void a_queue_is_persisted_replicated_and_rejected_when_full(void **unused
     (void)unused;
     struct world *world = open_replicated_world("set cache appendonly=yes");
     answers(world, "BLMOVE jobs working LEFT RIGHT 0",
-            "(it waits: the answer will stand in the log)");
+            "(blocked: the reply will appear in the log)");
     answers(world, "BLMOVE jobs working LEFT RIGHT 0.5",
-            "(it waits: the answer will stand in the log)");
+            "(blocked: the reply will appear in the log)");
     answers(world, "RPUSH jobs a", "(integer) 1");
     assert_true(logged(world, "BLMOVE jobs working LEFT RIGHT 0: \"a\" after 0.0 ms"));
     run_more_ms(world, 700);
