@@ -228,6 +228,15 @@ static void decimals_are_those_of_a_long_double(void **unused)
     assert_true(decimal_read(string_of("-inf"), &one) && one.infinite && one.negative);
 }
 
+static void an_escaped_bracket_does_not_end_a_character_class(void **unused)
+{
+    (void)unused;
+    const struct string pattern = string_of("[a\\]]");
+    assert_true(string_matches(pattern, string_of("a")));
+    assert_true(string_matches(pattern, string_of("]")));
+    assert_false(string_matches(pattern, string_of("a]")));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -236,6 +245,7 @@ int main(void)
         cmocka_unit_test(a_string_that_grew_is_saved_as_in_redis),
         cmocka_unit_test(a_scan_misses_no_key),
         cmocka_unit_test(decimals_are_those_of_a_long_double),
+        cmocka_unit_test(an_escaped_bracket_does_not_end_a_character_class),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
