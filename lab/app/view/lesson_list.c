@@ -134,10 +134,9 @@ static void add_item(struct layout *layout, struct item item, bool selected)
         !before || before->chapter != item.chapter || strcmp(before->topic, item.topic) != 0;
     item.lessons_before = layout->lessons;
     layout->lessons += !item.empty;
-    /* A phone leaves out the hooks of the experiments, so that they fit above the first lesson. */
-    bool shows_hook = layout->form == LIST_PHONE
-                          ? selected || !item.is_experiment
-                          : layout->form == LIST_NARROW && selected && !item.is_experiment;
+    /* On a phone the hook also makes the row high enough for a finger. */
+    bool shows_hook = layout->form == LIST_PHONE ||
+                      (layout->form == LIST_NARROW && selected && !item.is_experiment);
     if (!item.empty && shows_hook)
         item.hook_rows = ui_min(3, ui_paragraph_rows(hook_columns(layout), item.hook));
     if (selected)
@@ -167,9 +166,8 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
                         : "";
         /* A narrow row fits either the title or the hook. It shows the hook, because the card
          * already shows the title. */
-        if (layout->form == LIST_NARROW && item.hook[0]) {
+        if (layout->form == LIST_NARROW && item.hook[0])
             item.title = item.hook;
-        }
         add_item(layout, item, selected == HOME_FIRST_EXPERIMENT + i);
     }
     item.mark = UI_LINE("?");

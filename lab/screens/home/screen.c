@@ -46,8 +46,9 @@ static void select_step(struct model *model, int by)
     int first_lesson = home->half_done + experiments + (experiments > 0), row;
     if (!home->lesson_count)
         return;
+    /* A page must not skip a row. A phone has room for two lessons, but only for one experiment. */
     if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
-        by = by / 5; /* A page must not skip a lesson. */
+        by /= home->cursor < home->lesson_count ? 5 : 10;
     if (home->cursor < home->lesson_count) {
         int left_over = abs(by) - (int)home_move(home, &home->cursor, by);
         if (by > 0 || !left_over || !first_lesson)
